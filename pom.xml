@@ -50,6 +50,7 @@
     <module>gateway-service/zones/core</module>
     <module>gateway-service/zones</module>
     <module>gateway-service/browser</module>
+    <module>gateway-service/follow</module>
     <module>gateway-service/web-mirror</module>
     <module>gateway-service</module>
     <module>node</module>
@@ -269,6 +270,11 @@
       <dependency>
         <groupId>org.nonos.mesh</groupId>
         <artifactId>gateway-browser</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>gateway-follow</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -47,6 +47,10 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
+      <artifactId>gateway-follow</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
       <artifactId>gateway-web-mirror</artifactId>
     </dependency>
     <dependency>

@@ -389,7 +389,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
 
     private void gossiped(StateInput.Gossiped item, Effects<StateEffect> out) {
         Result result = switch (item.kind()) {
-            case MANIFEST -> intake.manifest(item.payload(), out);
+            case MANIFEST -> intake.gossipedManifest(item.payload(), out);
             case RECEIPT ->
                 item.verified()
                         ? intake.verifiedReceipt(item.payload(), out)

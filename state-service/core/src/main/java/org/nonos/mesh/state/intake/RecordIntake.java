@@ -82,7 +82,19 @@ public final class RecordIntake {
     }
 
     public Result manifest(byte[] encoded, Effects<StateEffect> out) {
-        return switch (Manifest.decode(encoded)) {
+        return manifest(Manifest.decode(encoded), out);
+    }
+
+    /** Gossip brings a manifest to every node, so a follower can react to its event without standing out. */
+    public Result gossipedManifest(byte[] encoded, Effects<StateEffect> out) {
+        Decoded<Manifest> decoded = Manifest.decode(encoded);
+        Result result = manifest(decoded, out);
+        decoded.asOptional().ifPresent(it -> out.add(new Notify("capsule-announced", about(it))));
+        return result;
+    }
+
+    private Result manifest(Decoded<Manifest> decoded, Effects<StateEffect> out) {
+        return switch (decoded) {
             case Decoded.Refused<Manifest>(String code, String ignored) -> refuse(code, isFalse(code), out);
             case Decoded.Ok<Manifest>(Manifest manifest) -> manifest(manifest, out);
         };
@@ -283,10 +295,16 @@ public final class RecordIntake {
     public static Map<String, String> about(Manifest manifest) {
         Bytes32 id = manifest.capsuleId();
         return Map.of(
-                "capsuleId", id.hex(),
-                "name", manifest.description().name(),
-                "version", manifest.description().version(),
-                "length", Long.toString(manifest.description().length()));
+                "capsuleId",
+                id.hex(),
+                "publisher",
+                manifest.description().publisher().key().hex(),
+                "name",
+                manifest.description().name(),
+                "version",
+                manifest.description().version(),
+                "length",
+                Long.toString(manifest.description().length()));
     }
 
     private static Result result(Outcome outcome, String record, Effects<StateEffect> out) {

@@ -37,7 +37,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import reactor.core.publisher.Mono;
 
 /** The state layer, as the runtime needs it. Calls block, and fail with a gRPC status or a {@link CallFailure}. */
-final class CapsuleClient {
+public final class CapsuleClient {
     private static final Duration LOOK = Duration.ofMillis(100);
     private static final int PART_BYTES = 65_536;
 
@@ -47,7 +47,7 @@ final class CapsuleClient {
         this.layers = layers;
     }
 
-    StateGrpc.StateBlockingStub state() {
+    public StateGrpc.StateBlockingStub state() {
         return StateGrpc.newBlockingStub(layers.channel(Layer.STATE)).withDeadlineAfter(LayerCalls.LONG);
     }
 
@@ -59,7 +59,7 @@ final class CapsuleClient {
         return Bytes32.of(bytes.toByteArray());
     }
 
-    static CapsuleRequest about(Bytes32 id) {
+    public static CapsuleRequest about(Bytes32 id) {
         return CapsuleRequest.newBuilder().setCapsuleId(bytes(id)).build();
     }
 
@@ -92,7 +92,7 @@ final class CapsuleClient {
     }
 
     /** The capsule, held or still to be fetched, is not evicted during the work. */
-    <T> T leased(Bytes32 id, Supplier<T> work) {
+    public <T> T leased(Bytes32 id, Supplier<T> work) {
         try (Context.CancellableContext lease = Context.current().withCancellation()) {
             lease.run(() -> StateGrpc.newBlockingStub(layers.channel(Layer.STATE))
                     .lease(about(id))
@@ -117,7 +117,7 @@ final class CapsuleClient {
     }
 
     /** Of a held capsule; shorter at its end. */
-    ByteString range(Bytes32 id, long offset, int maxBytes) {
+    public ByteString range(Bytes32 id, long offset, int maxBytes) {
         List<ByteString> parts = new ArrayList<>();
         state().content(ContentRequest.newBuilder()
                         .setCapsuleId(bytes(id))
@@ -128,7 +128,7 @@ final class CapsuleClient {
         return ByteString.copyFrom(parts);
     }
 
-    Optional<CapsuleView> find(Bytes32 id) {
+    public Optional<CapsuleView> find(Bytes32 id) {
         try {
             return Optional.of(state().capsule(about(id)));
         } catch (StatusRuntimeException e) {
@@ -139,7 +139,7 @@ final class CapsuleClient {
         }
     }
 
-    private TransferView transfer(String id) {
+    public TransferView transfer(String id) {
         return state().transfers(Empty.getDefaultInstance()).getTransfersList().stream()
                 .filter(it -> it.getTransferId().equals(id))
                 .findFirst()
@@ -198,7 +198,7 @@ final class CapsuleClient {
         return id(published.blockOptional().orElseThrow().getCapsule().getCapsuleId());
     }
 
-    void pin(Bytes32 id, boolean pinned) {
+    public void pin(Bytes32 id, boolean pinned) {
         state().pin(PinRequest.newBuilder()
                 .setCapsuleId(bytes(id))
                 .setPinned(pinned)

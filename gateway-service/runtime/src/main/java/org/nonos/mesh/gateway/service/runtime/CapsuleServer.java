@@ -8,7 +8,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.SandboxMessage;
@@ -32,8 +34,16 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
     /** Each holds up to 1 MiB of input, and as much output. */
     private static final int MAX_RUNS = 32;
 
+    /** The capsule that answers a request, and the time since which it has had the address. */
+    record Served(Bytes32 id, Optional<Instant> started) {}
+
     /** For the whole mesh: why a request failed goes to the log, and not to who asked. */
     DisposableServer host(Bytes32 id, Optional<Instant> started, CapsuleLog log) {
+        return host(() -> new Served(id, started), log);
+    }
+
+    /** Each request asks once which capsule is current, and stays with that capsule to its end. */
+    DisposableServer host(Supplier<Served> current, CapsuleLog log) {
         Semaphore runs = new Semaphore(MAX_RUNS);
         return server.listen(
                 exchange -> {
@@ -42,14 +52,26 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
                         return;
                     }
                     SitePolicy.openToMesh(exchange);
-                    Optional<CapsuleSite> site = sites.find(id);
+                    Served served = current.get();
+                    Optional<CapsuleSite> site = sites.find(served.id());
                     if (site.isPresent()) {
-                        new StaticFiles(site.get().modifiedAt(started), exchange).serve();
+                        new StaticFiles(site.get().modifiedAt(served.started()), exchange).serve();
                     } else {
-                        run(id, exchange, runs, log);
+                        run(served.id(), exchange, runs, log);
                     }
                 },
                 failure -> explain(failure, log));
+    }
+
+    /** Fetches the capsule if necessary, and refuses it unless it answers requests and asks only for what is allowed. */
+    SandboxMessage.Opened requireServable(Bytes32 id, String allowed) {
+        SandboxMessage.Opened opened = sites.describe(id);
+        if (opened.kind() == CapsuleKind.PROGRAM) {
+            throw SandboxPool.notRunnable(
+                    "it is a program, for mesh capsule run; one that answers requests says \"as\": \"web\" in capsule.json");
+        }
+        Permissions.require(opened, allowed);
+        return opened;
     }
 
     private static String explain(CallFailure failure, CapsuleLog log) {

@@ -13,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
-import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
@@ -60,11 +59,18 @@ public final class HostedCapsules implements AutoCloseable {
     private final SandboxPool sandboxes;
     private final CapsuleServer server;
     private final ExposeHandler exposed;
+    private final FollowedSites followed;
     private final Map<String, Serving> byService = new ConcurrentHashMap<>();
 
     /** @throws OperatorError when the file cannot be read */
     HostedCapsules(
-            Path folder, CapsuleClient capsules, SandboxPool sandboxes, CapsuleServer server, ExposeHandler exposed) {
+            Path folder,
+            CapsuleClient capsules,
+            SandboxPool sandboxes,
+            CapsuleServer server,
+            ExposeHandler exposed,
+            FollowedSites followed) {
+        this.followed = followed;
         this.file = folder.resolve("capsules.json");
         this.capsules = capsules;
         this.sandboxes = sandboxes;
@@ -98,12 +104,7 @@ public final class HostedCapsules implements AutoCloseable {
     }
 
     private Optional<String> startLeased(Bytes32 id, boolean atNode, String allowed) {
-        SandboxMessage.Opened opened = server.sites().describe(id);
-        if (opened.kind() == CapsuleKind.PROGRAM) {
-            throw SandboxPool.notRunnable(
-                    "it is a program, for mesh capsule run; one that answers requests says \"as\": \"web\" in capsule.json");
-        }
-        Permissions.require(opened, allowed);
+        SandboxMessage.Opened opened = server.requireServable(id, allowed);
         CapsuleView capsule = capsules.hold(id, Long.MAX_VALUE);
         String serviceId = Hashes.domain(
                         "capsule-service",
@@ -171,7 +172,9 @@ public final class HostedCapsules implements AutoCloseable {
     }
 
     private void release(Stored stored) {
-        sandboxes.kill(stored.capsule());
+        if (followed.nameOf(stored.capsule()).isEmpty()) {
+            sandboxes.kill(stored.capsule());
+        }
         if (!stored.pinnedBefore()) {
             capsules.pin(stored.capsule(), false);
         }
@@ -185,17 +188,18 @@ public final class HostedCapsules implements AutoCloseable {
 
     /** Empty where it is not served. */
     public Optional<byte[]> log(Bytes32 id) {
-        return find(id).map(it -> it.log().bytes());
+        return find(id).map(it -> it.log().bytes()).or(() -> followed.log(id));
     }
 
     Stream<RunningTree.Activity> activities() {
-        return byService.values().stream()
+        Stream<RunningTree.Activity> started = byService.values().stream()
                 .map(it -> new RunningTree.Activity(
                         it.stored().capsule(),
                         it.stored().kind(),
                         it.sinceMillis(),
                         exposed.view(it.service()).address(),
                         it.listener().port()));
+        return Stream.concat(started, followed.activities());
     }
 
     @Override

@@ -107,8 +107,14 @@ public class RuntimeConfiguration {
             CapsuleClient capsules,
             SandboxPool sandboxes,
             CapsuleServer server,
-            ExposeHandler exposed) {
-        return new HostedCapsules(identity.folder().path(), capsules, sandboxes, server, exposed);
+            ExposeHandler exposed,
+            FollowedSites followed) {
+        return new HostedCapsules(identity.folder().path(), capsules, sandboxes, server, exposed, followed);
+    }
+
+    @Bean
+    FollowedSites gatewayFollowedSites(CapsuleServer server, ExposeHandler exposed) {
+        return new FollowedSites(server, exposed);
     }
 
     @Bean

@@ -29,6 +29,7 @@ public final class FollowedFolder implements AutoCloseable {
 
     private static final String CURRENT = "current.json";
     private static final String NEXT = "next.json";
+    private static final String ACKNOWLEDGED = "acknowledged";
 
     private final Path root;
     private final Staging staging;
@@ -77,12 +78,36 @@ public final class FollowedFolder implements AutoCloseable {
                 || states.containsValue(LocalTree.State.MISSING)
                 || !Files.exists(root)) {
             FileListing next = new FollowPlan(tree(), states).prepare(read, source);
+            Files.deleteIfExists(staging.resolve(ACKNOWLEDGED));
             next.write(staging.resolve(NEXT));
             done = switchTo(next);
             states = tree().survey();
         }
         replaced.prune(read.confirmedTimeMillis());
         return withKept(done, states);
+    }
+
+    /** Whether an update has ever completed in this folder. */
+    public boolean hasVersion() {
+        return !current.contentId().isEmpty();
+    }
+
+    /** Whether the last update brought this content. */
+    public boolean holds(String contentId) {
+        return current.contentId().equals(contentId);
+    }
+
+    Path root() {
+        return root;
+    }
+
+    /** Whether an {@link UpdateHook} has succeeded since the last update began. */
+    boolean isAcknowledged() {
+        return Files.exists(staging.resolve(ACKNOWLEDGED));
+    }
+
+    void acknowledge() throws IOException {
+        Files.write(staging.resolve(ACKNOWLEDGED), new byte[0]);
     }
 
     private FollowOutcome withKept(FollowOutcome done, Map<String, LocalTree.State> states) {

@@ -7,7 +7,7 @@ import picocli.CommandLine.Parameters;
 
 /** The capsule that a command sets going, and what the operator allows it. */
 final class CapsuleToRun {
-    @Parameters(index = "0", paramLabel = "CAPSULE", description = "the capsule's id")
+    @Parameters(index = "0", paramLabel = "CAPSULE", description = "the capsule's id; for start --follow, LABEL.ZONE")
     String capsule = "";
 
     @Option(

@@ -14,6 +14,7 @@ import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.capsule.PublishedJson;
+import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
@@ -28,6 +29,7 @@ import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
+import org.nonos.mesh.zone.follow.LabelName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -88,6 +90,14 @@ public final class PublishCommand implements Callable<Integer> {
                     "include a folder's well-known secret files, such as .env and private keys. A node's secrets are always refused")
     boolean includeSecrets;
 
+    @Option(
+            names = "--as",
+            paramLabel = "LABEL.ZONE",
+            description =
+                    "also point this label of your zone at the capsule, so that its followers switch; a new name makes a zone")
+    @Nullable
+    String as;
+
     @Mixin
     ProofOptions proof = new ProofOptions();
 
@@ -105,10 +115,13 @@ public final class PublishCommand implements Callable<Integer> {
             throw new CtlFailure(ExitCode.USAGE, "--exclude applies to a folder, and " + file + " is none");
         }
         Optional<AttachedProof> attached = attachedProof();
+        Optional<LabelName> labelName = Optional.ofNullable(as).map(it -> FollowOptions.name("--as", it));
         if (dryRun) {
             preview(label, attached);
+        } else if (labelName.isPresent()) {
+            publishAs(labelName.get(), label, attached);
         } else {
-            node.show(System.out, publish(label, attached), PublishCommand::print);
+            node.show(System.out, publish(label, false, attached), PublishCommand::print);
         }
         return ExitCode.OK;
     }
@@ -138,12 +151,28 @@ public final class PublishCommand implements Callable<Integer> {
         }
     }
 
-    private Answer<PublishedJson> publish(String usualLabel, Optional<AttachedProof> attached) throws IOException {
+    private void publishAs(LabelName labelName, String usualName, Optional<AttachedProof> attached) throws IOException {
+        try (NodeClient client = node.connect()) {
+            PublishedLabel label = PublishedLabel.check(client, labelName);
+            Optional<String> inherited = label.folderName().filter(_ -> name == null && isFolder());
+            Answer<PublishedJson> published = publish(inherited.orElse(usualName), inherited.isPresent(), attached);
+            ZoneJson zone = label.pointAt(client, published.value().capsule());
+            node.show(
+                    System.out,
+                    published.json().asObject().put("label", labelName.text()).put("link", zone.link()),
+                    () -> print(published.value()));
+            label.report(zone);
+        }
+    }
+
+    private Answer<PublishedJson> publish(String usualLabel, boolean inherited, Optional<AttachedProof> attached)
+            throws IOException {
         try (NodeClient client = node.connect();
                 Source source = open(client::makeRoom)) {
             Preview.printOmitted(source.omitted(), System.err);
             source.warnOfOutsideResources(System.err);
-            String label = source.mayBeServed() ? siteName(SiteName.of(client, file), usualLabel) : usualLabel;
+            String label =
+                    source.mayBeServed() && !inherited ? siteName(SiteName.of(client, file), usualLabel) : usualLabel;
             System.err.println(NOTICE);
             ProgressBar bar = bar("publishing");
             bar.expect(source.length());

@@ -41,6 +41,10 @@ public final class RequireOption {
         return !names.isEmpty();
     }
 
+    public List<String> names() {
+        return List.copyOf(names);
+    }
+
     /** Returns the call with the requirement, if there is one. */
     public <T> Call<T> on(Call<T> call) {
         return CapsuleApi.requiring(call, names);

@@ -2,18 +2,28 @@ package org.nonos.mesh.ctl.command.capsule;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.follow.FollowApi;
+import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.admin.run.RunApi;
 import org.nonos.mesh.admin.run.RunningJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.FollowText;
 import org.nonos.mesh.ctl.view.Table;
+import org.nonos.mesh.zone.follow.LabelName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Sites and web capsules. */
 final class ServiceCommands {
@@ -36,8 +46,36 @@ final class ServiceCommands {
                 description = "under this node's own address: faster, but whoever knows the address knows the node")
         boolean atNode;
 
+        @Mixin
+        FollowOptions follow = new FollowOptions();
+
+        @Option(
+                names = "--listed",
+                description =
+                        "with --follow: fetch and offer versions in public, which is faster but reveals a hidden site's host")
+        boolean listed;
+
+        @Option(
+                names = "--probe",
+                paramLabel = "PATH",
+                description = "with --follow: the page that a version must answer before visitors get it (default: /)")
+        @Nullable
+        String probe;
+
         @Override
         public Integer call() {
+            if (follow.isGiven()) {
+                try (NodeClient client = node.connect()) {
+                    node.show(
+                            System.out,
+                            follow.start(client, capsule, atNode, listed, probe),
+                            it -> System.out.println("http://" + it.address() + "/"));
+                }
+                return ExitCode.OK;
+            }
+            if (listed || probe != null || LabelName.parse(capsule.capsule).isOk()) {
+                throw new CtlFailure(ExitCode.USAGE, "a label, --listed and --probe apply only with --follow");
+            }
             try (NodeClient client = node.connect()) {
                 Answer<RunningJson> started = client.exchange(
                         capsule.required.on(RunApi.serve(capsule.fetch(client), capsule.allowed, atNode)));
@@ -53,22 +91,27 @@ final class ServiceCommands {
         }
     }
 
-    @Command(name = "stop", mixinStandardHelpOptions = true, description = "Stops a capsule.")
+    @Command(name = "stop", mixinStandardHelpOptions = true, description = "Stops a capsule, or ends a follow.")
     static final class Stop implements Callable<Integer> {
 
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(index = "0", paramLabel = "CAPSULE", description = "the capsule's id")
+        @Parameters(index = "0", paramLabel = "CAPSULE", description = "the capsule's id, or a follow's LABEL.ZONE")
         String capsule = "";
 
         @Override
         public Integer call() {
-            return node.change("stopped", RunApi.stopCapsule(CapsuleCommand.id(capsule)));
+            return node.change(
+                    "stopped",
+                    LabelName.parse(capsule)
+                            .asOptional()
+                            .map(name -> FollowApi.stop(name.text()))
+                            .orElseGet(() -> RunApi.stopCapsule(CapsuleCommand.id(capsule))));
         }
     }
 
-    @Command(name = "ps", mixinStandardHelpOptions = true, description = "Lists what this node runs.")
+    @Command(name = "ps", mixinStandardHelpOptions = true, description = "Lists what this node runs and follows.")
     static final class Ps implements Callable<Integer> {
 
         @Mixin
@@ -77,6 +120,13 @@ final class ServiceCommands {
         @Override
         public Integer call() {
             try (NodeClient client = node.connect()) {
+                List<FollowJson> follows = FollowOptions.list(client);
+                if (node.json && !follows.isEmpty()) {
+                    List<RunningJson> all = client.list(RunApi.running()).toList();
+                    ObjectNode page = JsonMapper.shared().valueToTree(new Page<>(all, null, all.size()));
+                    node.show(System.out, page.putPOJO("follows", follows), () -> {});
+                    return ExitCode.OK;
+                }
                 node.showAll(
                         System.out,
                         client,
@@ -84,6 +134,10 @@ final class ServiceCommands {
                         new Table("CAPSULE", "KIND", "SINCE", "ADDRESS"),
                         Ps::row,
                         "nothing runs");
+                if (!follows.isEmpty()) {
+                    System.out.println();
+                    FollowText.print(follows, System.out);
+                }
             }
             return ExitCode.OK;
         }

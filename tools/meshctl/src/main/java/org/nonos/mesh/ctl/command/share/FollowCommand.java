@@ -2,6 +2,7 @@ package org.nonos.mesh.ctl.command.share;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -12,19 +13,23 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.zone.NewsJson;
 import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeRefusal;
+import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.file.TextInput;
+import org.nonos.mesh.ctl.get.CapsuleVersion;
 import org.nonos.mesh.ctl.get.DialConsent;
 import org.nonos.mesh.ctl.get.FollowOutcome;
 import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
+import org.nonos.mesh.ctl.get.UpdateHook;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobEnded;
 import org.nonos.mesh.ctl.job.JobReport;
@@ -34,6 +39,7 @@ import org.nonos.mesh.ctl.view.ChangeText;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ZoneText;
 import org.nonos.mesh.zone.DialPolicy;
+import org.nonos.mesh.zone.follow.FollowPause;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,8 +51,11 @@ import tools.jackson.databind.node.ObjectNode;
         name = "follow",
         mixinStandardHelpOptions = true,
         description = "Keeps a folder at the newest version of a name or link, until Ctrl-C.",
-        footerHeading = "%nExample:%n",
-        footer = {"  mesh follow alice -o photos --every 1h"})
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  mesh follow alice -o photos --every 1h",
+            "  mesh follow stable.shop -o /opt/shop --exec 'systemctl restart shop'"
+        })
 public final class FollowCommand implements Callable<Integer> {
     private static final int MAX_NAMED_FILES = 10;
     private static final String UNCONFIRMED =
@@ -91,6 +100,9 @@ public final class FollowCommand implements Callable<Integer> {
     @Mixin
     KeepOption job = new KeepOption();
 
+    @Mixin
+    UpdateOptions updates = new UpdateOptions();
+
     private DialConsent consent = new DialConsent();
     private boolean reported;
     private boolean confirmed;
@@ -106,6 +118,7 @@ public final class FollowCommand implements Callable<Integer> {
                     ExitCode.USAGE, "--live waits for each version, so it does not go with --once or --every");
         }
         job.check(node);
+        updates.check();
         consent = dial.consent(job.supervised);
         if (once || job.keep) {
             follow(target, (folder, session) -> update(folder, session, target, false));
@@ -147,6 +160,7 @@ public final class FollowCommand implements Callable<Integer> {
         String folder = output.toAbsolutePath().normalize().toString();
         List<String> arguments = new ArrayList<>(List.of("follow", "-", "--output=" + folder));
         arguments.addAll(direct.arguments());
+        arguments.addAll(updates.arguments());
         if (every != null) {
             arguments.add("--every=" + every.toSeconds() + "s");
         }
@@ -159,7 +173,13 @@ public final class FollowCommand implements Callable<Integer> {
 
     private void repeat(FollowedFolder folder, ReadSession session, ReadTarget target, JobReport report)
             throws IOException, InterruptedException {
-        FollowPause pause = new FollowPause(every, live, id -> session.client().send(ReadApi.awaitNews(id)));
+        FollowPause pause = new FollowPause(
+                every,
+                live,
+                id -> awaitNews(session, id),
+                new Polling()::elapsedMillis,
+                Thread::sleep,
+                new SecureRandom());
         while (true) {
             Optional<ReadJson> read = Optional.empty();
             try {
@@ -170,11 +190,20 @@ public final class FollowCommand implements Callable<Integer> {
                     report.failed(UNCONFIRMED);
                 }
             } catch (CtlFailure e) {
-                handle(e);
+                handle(e, folder);
                 report.failed(String.valueOf(e.getMessage()));
             }
             pause.await(
                     read.map(it -> new FollowPause.Round(it.readId(), String.valueOf(it.version()), it.confirmed())));
+        }
+    }
+
+    private static FollowPause.News awaitNews(ReadSession session, String readId) {
+        try {
+            NewsJson news = session.client().send(ReadApi.awaitNews(readId));
+            return new FollowPause.News(news.newer(), news.waited(), news.metered());
+        } catch (CtlFailure e) {
+            return new FollowPause.News(false, false, false);
         }
     }
 
@@ -208,12 +237,15 @@ public final class FollowCommand implements Callable<Integer> {
     private ReadJson update(FollowedFolder folder, ReadSession session, ReadTarget target, boolean expectsNoNews)
             throws IOException, InterruptedException {
         Answer<ReadJson> answer = session.openFollowed(expectsNoNews);
-        ReadJson read = answer.value();
-        if (!GetCommand.hasFiles(read)) {
-            throw GetCommand.noFiles(read, target);
+        while (updates.awaitDelay(folder, answer.value())) {
+            answer = session.openFollowed(false);
         }
+        ReadJson read = answer.value();
+        Optional<CapsuleVersion> capsule = capsuleOf(session, read, target);
         GetCommand.warn(read);
-        FollowOutcome outcome = folder.update(session, read, node.showsBars());
+        FollowOutcome outcome = capsule.isPresent()
+                ? folder.update(capsule.get().describe(read), capsule.get())
+                : folder.update(session, read, node.showsBars());
         if (outcome.updated() || !reported) {
             System.out.println(node.json ? toJson((ObjectNode) answer.json(), outcome) : describe(read, outcome));
         }
@@ -223,7 +255,22 @@ public final class FollowCommand implements Callable<Integer> {
                         + FollowedFolder.RETENTION.toDays() + " days in " + path));
         reported = true;
         confirmed = read.confirmed();
+        if (updates.exec != null) {
+            new UpdateHook(updates.exec, node.json).runIfDue(folder, read, capsule.map(CapsuleVersion::capsule));
+        }
         return read;
+    }
+
+    /** Returns nothing for a zone's own files, and refuses whatever is neither files nor a capsule. */
+    private Optional<CapsuleVersion> capsuleOf(ReadSession session, ReadJson read, ReadTarget target) {
+        if (read.knownKind() == ReadJson.Kind.CAPSULE) {
+            return Optional.of(updates.capsuleOf(session.client(), read, node.showsBars()));
+        }
+        updates.required.refuseZone();
+        if (!GetCommand.hasFiles(read)) {
+            throw GetCommand.noFiles(read, target);
+        }
+        return Optional.empty();
     }
 
     private static void noteAdopted(Set<String> adopted) {
@@ -249,7 +296,7 @@ public final class FollowCommand implements Callable<Integer> {
     private String describe(ReadJson read, FollowOutcome outcome) {
         String unchanged = read.confirmed() ? " is already at version " : " is still at version ";
         return output + (outcome.updated() ? " is now at version " : unchanged) + read.version() + ", "
-                + ZoneText.size(read.entries(), read.bytes())
+                + (GetCommand.hasFiles(read) ? ZoneText.size(read.entries(), read.bytes()) : "capsule " + read.target())
                 + (outcome.updated() ? "; " + ChangeText.of(outcome.added(), outcome.changed(), outcome.removed()) : "")
                 + (outcome.kept().isEmpty()
                         ? ""
@@ -257,10 +304,11 @@ public final class FollowCommand implements Callable<Integer> {
     }
 
     /** Returns if a later round may succeed. After one success, that includes faults that the owner's next version can fix. */
-    private void handle(CtlFailure failure) {
+    private void handle(CtlFailure failure, FollowedFolder folder) {
 
         boolean temporary = ReadSession.mayPass(failure)
                 || failure.exitCode() == ExitCode.UNREACHABLE
+                || (failure.exitCode() == ExitCode.UNPROVEN && folder.hasVersion())
                 || NodeRefusal.hasCode(failure, RefusalCode.LINK_EXPIRED);
         boolean refused = failure.exitCode() == ExitCode.DENIED || NodeRefusal.hasCode(failure, RefusalCode.DENIED);
         if (NodeRefusal.hasCode(failure, RefusalCode.LINK_WITHDRAWN) || refused || !(temporary || reported)) {

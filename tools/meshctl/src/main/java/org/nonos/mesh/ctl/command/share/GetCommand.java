@@ -165,7 +165,7 @@ public final class GetCommand implements Callable<Integer> {
                                                 + target.name().orElse("ADDRESS");
                             case SERVICE -> "this name is a hidden service, not files; " + proxy;
                             case NODE -> "this name is a node, not files; for what it exposes, " + proxy;
-                            case CAPSULE -> "this name is a capsule, which has no versions; read it with mesh get";
+
                             default -> "this name is of the kind " + read.kind() + ", which needs a newer mesh command";
                         }));
     }

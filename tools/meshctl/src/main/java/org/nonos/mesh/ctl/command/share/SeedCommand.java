@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.follow.FollowApi;
+import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.zone.MirrorApi;
 import org.nonos.mesh.admin.zone.MirroredZoneJson;
@@ -17,11 +19,13 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.command.capsule.CapsuleFetch;
+import org.nonos.mesh.ctl.command.capsule.FollowOptions;
 import org.nonos.mesh.ctl.command.capsule.RequireOption;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedSize;
+import org.nonos.mesh.ctl.view.FollowText;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
@@ -38,12 +42,16 @@ import picocli.CommandLine.Parameters;
 public final class SeedCommand implements Callable<Integer> {
 
     private static final int MANIFEST_WAIT_SECONDS = 15;
+    private static final String NOTICE = "seeding is public: other nodes can see that this node has a copy";
 
     @Mixin
     NodeOptions node = new NodeOptions();
 
     @Mixin
     RequireOption required = new RequireOption();
+
+    @Mixin
+    FollowOptions follow = new FollowOptions();
 
     @Parameters(arity = "1..*", paramLabel = "TARGET", description = "a name, a link or a capsule id")
     List<String> words = List.of();
@@ -63,6 +71,10 @@ public final class SeedCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         String text = TextInput.pasted(words);
         try (NodeClient client = node.connect()) {
+            Optional<FollowJson> ended = stop ? FollowOptions.find(client, text) : Optional.empty();
+            if (follow.isGiven() || ended.isPresent()) {
+                return changeFollow(client, text, ended);
+            }
             Optional<String> capsuleId =
                     text.startsWith("zone:") ? Optional.empty() : capsuleId(client, ReadTarget.parse(text));
             if (quota != null && (stop || capsuleId.isPresent())) {
@@ -80,13 +92,34 @@ public final class SeedCommand implements Callable<Integer> {
                         "no longer seeded; this node's copy is deleted",
                         capsuleId.map(CapsuleApi::remove).orElseGet(() -> MirrorApi.stopSeeding(text)));
             }
-            System.err.println("seeding is public: other nodes can see that this node has a copy");
+            System.err.println(NOTICE);
             if (capsuleId.isPresent()) {
                 seedCapsule(client, capsuleId.get());
             } else {
                 seedZone(client, text);
             }
         }
+        return ExitCode.OK;
+    }
+
+    private int changeFollow(NodeClient client, String text, Optional<FollowJson> ended) {
+        if (quota != null || (stop && required.isGiven())) {
+            throw new CtlFailure(ExitCode.USAGE, "a follow takes no --quota, and --stop takes no --require");
+        }
+        if (stop) {
+            FollowJson seed = ended.filter(it -> it.action().equals("seed"))
+                    .orElseThrow(() -> new CtlFailure(
+                            ExitCode.NOT_FOUND,
+                            "this node does not follow that label as a seed; mesh capsule ps lists its follows"));
+            return node.change(
+                    "no longer followed; copies that were fetched only for this follow are deleted",
+                    FollowApi.stop(seed.name()));
+        }
+        System.err.println(NOTICE);
+        node.show(
+                System.out,
+                follow.seed(client, text, required),
+                it -> System.out.println("seeding " + FollowText.version(it.running()) + ", and later versions"));
         return ExitCode.OK;
     }
 

@@ -28,6 +28,9 @@ final class ListSettings {
     /** Who knows the path of the wallet program may be able to spend from it, and the read-only token gets here. */
     private String shown(String key) {
         String value = environment.getProperty(key, "");
+        if (key.equals("mesh.gateway.follows") && !value.isEmpty()) {
+            return "(hidden, because it may hold links; see mesh capsule ps)";
+        }
         return key.equals("mesh.trust.settlement.desk") ? value.replaceFirst("(:\\d+)/.+", "$1/…") : value;
     }
 }

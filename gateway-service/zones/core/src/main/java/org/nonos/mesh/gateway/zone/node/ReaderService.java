@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.zone.node;
 
 import java.util.List;
+import java.util.Optional;
 import org.nonos.mesh.gateway.zone.reader.LookupMode;
 import org.nonos.mesh.gateway.zone.reader.NameLookup;
 import org.nonos.mesh.gateway.zone.reader.PetnameTable;
@@ -17,8 +18,12 @@ public final class ReaderService {
         /** The link leads to a zone, which is now open for reading. */
         record Files(ReadTable.Read read) implements Opened {}
 
-        /** @param confirmed whether other nodes have confirmed every zone on the way to the label */
-        record Label(Resolution.Target target, boolean confirmed) implements Opened {}
+        /**
+         * @param confirmed whether other nodes have confirmed every zone on the way to the label
+         * @param followed the zone that has the label, if the reader follows it
+         */
+        record Label(Resolution.Target target, boolean confirmed, Optional<ReadTable.Read> followed)
+                implements Opened {}
     }
 
     private final NodeRoles roles;
@@ -36,7 +41,11 @@ public final class ReaderService {
         return switch (roles.resolver().resolve(typed, lookup::find)) {
             case Resolution.Zone(ZoneLink link) ->
                 new Opened.Files(reads().open(lookup.find(link), link.path(), whole));
-            case Resolution.Target target -> new Opened.Label(target, lookup.isConfirmed());
+            case Resolution.Target target ->
+                new Opened.Label(
+                        target,
+                        lookup.isConfirmed(),
+                        lookup.last().filter(_ -> mode != LookupMode.SINGLE).map(reads()::openLabels));
             case Resolution.Pending _ -> throw new IllegalStateException("a label is unresolved");
         };
     }

@@ -36,7 +36,7 @@ public final class FollowedZones {
         this.denied = denied;
     }
 
-    FoundZone find(ZoneLink link, boolean stale, Isolation isolation, boolean recheck) {
+    public FoundZone find(ZoneLink link, boolean stale, Isolation isolation, boolean recheck) {
         denied.requireAllowed(link.address().id().hash());
         Known next = Optional.ofNullable(known.remove(isolation))
                 .filter(it -> recheck

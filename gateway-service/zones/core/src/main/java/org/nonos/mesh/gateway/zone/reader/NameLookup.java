@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.zone.reader;
 
+import java.util.Optional;
 import java.util.function.Function;
 import org.nonos.mesh.zone.ZoneLink;
 
@@ -7,6 +8,7 @@ import org.nonos.mesh.zone.ZoneLink;
 public final class NameLookup {
     private final Function<ZoneLink, FoundZone> lookup;
     private boolean confirmed = true;
+    private Optional<FoundZone> last = Optional.empty();
 
     public NameLookup(Function<ZoneLink, FoundZone> lookup) {
         this.lookup = lookup;
@@ -15,7 +17,13 @@ public final class NameLookup {
     public FoundZone find(ZoneLink link) {
         FoundZone found = lookup.apply(link);
         confirmed = confirmed && found.confirmed();
-        return confirmed ? found : found.unconfirmed();
+        last = Optional.of(confirmed ? found : found.unconfirmed());
+        return last.get();
+    }
+
+    /** Returns the zone that was looked up last. */
+    public Optional<FoundZone> last() {
+        return last;
     }
 
     /** Whether other nodes have confirmed all zones so far. */

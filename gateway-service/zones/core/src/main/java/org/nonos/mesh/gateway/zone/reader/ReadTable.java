@@ -110,11 +110,20 @@ public final class ReadTable {
         } else if (!path.isEmpty()) {
             throw Selection.noSuchFile();
         }
+        return register(zone, fetcher, selected.stream().findFirst());
+    }
+
+    /** Opens a zone without its files, so that the follower of a label can wait for the next version. */
+    public Read openLabels(FoundZone zone) {
+        return register(zone, fetcherOf(zone), Optional.empty());
+    }
+
+    private Read register(FoundZone zone, ChunkFetcher fetcher, Optional<Selection> selection) {
         Read read = new Read(
                 HexFormat.of().toHexDigits(context.random().nextLong()),
                 zone,
                 fetcher,
-                selected.stream().findFirst(),
+                selection,
                 new AtomicReference<>(""));
         reads.put(read.id(), read);
         return read;
@@ -157,15 +166,17 @@ public final class ReadTable {
      * newer version; empty if it does not wait.
      */
     public Optional<Boolean> awaitNews(Read read) {
-        ZoneHead head = read.zone().head();
+        return awaitNews(read.zone(), isolationOf(read.zone()).withVanguards());
+    }
+
+    /** Waits in the same way, over the circuits of the given isolation. */
+    public Optional<Boolean> awaitNews(FoundZone zone, Isolation isolation) {
+        ZoneHead head = zone.head();
         return Stream.concat(
-                        read.zone().holders().stream().filter(Destination.Mirror.class::isInstance),
+                        zone.holders().stream().filter(Destination.Mirror.class::isInstance),
                         network.ring().directories(head.zone()).stream().map(Destination.Directory::new))
                 .findFirst()
-                .flatMap(node -> network.ask(
-                        node,
-                        isolationOf(read.zone()).withVanguards(),
-                        new ZoneRequest.AwaitHead(head.zone(), head.version())))
+                .flatMap(node -> network.ask(node, isolation, new ZoneRequest.AwaitHead(head.zone(), head.version())))
                 .filter(reply -> reply instanceof ZoneReply.Done || reply == ZoneReply.Refusal.OUTDATED)
                 .map(ZoneReply.Done.class::isInstance);
     }

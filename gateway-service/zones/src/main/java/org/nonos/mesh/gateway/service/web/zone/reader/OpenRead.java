@@ -11,7 +11,6 @@ import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.gateway.zone.reader.LookupMode;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
 import org.nonos.mesh.gateway.zone.remote.DirectChoice;
-import org.nonos.mesh.zone.Resolution;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -41,8 +40,8 @@ record OpenRead(ReaderService reader) {
         return ZoneCalls.call(() -> switch (reader.open(ZoneCalls.text(body), stale, whole, choice, mode)) {
             case ReaderService.Opened.Files(ReadTable.Read read) ->
                 ReadMapper.of(read, reader.reads().confirmedTimeMillis());
-            case ReaderService.Opened.Label(Resolution.Target target, boolean confirmed) ->
-                ReadMapper.of(target, confirmed);
+            case ReaderService.Opened.Label label ->
+                ReadMapper.of(label, reader.reads().confirmedTimeMillis());
         });
     }
 }

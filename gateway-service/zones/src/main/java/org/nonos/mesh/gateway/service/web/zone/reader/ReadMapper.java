@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.nonos.mesh.admin.zone.NameJson;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.gateway.zone.node.TypedNames;
 import org.nonos.mesh.gateway.zone.reader.FoundZone;
 import org.nonos.mesh.gateway.zone.reader.PetnameTable;
@@ -12,6 +13,7 @@ import org.nonos.mesh.gateway.zone.reader.ReadTable;
 import org.nonos.mesh.gateway.zone.reader.Selection;
 import org.nonos.mesh.zone.LabelTarget;
 import org.nonos.mesh.zone.Resolution;
+import org.nonos.mesh.zone.ZoneHead;
 
 /** What a name means, as JSON. */
 final class ReadMapper {
@@ -42,7 +44,9 @@ final class ReadMapper {
                 confirmedTimeMillis);
     }
 
-    static ReadJson of(Resolution.Target target, boolean confirmed) {
+    static ReadJson of(ReaderService.Opened.Label label, long confirmedTimeMillis) {
+        Resolution.Target target = label.target();
+        Optional<ZoneHead> head = label.followed().map(it -> it.zone().head());
         String kind = switch (target.target()) {
             case LabelTarget.Capsule _ -> "capsule";
             case LabelTarget.Service _ -> "service";
@@ -50,20 +54,22 @@ final class ReadMapper {
             case LabelTarget.Zone _ -> throw new IllegalArgumentException("a zone is read, not named");
         };
         return new ReadJson(
-                "",
+                label.followed().map(ReadTable.Read::id).orElse(""),
                 kind,
                 TypedNames.secretText(target.target()),
                 target.path(),
-                null,
-                null,
-                0,
-                confirmed,
+                head.map(it -> ZoneCalls.idOf(it.zone().hash())).orElse(null),
+                head.map(it -> it.version().toString()).orElse(null),
+                head.map(ZoneHead::expiresAtMillis).orElse(0L),
+                label.confirmed(),
                 "",
                 0,
                 0,
                 0,
                 Map.of(),
-                null);
+                null,
+                null,
+                head.isPresent() ? confirmedTimeMillis : 0);
     }
 
     static NameJson of(PetnameTable.Binding binding) {

@@ -1,13 +1,13 @@
-package org.nonos.mesh.ctl.command.share;
+package org.nonos.mesh.zone.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nonos.mesh.admin.zone.NewsJson;
 
 class FollowPauseTest {
     private static final long WAIT_MILLIS = 25_000;
@@ -16,7 +16,7 @@ class FollowPauseTest {
     private long nowMillis;
     private int waits;
 
-    private FollowPause pause(boolean live, NewsJson answer) {
+    private FollowPause pause(boolean live, FollowPause.News answer) {
         return new FollowPause(
                 null,
                 live,
@@ -26,7 +26,8 @@ class FollowPauseTest {
                     return answer;
                 },
                 () -> nowMillis,
-                millis -> nowMillis += millis);
+                millis -> nowMillis += millis,
+                new Random(1));
     }
 
     private static Optional<FollowPause.Round> at(String version) {
@@ -44,7 +45,7 @@ class FollowPauseTest {
     @ParameterizedTest
     @CsvSource({"false, 72, 24", "true, 8, 1"})
     void aQuietZoneIsOnlyRechecked(boolean metered, int rounds, int waitsAtFirst) throws InterruptedException {
-        FollowPause pause = pause(false, new NewsJson(false, true, metered));
+        FollowPause pause = pause(false, new FollowPause.News(false, true, metered));
 
         assertThat(roundsPerDay(pause)).isBetween(rounds - 3, rounds + 3);
         assertThat(pause.expectsNoNews()).isTrue();
@@ -55,14 +56,14 @@ class FollowPauseTest {
 
     @Test
     void aLiveFollowWaitsAllTheTime() throws InterruptedException {
-        roundsPerDay(pause(true, new NewsJson(false, true, true)));
+        roundsPerDay(pause(true, new FollowPause.News(false, true, true)));
 
         assertThat(waits * WAIT_MILLIS).isEqualTo(nowMillis);
     }
 
     @Test
     void newsAndFailuresLeadToAFullLookup() throws InterruptedException {
-        FollowPause pause = pause(false, new NewsJson(true, true, false));
+        FollowPause pause = pause(false, new FollowPause.News(true, true, false));
         pause.await(at("1.1"));
         pause.await(at("1.2"));
         assertThat(nowMillis).isEqualTo(2 * WAIT_MILLIS);
@@ -73,6 +74,7 @@ class FollowPauseTest {
 
     @Test
     void falseNewsDoNotKeepAFollowerBusy() throws InterruptedException {
-        assertThat(roundsPerDay(pause(true, new NewsJson(true, true, false)))).isLessThan(80);
+        assertThat(roundsPerDay(pause(true, new FollowPause.News(true, true, false))))
+                .isLessThan(80);
     }
 }

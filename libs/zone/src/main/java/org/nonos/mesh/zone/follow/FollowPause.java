@@ -1,21 +1,19 @@
-package org.nonos.mesh.ctl.command.share;
+package org.nonos.mesh.zone.follow;
 
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.admin.zone.NewsJson;
-import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.client.Polling;
 
 /**
  * The wait between two rounds of a follow. Waiting at a mirror keeps a circuit busy, so it is done only while the zone changes. After
  * that the pauses grow with the time for which it has been quiet.
  */
-final class FollowPause {
+public final class FollowPause {
     private static final long ACTIVE_MILLIS = Duration.ofMinutes(10).toMillis();
+    private static final long EXPECTED_MILLIS = Duration.ofMinutes(1).toMillis();
     private static final long USUAL_MILLIS = Duration.ofMinutes(20).toMillis();
     private static final long METERED_MILLIS = Duration.ofHours(3).toMillis();
     private static final int QUIET_PER_PAUSE = 4;
@@ -23,19 +21,30 @@ final class FollowPause {
     private static final long MIN_WAIT_MILLIS = 1_000;
 
     /** @param confirmed whether another node has shown that version */
-    record Round(String readId, String version, boolean confirmed) {}
+    public record Round(String readId, String version, boolean confirmed) {}
 
+    /**
+     * The end of one wait at a mirror.
+     *
+     * @param newer whether the mirror says that it has a later version
+     * @param waited false if no mirror would wait
+     * @param metered whether this node's connection is metered
+     */
+    public record News(boolean newer, boolean waited, boolean metered) {}
+
+    /** Lets time pass. It may return early after {@link #expectNews}. */
     @FunctionalInterface
-    interface Sleeper {
+    public interface Sleeper {
         void sleep(long millis) throws InterruptedException;
     }
 
     private final @Nullable Duration every;
     private final boolean live;
-    private final Function<String, NewsJson> mirror;
+    private final Function<String, News> mirror;
     private final LongSupplier clock;
     private final Sleeper sleeper;
-    private final SecureRandom random = new SecureRandom();
+    private final RandomGenerator random;
+    private volatile long expectedUntilMillis = Long.MIN_VALUE;
     private long retryMillis = FIRST_RETRY_MILLIS;
     private String version = "";
     private long changedAtMillis;
@@ -50,16 +59,14 @@ final class FollowPause {
      * @param live wait at a mirror however quiet the zone is
      * @param mirror waits for news of the read with that id
      */
-    FollowPause(@Nullable Duration every, boolean live, Function<String, NewsJson> mirror) {
-        this(every, live, mirror, new Polling()::elapsedMillis, Thread::sleep);
-    }
-
-    FollowPause(
+    public FollowPause(
             @Nullable Duration every,
             boolean live,
-            Function<String, NewsJson> mirror,
+            Function<String, News> mirror,
             LongSupplier clock,
-            Sleeper sleeper) {
+            Sleeper sleeper,
+            RandomGenerator random) {
+        this.random = random;
         this.every = every;
         this.live = live;
         this.mirror = mirror;
@@ -67,13 +74,22 @@ final class FollowPause {
         this.sleeper = sleeper;
     }
 
+    /** Treats the zone as changing for a minute, because there is a sign of a new version. Any thread may call it. */
+    public void expectNews() {
+        expectedUntilMillis = clock.getAsLong() + EXPECTED_MILLIS;
+    }
+
+    private boolean isNewsExpected() {
+        return clock.getAsLong() < expectedUntilMillis;
+    }
+
     /** Whether the next round can do without a full lookup. */
-    boolean expectsNoNews() {
+    public boolean expectsNoNews() {
         return succeeded && !announced;
     }
 
     /** @param round the last one, unless it has failed */
-    void await(Optional<Round> round) throws InterruptedException {
+    public void await(Optional<Round> round) throws InterruptedException {
         succeeded = round.filter(Round::confirmed).isPresent();
         if (every != null) {
             sleeper.sleep(jitter(every.toMillis()));
@@ -103,15 +119,15 @@ final class FollowPause {
     }
 
     private boolean isActive() {
-        return live || (!metered && quietMillis() < ACTIVE_MILLIS);
+        return live || isNewsExpected() || (!metered && quietMillis() < ACTIVE_MILLIS);
     }
 
     private void waitAtMirror(String readId) throws InterruptedException {
         long endMillis = clock.getAsLong() + jitter(USUAL_MILLIS);
         while (isActive() && clock.getAsLong() < endMillis) {
             long askedAtMillis = clock.getAsLong();
-            NewsJson news = ask(readId);
-            metered = news.metered();
+            News news = mirror.apply(readId);
+            metered = news.metered() || (metered && !news.waited());
             if (news.newer()) {
                 announced = true;
                 return;
@@ -126,17 +142,10 @@ final class FollowPause {
         }
     }
 
-    private NewsJson ask(String readId) {
-        try {
-            return mirror.apply(readId);
-        } catch (CtlFailure e) {
-            return new NewsJson(false, false, metered);
-        }
-    }
-
     private void backOff() throws InterruptedException {
-        sleeper.sleep(jitter(retryMillis));
-        retryMillis = Math.min(2 * retryMillis, metered ? METERED_MILLIS : USUAL_MILLIS);
+        sleeper.sleep(jitter(isNewsExpected() ? FIRST_RETRY_MILLIS : retryMillis));
+        retryMillis = Math.min(
+                2 * (isNewsExpected() ? FIRST_RETRY_MILLIS : retryMillis), metered ? METERED_MILLIS : USUAL_MILLIS);
     }
 
     /** A fixed rhythm would let a directory recognise this reader. */

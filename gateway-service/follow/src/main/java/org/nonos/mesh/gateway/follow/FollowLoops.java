@@ -1,0 +1,109 @@
+package org.nonos.mesh.gateway.follow;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.zone.follow.FollowPause;
+
+/** The two threads of a follow. One watches the label while the other switches, so a newer version can end a fetch that hangs. */
+final class FollowLoops {
+
+    /** An unlisted follow lets gossip spread first, so that its reaction does not show which node had the manifest when. */
+    static final long MAX_HIDDEN_REACTION_MILLIS = 6 * Intervals.SECOND;
+
+    private static final int MAX_REMEMBERED_MANIFESTS = 64;
+
+    private final FollowParts parts;
+    private final ZoneContext context;
+    private final Rollout rollout;
+    private final FollowPause pause;
+    private final Sleep watcher;
+    private final Sleep switcher;
+    private final Map<String, Boolean> heard = new BoundedMap<>(MAX_REMEMBERED_MANIFESTS);
+    private final AtomicBoolean reacting = new AtomicBoolean();
+    private Optional<LabelSource.Sighting> last = Optional.empty();
+
+    FollowLoops(FollowParts parts, Rollout rollout) {
+        this.parts = parts;
+        this.context = parts.context();
+        this.rollout = rollout;
+        this.watcher = new Sleep(context.executor());
+        this.switcher = new Sleep(context.executor());
+        this.pause = new FollowPause(
+                null,
+                rollout.state().spec().live(),
+                _ -> awaitNews(),
+                context.steadyClock(),
+                watcher::forMillis,
+                context.random());
+    }
+
+    Rollout rollout() {
+        return rollout;
+    }
+
+    void start() {
+        repeat(this::watch);
+        repeat(() -> switcher.forMillis(rollout.advance()));
+    }
+
+    /** An unexpected exception reaches the executor's log, and the loop begins again a minute later. */
+    private void repeat(Runnable round) {
+        context.executor().execute(() -> {
+            try {
+                while (!rollout.isClosed()) {
+                    round.run();
+                }
+            } finally {
+                if (!rollout.isClosed()) {
+                    context.executor().afterMillis(Intervals.MINUTE, () -> repeat(round));
+                }
+            }
+        });
+    }
+
+    void wake() {
+        watcher.wake();
+        switcher.wake();
+    }
+
+    /** A manifest is only a reason to watch the label. The label alone decides what runs. */
+    synchronized void heardOf(String series, String capsuleId) {
+        FollowState state = rollout.state();
+        if (state.releases().anyMatch(it -> it.details().series().equals(series))
+                && heard.put(capsuleId, true) == null
+                && !reacting.getAndSet(true)) {
+            context.executor()
+                    .afterMillis(state.spec().terms().listed() ? 0 : context.jitter(MAX_HIDDEN_REACTION_MILLIS), () -> {
+                        reacting.set(false);
+                        pause.expectNews();
+                        watcher.wake();
+                    });
+        }
+    }
+
+    /** Reads the label once, and returns when the next lookup is due. */
+    void watch() {
+        try {
+            last = Optional.of(rollout.lookUp(pause.expectsNoNews()));
+        } catch (ZoneFailure _) {
+            last = Optional.empty();
+        }
+        switcher.wake();
+        try {
+            pause.await(last.map(it -> new FollowPause.Round("", it.version().toString(), it.confirmed())));
+        } catch (InterruptedException _) {
+            throw ZoneFailure.interrupted();
+        }
+    }
+
+    private FollowPause.News awaitNews() {
+        Optional<Boolean> newer =
+                last.filter(_ -> !rollout.isClosed()).flatMap(it -> it.news().get());
+        return new FollowPause.News(newer.orElse(false), newer.isPresent(), parts.metered());
+    }
+}

@@ -1,0 +1,42 @@
+package org.nonos.mesh.gateway.follow;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.nonos.mesh.zone.ZoneLink;
+import org.nonos.mesh.zone.follow.FollowDelay;
+import org.nonos.mesh.zone.follow.LabelName;
+
+/**
+ * What the operator has asked of one follow. Nothing in it comes from the publisher.
+ *
+ * @param link the zone's link; it is empty if the node knows the zone by its name
+ */
+public record FollowSpec(
+        LabelName name, Optional<ZoneLink> link, Terms terms, FollowDelay delay, String probePath, boolean live) {
+
+    /**
+     * The conditions under which a version runs. When they change, the running version is checked again.
+     *
+     * @param serves true for {@code start}, and false for {@code seed}
+     * @param listed whether versions are fetched and offered in public
+     */
+    public record Terms(boolean serves, boolean atNode, boolean listed, List<String> allowed, List<String> required) {}
+
+    public String action() {
+        return terms.serves() ? "start" : "seed";
+    }
+
+    /** Returns the words from which {@link FollowSyntax#entry} makes the same follow. They include the link. */
+    List<String> secretWords() {
+        List<String> words = new ArrayList<>(List.of(action(), name.text(), "delay=" + delay.text()));
+        link.ifPresent(it -> words.add("link=" + it.secretText()));
+        terms.allowed().forEach(it -> words.add("allow=" + it));
+        terms.required().forEach(it -> words.add("require=" + it));
+        words.addAll(terms.serves() ? List.of("probe=" + probePath) : List.of());
+        words.addAll(terms.atNode() ? List.of("public") : List.of());
+        words.addAll(terms.listed() ? List.of("listed") : List.of());
+        words.addAll(live ? List.of("live") : List.of());
+        return words;
+    }
+}

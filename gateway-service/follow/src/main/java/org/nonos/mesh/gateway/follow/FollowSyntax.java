@@ -1,0 +1,176 @@
+package org.nonos.mesh.gateway.follow;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.nonos.mesh.proof.attached.ProofName;
+import org.nonos.mesh.proof.attached.ProofRequirement;
+import org.nonos.mesh.protocol.text.TypedText;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.ZoneLink;
+import org.nonos.mesh.zone.follow.FollowDelay;
+import org.nonos.mesh.zone.follow.LabelName;
+
+/**
+ * Reads follows as the operator writes them: {@code start stable.shop link=LINK delay=1m..10m}. A mistake is an {@link
+ * IllegalArgumentException} whose message never repeats a value, because a link may stand in the wrong place.
+ */
+public final class FollowSyntax {
+
+    /** A comma belongs to a value in {@code @1,2}, in {@code clock,random} and between the names of proofs. */
+    private static final Pattern SEPARATOR =
+            Pattern.compile("(?i)[;\\r\\n]|,(?!\\d|(?:clock|random)\\b|(?:groth16|risc0|sp1):)");
+
+    private static final Pattern PATH = Pattern.compile("/(?:[\\w.~!$&'()*+,;=:@/?-]|%\\p{XDigit}{2}){0,255}");
+    private static final Set<String> FLAGS = Set.of("public", "listed", "live");
+    private static final Set<String> SINGLE = Set.of("link", "link-file", "delay", "probe");
+    private static final Set<String> REPEATABLE = Set.of("allow", "require");
+    private static final int MAX_WORD_CHARS = 16_384;
+
+    private final Map<String, List<String>> options = new HashMap<>();
+
+    private FollowSyntax() {}
+
+    /**
+     * Reads the list in the settings, which may have been split at every comma.
+     *
+     * @param files returns the text of the file that a {@code link-file} names
+     */
+    public static List<FollowSpec> list(List<String> items, UnaryOperator<String> files) {
+        List<FollowSpec> specs = new ArrayList<>();
+        for (String line : SEPARATOR
+                .splitAsStream(String.join(",", items))
+                .map(TypedText::line)
+                .filter(it -> !it.isBlank())
+                .toList()) {
+            List<String> words = List.of(line.strip().split("\\h+"));
+            try {
+                FollowSpec spec = read(words, files);
+                require(
+                        specs.size() < FollowTable.MAX_FOLLOWS,
+                        "a node has at most " + FollowTable.MAX_FOLLOWS + " follows");
+                require(
+                        specs.stream().noneMatch(it -> it.name().equals(spec.name())),
+                        "an earlier entry has the same name; remove one of the two");
+                require(
+                        !spec.terms().atNode()
+                                || specs.stream().noneMatch(it -> it.terms().atNode()),
+                        "only one entry can be public, because the node's address has one port 80");
+                specs.add(spec);
+            } catch (IllegalArgumentException e) {
+                String name = words.stream()
+                        .limit(2)
+                        .flatMap(it -> LabelName.parse(it).asOptional().stream())
+                        .map(it -> " (" + it.text() + ")")
+                        .findFirst()
+                        .orElse("");
+                throw new IllegalArgumentException("entry " + (specs.size() + 1) + name + ": " + e.getMessage(), e);
+            }
+        }
+        return List.copyOf(specs);
+    }
+
+    /** Reads one follow that does not come from the settings, and so may not name a file. */
+    public static FollowSpec entry(List<String> words) {
+        return read(words, _ -> {
+            throw new IllegalArgumentException("link-file is allowed only in the settings");
+        });
+    }
+
+    private static FollowSpec read(List<String> words, UnaryOperator<String> files) {
+        require(
+                words.size() >= 2 && words.getFirst().matches("(?i)start|seed"),
+                "it needs the action start or seed and then a name, as in \"start stable.shop\"");
+        LabelName name = valueOf(LabelName.parse(words.get(1)));
+        FollowSyntax syntax = new FollowSyntax();
+        words.stream().skip(2).forEach(syntax::add);
+        String probe = syntax.one("probe").orElse("/");
+        require(
+                PATH.matcher(probe).matches(),
+                "probe must be a path like /health of at most 256 characters, percent-encoded as in a URL");
+        return new FollowSpec(
+                name,
+                syntax.link(files),
+                syntax.terms(words.getFirst().equalsIgnoreCase("start")),
+                syntax.one("delay").map(it -> valueOf(FollowDelay.parse(it))).orElse(FollowDelay.NONE),
+                probe,
+                syntax.has("live"));
+    }
+
+    private void add(String word) {
+        require(word.length() <= MAX_WORD_CHARS, "an option has at most " + MAX_WORD_CHARS + " characters");
+        String[] parts = word.split("=", 2);
+        String key = parts[0].toLowerCase(Locale.ROOT).replaceFirst("^--", "");
+        String value = parts.length == 2 ? TypedText.line(parts[1]) : "";
+        if (FLAGS.contains(key)) {
+            require(parts.length == 1, key + " takes no value; write the word alone, or leave it out");
+        } else {
+            require(
+                    SINGLE.contains(key) || REPEATABLE.contains(key),
+                    (key.matches("[a-z_-]{1,16}") ? key : "one word")
+                            + " is not an option; use link=, link-file=, public, listed, allow=, require=, delay=, probe= or live");
+            require(!value.isBlank(), key + " is empty; write " + key + "=VALUE without spaces, or leave it out");
+        }
+        require(!has(key) || REPEATABLE.contains(key), key + " is given twice");
+        options.computeIfAbsent(key, _ -> new ArrayList<>()).add(value);
+    }
+
+    private Optional<ZoneLink> link(UnaryOperator<String> files) {
+        require(!has("link") || !has("link-file"), "give either link or link-file");
+        Optional<ZoneLink> link =
+                one("link").or(() -> one("link-file").map(files)).map(it -> valueOf(ZoneLink.parse(it)));
+        require(
+                link.map(ZoneLink::path).orElse("").isEmpty(),
+                "the link must lead to the whole zone; leave its path out");
+        return link;
+    }
+
+    private FollowSpec.Terms terms(boolean serves) {
+        for (String key : List.of("public", "allow", "probe")) {
+            require(serves || !has(key), key + " applies only to start, because a seed runs nothing");
+        }
+        List<String> allowed = all("allow").stream()
+                .flatMap(it -> Stream.of(it.toLowerCase(Locale.ROOT).split("[+,\\s]+")))
+                .distinct()
+                .sorted()
+                .toList();
+        require(Set.of("clock", "random").containsAll(allowed), "allow takes clock, random or clock,random");
+        List<String> required = valueOf(ProofRequirement.parse(all("require"))).anyOf().stream()
+                .map(ProofName::toString)
+                .toList();
+        return new FollowSpec.Terms(
+                serves, has("public"), !serves || has("public") || has("listed"), allowed, required);
+    }
+
+    private boolean has(String key) {
+        return options.containsKey(key);
+    }
+
+    private List<String> all(String key) {
+        return options.getOrDefault(key, List.of());
+    }
+
+    private Optional<String> one(String key) {
+        return all(key).stream().findFirst();
+    }
+
+    private static <T> T valueOf(Decoded<T> parsed) {
+        if (parsed instanceof Decoded.Refused<T> refused) {
+            throw new IllegalArgumentException(refused.detail());
+        }
+        return parsed.asOptional().orElseThrow();
+    }
+
+    private static void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+}

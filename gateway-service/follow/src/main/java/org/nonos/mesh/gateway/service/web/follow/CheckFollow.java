@@ -1,0 +1,20 @@
+package org.nonos.mesh.gateway.service.web.follow;
+
+import org.nonos.mesh.gateway.follow.FollowTable;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "reads the label now, and tries a failed version again")
+record CheckFollow(FollowTable follows) {
+
+    @PostMapping("/follows/{name}/check")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> checkFollow(@PathVariable String name) {
+        return ZoneCalls.run(() -> follows.check(FollowMapper.name(name)));
+    }
+}

@@ -1,0 +1,29 @@
+package org.nonos.mesh.gateway.service.web.follow;
+
+import org.nonos.mesh.admin.follow.FollowJson;
+import org.nonos.mesh.admin.follow.NewFollowJson;
+import org.nonos.mesh.gateway.follow.FollowStatus;
+import org.nonos.mesh.gateway.follow.FollowTable;
+import org.nonos.mesh.gateway.service.follow.FollowMetrics;
+import org.nonos.mesh.gateway.service.runtime.FollowedSites;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "begins a follow or replaces its options, and answers once the label has been read; 409 `conflict` if the settings declare it")
+record PutFollow(FollowTable follows, FollowedSites sites, FollowMetrics metrics) {
+
+    @PutMapping("/follows/{name}")
+    Mono<FollowJson> putFollow(@PathVariable String name, @RequestBody NewFollowJson body) {
+        return ZoneCalls.call(() -> {
+            FollowStatus status = follows.put(FollowMapper.spec(name, body));
+            metrics.refresh();
+            return FollowMapper.of(status, sites);
+        });
+    }
+}

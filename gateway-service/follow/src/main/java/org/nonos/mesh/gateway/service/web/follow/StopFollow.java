@@ -1,0 +1,25 @@
+package org.nonos.mesh.gateway.service.web.follow;
+
+import org.nonos.mesh.gateway.follow.FollowTable;
+import org.nonos.mesh.gateway.service.follow.FollowMetrics;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary = "ends a follow, stops its site and releases its versions; 409 `conflict` if the settings declare it")
+record StopFollow(FollowTable follows, FollowMetrics metrics) {
+
+    @DeleteMapping("/follows/{name}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> stopFollow(@PathVariable String name) {
+        return ZoneCalls.run(() -> {
+            follows.remove(FollowMapper.name(name));
+            metrics.refresh();
+        });
+    }
+}

@@ -1,0 +1,132 @@
+package org.nonos.mesh.gateway.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.nonos.mesh.gateway.service.zone.disk.FileTables;
+import org.nonos.mesh.gateway.zone.InlineExecutor;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.simulation.VirtualTime;
+import org.nonos.mesh.zone.ZoneVersion;
+
+/** Runs the loop that watches a label in virtual time, and counts what it asks of the network. */
+class FollowLoopsTest {
+
+    private static final long MIRROR_WAIT_MILLIS = 25 * Intervals.SECOND;
+
+    private final VirtualTime time = new VirtualTime();
+    private final List<Long> lookups = new ArrayList<>();
+    private long changeAtMillis = Long.MAX_VALUE;
+    private int fullLookups;
+    private int waits;
+    private FollowLoops loops;
+
+    @TempDir
+    Path folder;
+
+    private void followUntilQuiet(String action) {
+        ZoneContext context = new ZoneContext(
+                new IdentityKey(new byte[IdentityKey.SEED_BYTES]),
+                new Realm("loops"),
+                time::nowMillis,
+                time::nowMillis,
+                new Random(1),
+                new InlineExecutor(time),
+                _ -> {});
+        FollowSpec spec = FollowSyntax.entry(List.of(action, "stable.shop"));
+        loops = new FollowTable(
+                        context,
+                        (_, recheck) -> lookUp(recheck),
+                        new FakeHost(),
+                        new FileTables(folder, new byte[32], new SecureRandom()),
+                        List.of(spec),
+                        false)
+                .require(spec.name());
+        loops.watch();
+        loops.rollout().advance();
+        time.passMillis(Intervals.DAY);
+        lookups.clear();
+        fullLookups = 0;
+        waits = 0;
+    }
+
+    private LabelSource.Sighting lookUp(boolean recheck) {
+        lookups.add(time.nowMillis());
+        fullLookups += recheck ? 0 : 1;
+        int revision = revision();
+        return new LabelSource.Sighting(
+                Hashes.sha256(),
+                new ZoneVersion(1, revision),
+                Long.MAX_VALUE,
+                Optional.of(Hashes.sha256(new byte[revision])),
+                true,
+                () -> {
+                    waits++;
+                    time.passMillis(
+                            revision == 1
+                                    ? Math.clamp(changeAtMillis - time.nowMillis(), 0, MIRROR_WAIT_MILLIS)
+                                    : MIRROR_WAIT_MILLIS);
+                    return Optional.of(revision() > revision);
+                });
+    }
+
+    private int revision() {
+        return time.nowMillis() < changeAtMillis ? 1 : 2;
+    }
+
+    private void watchFor(long millis) {
+        long endMillis = time.nowMillis() + millis;
+        while (time.nowMillis() < endMillis) {
+            loops.watch();
+        }
+    }
+
+    @Test
+    void aQuietFollowOnlyRechecksAndIgnoresOtherManifests() {
+        followUntilQuiet("seed");
+        loops.heardOf("stranger/site", "a");
+        loops.heardOf("publisher/other", "b");
+        watchFor(4 * Intervals.HOUR);
+
+        assertThat(lookups).hasSizeBetween(9, 15);
+        assertThat(fullLookups + waits).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"seed, 0, 1", "start, 3000, 6000"})
+    void aManifestWakesAQuietFollowWhichThenWaitsForTheLabel(String action, long minMillis, long maxMillis) {
+        followUntilQuiet(action);
+        long heardAtMillis = time.nowMillis() + Intervals.MINUTE;
+        changeAtMillis = heardAtMillis + 20 * Intervals.SECOND;
+        time.afterMillis(Intervals.MINUTE, () -> loops.heardOf("publisher/site", "a"));
+        watchFor(2 * Intervals.MINUTE);
+
+        assertThat(lookups.get(1) - heardAtMillis).isBetween(minMillis, maxMillis);
+        assertThat(lookups.get(2)).isEqualTo(changeAtMillis);
+    }
+
+    @Test
+    void aRepeatedManifestWithoutANewLabelCostsOneMinuteOfWaiting() {
+        followUntilQuiet("seed");
+        for (int minute = 1; minute < 30; minute++) {
+            time.afterMillis(minute * Intervals.MINUTE, () -> loops.heardOf("publisher/site", "a"));
+        }
+        watchFor(Intervals.HOUR);
+
+        assertThat(waits).isEqualTo(3);
+        assertThat(fullLookups).isZero();
+    }
+}

@@ -1,0 +1,87 @@
+package org.nonos.mesh.gateway.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.zone.RootKey;
+import org.nonos.mesh.zone.ZoneLink;
+import org.nonos.mesh.zone.follow.FollowDelay;
+
+class FollowSyntaxTest {
+
+    private static final ZoneLink LINK =
+            ZoneLink.to(RootKey.generate(new Random(1)).address());
+    private static final String PROOF = "groth16:" + "ab".repeat(32) + "@1,2";
+
+    /** The framework splits a setting at every comma. */
+    private static List<FollowSpec> read(String setting) {
+        return FollowSyntax.list(
+                List.of(setting.replace("LINK", LINK.secretText()).split("\\s*,\\s*")),
+                _ -> LINK.secretText() + "\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {", ", ";", "\n", " ;\r\n\r\n"})
+    void entriesKeepTheCommasOfTheirValues(String separator) {
+        List<FollowSpec> specs = read("Start Stable.Shop link=LINK allow=random,clock require=" + PROOF
+                + " delay=1m..1h" + separator + "seed canary.shop link-file=shop live" + separator);
+
+        assertThat(specs).hasSize(2).allSatisfy(spec -> {
+            assertThat(spec.link()).contains(LINK);
+            assertThat(spec.toString()).doesNotContain(LINK.address().secretText());
+            assertThat(FollowSyntax.entry(spec.secretWords())).isEqualTo(spec);
+        });
+        assertThat(specs.getFirst().terms())
+                .isEqualTo(new FollowSpec.Terms(true, false, false, List.of("clock", "random"), List.of(PROOF)));
+        assertThat(specs.getFirst().delay()).isEqualTo(new FollowDelay(60_000, 3_600_000));
+        assertThat(specs.getLast().terms().listed()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        strat a.b                       | (a.b): it needs the action
+        LINK                            | it needs the action
+        start LINK                      | LABEL.ZONE
+        start a.b LINK                  | one word is not an option
+        start a.b exec=reboot           | exec is not an option
+        start a.b link=LINK/path        | whole zone
+        start a.b link=mesh:abc         | (a.b)
+        start a.b link=LINK link-file=x | either
+        start a.b require=              | require is empty
+        start a.b require=LINK          | (a.b)
+        start a.b delay=10              | a delay is
+        start a.b delay=2m..1m          | shorter time first
+        start a.b delay=1m delay=2m     | twice
+        start a.b listed=false          | takes no value
+        start a.b allow=network         | allow takes
+        start a.b probe=health          | probe must be
+        start a.b public                | only one entry
+        seed a.b allow=clock            | only to start
+        seed first.b                    | same name
+        """)
+    void aMistakeNamesItsEntryAndNoLink(String entry, String cause) {
+        assertThatThrownBy(() -> read("start first.b public, " + entry))
+                .hasMessageStartingWith("entry 2")
+                .hasMessageContaining(cause)
+                .hasMessageNotContaining(LINK.address().secretText().substring(0, 20));
+    }
+
+    @Test
+    void theListHasALimit() {
+        String full = IntStream.range(0, FollowTable.MAX_FOLLOWS)
+                .mapToObj(it -> "seed a.b" + it)
+                .collect(Collectors.joining(";"));
+
+        assertThat(read("")).isEmpty();
+        assertThat(read(full)).hasSize(FollowTable.MAX_FOLLOWS);
+        assertThatThrownBy(() -> read(full + ";seed a.b")).hasMessageContaining("at most");
+    }
+}

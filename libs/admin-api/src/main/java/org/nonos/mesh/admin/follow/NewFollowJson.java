@@ -1,0 +1,34 @@
+package org.nonos.mesh.admin.follow;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request to follow a label. Only the action is required.
+ *
+ * @param action {@code start} serves each version, and {@code seed} holds and offers it
+ * @param link the zone's link, if the node has no name for the zone
+ * @param atNode whether the site is served at the node's own address instead of a hidden one
+ * @param listed whether a hidden site fetches in public, which reveals its host
+ * @param allow the permissions that a version may ask for, such as {@code clock,random}
+ * @param require the keys or programs of which one must prove each version
+ * @param delay a time like {@code 10m}, or a range like {@code 1m..10m}
+ * @param probe the path that a version must answer before it is served
+ * @param live whether the node waits at a mirror even while the zone is quiet
+ */
+public record NewFollowJson(
+        @Nullable String action,
+        @Nullable String link,
+        @Nullable Boolean atNode,
+        @Nullable Boolean listed,
+        @Nullable String allow,
+        @Nullable List<String> require,
+        @Nullable String delay,
+        @Nullable String probe,
+        @Nullable Boolean live) {
+
+    @Override
+    public String toString() {
+        return "NewFollowJson[" + action + "]";
+    }
+}

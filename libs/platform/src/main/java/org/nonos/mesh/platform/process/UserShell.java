@@ -1,0 +1,16 @@
+package org.nonos.mesh.platform.process;
+
+import org.nonos.mesh.platform.OperatingSystem;
+
+/** Runs a command line that the local user has written. */
+public final class UserShell {
+
+    private UserShell() {}
+
+    /** Returns a process that gives the line to {@code /bin/sh}, or on Windows to {@code cmd.exe}. */
+    public static ProcessBuilder command(String line) {
+        return OperatingSystem.isWindows()
+                ? new ProcessBuilder(OperatingSystem.windowsFile("cmd.exe"), "/d", "/s", "/c", "\"" + line + "\"")
+                : new ProcessBuilder("/bin/sh", "-c", line);
+    }
+}

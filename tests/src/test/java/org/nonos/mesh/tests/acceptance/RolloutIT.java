@@ -1,0 +1,273 @@
+package org.nonos.mesh.tests.acceptance;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.follow.FollowApi;
+import org.nonos.mesh.admin.follow.FollowJson;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.zone.ZoneApi;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.proof.attached.TrapdoorKey;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.zone.ZoneLink;
+
+/** Node 1 publishes and visits, node 2 declares a hidden site in its settings, and node 3 follows by command. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RolloutIT {
+
+    private static final TrapdoorKey KEY = TrapdoorKey.fromSeed(1);
+    private static final String SHOP = "stable.shop";
+
+    @TempDir
+    Path work;
+
+    private TestMesh mesh;
+    private TestNode publisher;
+    private TestNode declared;
+    private TestNode commanded;
+
+    @BeforeAll
+    void start() throws IOException {
+        mesh = TestMesh.of(3).start();
+        publisher = mesh.node(1);
+        declared = mesh.node(2);
+        commanded = mesh.node(3);
+    }
+
+    @BeforeEach
+    void awaitLinks() {
+        mesh.awaitLinked();
+    }
+
+    @AfterAll
+    void stop() {
+        mesh.close();
+    }
+
+    @Test
+    void visitorsSeeOnlyGoodVersionsAndNoError() throws Exception {
+        String first = publishSite("one", true, true);
+        String link = linkOf("shop");
+        String setting =
+                "--mesh.gateway.follows=start " + SHOP + " link=" + link + " probe=/health require=" + KEY.name();
+        declared.restart(setting);
+        commanded.mesh("name", "add", "shop", link).done();
+        String open = commanded
+                .mesh("capsule", "start", SHOP, "--follow", "--public", "--probe", "/health", "--require", KEY.name())
+                .done()
+                .strip();
+        awaitBoth("current", first, first);
+        String hidden = "http://" + follow(declared, SHOP).address() + "/";
+
+        try (Visits atNode = new Visits(open);
+                Visits anonymous = new Visits(hidden)) {
+            String second = publishSite("two", true, true);
+            awaitBoth("current", second, second);
+            atNode.awaitPages("one", "two");
+            anonymous.awaitPages("one", "two");
+            awaitBoth("failed", publishSite("broken", false, true), second);
+            assertReported("404", link);
+            awaitBoth("failed", publishSite("unproved", true, false), second);
+            assertReported("carries no proof", link);
+
+            assertThat(declared.client().send(CapsuleApi.show(first)).pinned()).isTrue();
+            publisher.mesh("zone", "set", "shop", "stable", first).done();
+            awaitBoth("current", first, first);
+            atNode.awaitPages("one", "two", "one");
+            anonymous.awaitPages("one", "two", "one");
+        }
+        assertThat(declared.client().send(CapsuleApi.show(first)).holders())
+                .contains(addressOf(commanded))
+                .doesNotContain(addressOf(declared));
+        assertThat(declared.mesh("capsule", "stop", SHOP).refused()).contains("mesh.gateway.follows");
+        assertThat(commanded.mesh("capsule", "stop", first).refused()).contains(SHOP);
+        commanded.mesh("capsule", "stop", SHOP).done();
+        assertThat(commanded.mesh("capsule", "ps").done()).doesNotContain(SHOP, first);
+        assertThat(metrics(commanded)).doesNotContain(SHOP);
+
+        declared.restart(setting);
+        assertThat("http://" + follow(declared, SHOP).address() + "/").isEqualTo(hidden);
+    }
+
+    @Test
+    void aSeedAndAFolderFollowALabel() throws IOException {
+        publishFolder("build-1", "1");
+        commanded.mesh("name", "add", "tool", linkOf("tool")).done();
+        assertThat(commanded.mesh("seed", "stabel.tool", "--follow").refused()).contains("no such label");
+        assertThat(commanded
+                        .mesh("capsule", "publish", work, "--as", "stable.tool")
+                        .refused())
+                .contains("does not own");
+        commanded.mesh("seed", "stable.tool", "--follow").done();
+        String hook = "echo \"$MESH_CAPSULE_VERSION\" $(ls \"$MESH_OUTPUT\") >> \"$MESH_OUTPUT.log\"";
+        followOnce("--exec", hook).done();
+        followOnce("--exec", hook).done();
+
+        String second = publishFolder("build-2", "2; $(exit 1)");
+        awaitState(commanded, "stable.tool", "current", second, second);
+        assertThat(commanded.client().send(CapsuleApi.show(second)).name()).startsWith("build-1");
+        assertThat(followOnce("--exec", hook, "--require", KEY.name()).status()).isEqualTo(ExitCode.UNPROVEN);
+        assertThat(work.resolve("copy/build-1")).exists();
+        assertThat(followOnce("--exec", "exit 3", "--delay", "10ms").refused()).contains("waiting", "status 3");
+        followOnce("--exec", hook).done();
+        assertThat(work.resolve("copy.log")).hasContent("1 build-1\n2; $(exit 1) build-2");
+
+        commanded.mesh("seed", "stable.tool", "--stop").done();
+        assertThat(commanded.client().send(CapsuleApi.show(second)).held()).isFalse();
+
+        publish(Files.writeString(work.resolve("tool.bin"), "one file"), "--as", "stable.tool");
+        followOnce().done();
+        assertThat(work.resolve("copy/tool.bin")).hasContent("one file");
+    }
+
+    private Typed followOnce(Object... options) {
+        return commanded.mesh(Stream.concat(
+                        Stream.of("follow", "stable.tool", "--once", "-o", work.resolve("copy")), Stream.of(options))
+                .toArray());
+    }
+
+    private void assertReported(String cause, String link) throws IOException {
+        String secret =
+                ZoneLink.parse(link).asOptional().orElseThrow().address().secretText();
+        assertThat(declared.mesh("capsule", "ps").done()).contains(SHOP, "failed", "(two)", cause);
+        assertThat(declared.mesh("capsule", "ps", "--json").done())
+                .contains("\"items\"", "\"follows\"", cause)
+                .doesNotContain(secret);
+        assertThat(declared.mesh("status", "--json").out())
+                .contains("GATEWAY-FOLLOW-FAILED", cause)
+                .doesNotContain(secret);
+        assertThat(declared.mesh("config", "show").done())
+                .contains("mesh.gateway.follows")
+                .doesNotContain(secret);
+        assertThat(metrics(declared))
+                .containsPattern("mesh_gateway_follow_failed\\{.*stable.shop.*} 1")
+                .contains("mesh_gateway_follow_confirmed_age_seconds{", "mesh_gateway_follow_switches_total{")
+                .doesNotContain(secret);
+    }
+
+    private static String metrics(TestNode node) throws IOException {
+        return new SiteVisitor(node)
+                .curl(
+                        "--fail",
+                        URI.create(String.valueOf(node.client().loginUrl())).resolve("/actuator/prometheus"));
+    }
+
+    private String publishFolder(String name, String version) throws IOException {
+        Path folder = Files.createDirectory(work.resolve(name));
+        Files.writeString(folder.resolve(name), version);
+        return publish(folder, "--as", "stable.tool", "--version-label", version);
+    }
+
+    private String publishSite(String text, boolean healthy, boolean proved) throws IOException {
+        Path site = work.resolve("site.zip");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(site))) {
+            for (String name : List.of("index.html", healthy ? "health" : "other")) {
+                zip.putNextEntry(new ZipEntry(name));
+                zip.write(text.getBytes(UTF_8));
+            }
+        }
+        List<Object> words = new ArrayList<>(List.of(site, "--as", SHOP, "--version-label", text));
+        if (proved) {
+            Bytes32 hash = Hashes.sha256(Files.readAllBytes(site));
+            words.add("--proof=" + Files.writeString(work.resolve("proof"), KEY.proofJson(hash)));
+            words.add("--key=" + Files.writeString(work.resolve("key"), KEY.keyJson()));
+            words.add("--inputs=" + Files.writeString(work.resolve("inputs"), KEY.inputsJson(hash)));
+            words.add("--hash-inputs=1,2");
+        }
+        return publish(words.toArray());
+    }
+
+    private String publish(Object... words) {
+        return publisher
+                .mesh(Stream.concat(Stream.of("capsule", "publish"), Stream.of(words))
+                        .toArray())
+                .id();
+    }
+
+    private String linkOf(String zone) {
+        return publisher.client().send(ZoneApi.find(zone)).link();
+    }
+
+    private static String addressOf(TestNode node) {
+        return node.client().send(NodeApi.status()).onionAddress();
+    }
+
+    private static FollowJson follow(TestNode node, String name) {
+        return node.client().send(FollowApi.show(name));
+    }
+
+    private void awaitBoth(String state, String wanted, String running) {
+        awaitState(declared, SHOP, state, wanted, running);
+        awaitState(commanded, SHOP, state, wanted, running);
+    }
+
+    private static void awaitState(TestNode node, String name, String state, String wanted, String running) {
+        await().atMost(TestMesh.LIMIT).untilAsserted(() -> {
+            FollowJson follow = follow(node, name);
+            assertThat(follow)
+                    .as("%s", follow)
+                    .extracting("state", "wanted.capsuleId", "running.capsuleId")
+                    .containsExactly(state, wanted, running);
+        });
+    }
+
+    /** Requests a site over the mesh until it is closed, and notes each answer or error that differs from the one before. */
+    private final class Visits implements AutoCloseable {
+        private final List<String> pages = new CopyOnWriteArrayList<>();
+        private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        private final Future<?> visiting;
+
+        Visits(String url) {
+            pages.add(await(url + " is reachable").atMost(TestMesh.LIMIT).until(() -> visit(url), "one"::equals));
+            visiting = timer.scheduleWithFixedDelay(() -> note(visit(url)), 0, 50, TimeUnit.MILLISECONDS);
+        }
+
+        private String visit(String url) {
+            try {
+                return new SiteVisitor(publisher).curl("--fail", url);
+            } catch (IOException | AssertionError e) {
+                return e.toString();
+            }
+        }
+
+        private void note(String page) {
+            if (!page.equals(pages.getLast())) {
+                pages.add(page);
+            }
+        }
+
+        void awaitPages(String... expected) {
+            await().atMost(TestMesh.LIMIT).until(() -> pages.size() >= expected.length || visiting.isDone());
+            assertThat(pages).containsExactly(expected);
+        }
+
+        @Override
+        public void close() {
+            timer.close();
+        }
+    }
+}

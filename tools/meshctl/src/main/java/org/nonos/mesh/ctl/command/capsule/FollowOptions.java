@@ -1,0 +1,147 @@
+package org.nonos.mesh.ctl.command.capsule;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.follow.FollowApi;
+import org.nonos.mesh.admin.follow.FollowJson;
+import org.nonos.mesh.admin.follow.NewFollowJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.NodeRefusal;
+import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.option.TypedDelay;
+import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.follow.FollowDelay;
+import org.nonos.mesh.zone.follow.LabelName;
+import picocli.CommandLine.Option;
+
+/** The options with which {@code seed} and {@code capsule start} have the node follow a label. */
+public final class FollowOptions {
+
+    private static final long POLL_MILLIS = 200;
+
+    @Option(
+            names = "--follow",
+            description = "take LABEL.ZONE, and switch to each capsule that the label names, also after a restart")
+    boolean follow;
+
+    @Option(
+            names = "--delay",
+            paramLabel = "DELAY",
+            converter = TypedDelay.class,
+            description = "with --follow: " + TypedDelay.HELP)
+    @Nullable
+    FollowDelay delay;
+
+    @Option(
+            names = "--live",
+            description = "with --follow: hear of every change of the label at once; about 150 MB a day")
+    boolean live;
+
+    /** @throws CtlFailure if an option that needs {@code --follow} is given without it */
+    public boolean isGiven() {
+        if (!follow && (live || delay != null)) {
+            throw new CtlFailure(ExitCode.USAGE, "--delay and --live apply only with --follow");
+        }
+        return follow;
+    }
+
+    static LabelName name(String option, String typed) {
+        return switch (LabelName.parse(typed)) {
+            case Decoded.Ok<LabelName>(LabelName name) -> name;
+            case Decoded.Refused<LabelName> refused ->
+                throw new CtlFailure(ExitCode.USAGE, option + " needs a label: " + refused.detail());
+        };
+    }
+
+    /** Lists the node's follows. A node of an earlier release does not know the call, and has none. */
+    public static List<FollowJson> list(NodeClient client) {
+        try {
+            return client.send(FollowApi.list()).items();
+        } catch (NodeRefusal e) {
+            if (e.exitCode() == ExitCode.NOT_FOUND) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the node's follow of this name, if the text is such a name. */
+    public static Optional<FollowJson> find(NodeClient client, String typed) {
+        return LabelName.parse(typed)
+                .asOptional()
+                .flatMap(name -> list(client).stream()
+                        .filter(it -> it.name().equals(name.text()))
+                        .findFirst());
+    }
+
+    public Answer<FollowJson> seed(NodeClient client, String typed, RequireOption required) {
+        return begin(
+                client,
+                typed,
+                new NewFollowJson("seed", null, null, null, null, required.names(), delayText(), null, live));
+    }
+
+    Answer<FollowJson> start(
+            NodeClient client, CapsuleToRun capsule, boolean atNode, boolean listed, @Nullable String probe) {
+        return begin(
+                client,
+                capsule.capsule,
+                new NewFollowJson(
+                        "start",
+                        null,
+                        atNode,
+                        atNode || listed,
+                        capsule.allowed.isBlank() ? null : capsule.allowed,
+                        capsule.required.names(),
+                        delayText(),
+                        probe,
+                        live));
+    }
+
+    private @Nullable String delayText() {
+        return delay == null ? null : delay.text();
+    }
+
+    /** Returns once a version runs. */
+    private static Answer<FollowJson> begin(NodeClient client, String typed, NewFollowJson request) {
+        String name = name("--follow", typed).text();
+        find(client, name)
+                .filter(it -> !it.declared() && !it.action().equals(request.action()))
+                .ifPresent(other -> {
+                    throw new CtlFailure(
+                            ExitCode.FAILED,
+                            "this node already follows " + name + " with " + other.action()
+                                    + "; end that with mesh capsule stop " + name
+                                    + " first. To serve and seed it, use mesh capsule start --follow --listed");
+                });
+        Answer<FollowJson> answer = client.exchange(FollowApi.put(name, request));
+        System.err.println("the node follows " + name + " until mesh capsule stop " + name);
+        Polling polling = Polling.every(POLL_MILLIS);
+        while (answer.value().knownState() == FollowJson.State.FETCHING) {
+            polling.pause();
+            answer = client.exchange(FollowApi.show(name));
+        }
+        FollowJson result = answer.value();
+        if (result.problem() != null) {
+            throw new CtlFailure(
+                    exitCode(String.valueOf(result.problemCode())),
+                    PeerText.plain(result.problem()) + " The node keeps following, and takes the next good version.");
+        }
+        return answer;
+    }
+
+    private static int exitCode(String problemCode) {
+        return switch (problemCode) {
+            case ErrorCodes.PROOF_REQUIRED -> ExitCode.UNPROVEN;
+            case ErrorCodes.PROOF_UNAVAILABLE, ErrorCodes.CAPSULE_NOT_HELD, ErrorCodes.LINK_UNREACHABLE ->
+                ExitCode.TRY_LATER;
+            default -> ExitCode.FAILED;
+        };
+    }
+}

@@ -1,0 +1,21 @@
+package org.nonos.mesh.ctl.option;
+
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.follow.FollowDelay;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** An option's {@link FollowDelay}. */
+public final class TypedDelay implements ITypeConverter<FollowDelay> {
+
+    public static final String HELP =
+            "wait before taking each later version: a time like 10m, or a random time like 1m..10m";
+
+    @Override
+    public FollowDelay convert(String typed) {
+        return switch (FollowDelay.parse(typed)) {
+            case Decoded.Ok<FollowDelay>(FollowDelay delay) -> delay;
+            case Decoded.Refused<FollowDelay> refused -> throw new TypeConversionException(refused.detail());
+        };
+    }
+}
