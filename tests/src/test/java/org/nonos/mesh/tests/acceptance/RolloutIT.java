@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -30,6 +31,8 @@ import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.gateway.follow.FollowTable;
+import org.nonos.mesh.gateway.service.event.EventBus;
 import org.nonos.mesh.proof.attached.TrapdoorKey;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -130,6 +133,7 @@ class RolloutIT {
         String second = publishFolder("build-2", "2; $(exit 1)");
         awaitState(commanded, "stable.tool", "current", second, second);
         assertThat(commanded.client().send(CapsuleApi.show(second)).name()).startsWith("build-1");
+        assertAnnouncedAsFollowed(second);
         assertThat(followOnce("--exec", hook, "--require", KEY.name()).status()).isEqualTo(ExitCode.UNPROVEN);
         assertThat(work.resolve("copy/build-1")).exists();
         assertThat(followOnce("--exec", "exit 3", "--delay", "10ms").refused()).contains("waiting", "status 3");
@@ -142,6 +146,20 @@ class RolloutIT {
         publish(Files.writeString(work.resolve("tool.bin"), "one file"), "--as", "stable.tool");
         followOnce().done();
         assertThat(work.resolve("copy/tool.bin")).hasContent("one file");
+    }
+
+    /** A quiet follow wakes only if the state layer's event names a capsule as the follow does. */
+    private void assertAnnouncedAsFollowed(String id) {
+        InProcessNode node = (InProcessNode) commanded;
+        Map<String, String> announced = node.bean("gatewayEvents", EventBus.class)
+                .since(0)
+                .filter(it ->
+                        it.type().equals("capsule-announced") && it.attributes().containsValue(id))
+                .blockFirst(TestMesh.LIMIT)
+                .attributes();
+        assertThat(node.bean("gatewayFollows", FollowTable.class).statuses())
+                .map(it -> it.state().running().orElseThrow().details().series())
+                .contains(announced.get("publisher") + "/" + announced.get("name"));
     }
 
     private Typed followOnce(Object... options) {

@@ -23,6 +23,8 @@ import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneId;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.ZoneVersion;
+import org.nonos.mesh.zone.follow.FollowDelay;
+import org.nonos.mesh.zone.follow.LabelName;
 
 /** Links, names, keys and heads of zones. */
 final class ZoneTargets {
@@ -81,6 +83,17 @@ final class ZoneTargets {
                         .holding(Oracle.canonical(Contact::encode))
                         .within(PASTED)
                         .seededWith(CONTACT.encode()),
+                Target.<LabelName>of(
+                                "label-name", 256, bytes -> LabelName.parse(Samples.text(bytes)), "LabelName.parse")
+                        .within(PASTED)
+                        .seededWith(Samples.text("stable.shop")),
+                Target.<FollowDelay>of(
+                                "follow-delay",
+                                256,
+                                bytes -> FollowDelay.parse(Samples.text(bytes)),
+                                "FollowDelay.parse")
+                        .within(PASTED)
+                        .seededWith(Samples.text("90s..1h30m")),
                 Target.<Resolution>of(
                                 "zone-name",
                                 1_024,

@@ -80,8 +80,13 @@ final class FollowLoops {
             context.executor()
                     .afterMillis(state.spec().terms().listed() ? 0 : context.jitter(MAX_HIDDEN_REACTION_MILLIS), () -> {
                         reacting.set(false);
-                        pause.expectNews();
-                        watcher.wake();
+                        if (rollout.state()
+                                .wanted()
+                                .filter(it -> it.capsule().hex().equals(capsuleId))
+                                .isEmpty()) {
+                            pause.expectNews();
+                            watcher.wake();
+                        }
                     });
         }
     }

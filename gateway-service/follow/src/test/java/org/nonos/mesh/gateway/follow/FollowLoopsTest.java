@@ -127,6 +127,6 @@ class FollowLoopsTest {
         watchFor(Intervals.HOUR);
 
         assertThat(waits).isEqualTo(3);
-        assertThat(fullLookups).isZero();
+        assertThat(fullLookups).as("in case the mirror has missed the version").isEqualTo(2);
     }
 }

@@ -98,6 +98,7 @@ public final class FollowPause {
         if (round.isPresent() && !round.get().version().equals(version)) {
             version = round.get().version();
             changedAtMillis = clock.getAsLong();
+            expectedUntilMillis = Long.MIN_VALUE;
             retryMillis = FIRST_RETRY_MILLIS;
         } else if (announced && succeeded) {
             // A node that announces versions which no lookup finds must not keep this one busy.
@@ -139,6 +140,11 @@ public final class FollowPause {
                 return;
             }
             retryMillis = FIRST_RETRY_MILLIS;
+            if (isNewsExpected()) {
+                // This mirror may have missed the version, so the next round asks the others too.
+                succeeded = false;
+                return;
+            }
         }
     }
 
