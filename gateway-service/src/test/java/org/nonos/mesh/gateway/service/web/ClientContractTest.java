@@ -29,6 +29,10 @@ import org.nonos.mesh.admin.NoContent;
 import org.nonos.mesh.admin.Page;
 import org.nonos.mesh.admin.PagedList;
 import org.nonos.mesh.admin.Route;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.run.RunApi;
+import org.nonos.mesh.admin.run.RunOptions;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.type.filter.RegexPatternTypeFilter;
@@ -113,11 +117,28 @@ class ClientContractTest {
         List<Call<?>> calls = new ArrayList<>();
         for (var found : scan.findCandidateComponents(Call.class.getPackageName())) {
             for (Method factory : Class.forName(found.getBeanClassName()).getMethods()) {
-                if (Modifier.isStatic(factory.getModifiers())) {
+                if (Modifier.isStatic(factory.getModifiers())
+                        && !List.of(factory.getParameterTypes()).contains(Call.class)) {
                     Object made = factory.invoke(null, samples(factory));
                     calls.add(made instanceof PagedList<?> list ? list.page(1, "x") : (Call<?>) made);
                 }
             }
+        }
+        calls.addAll(callsWithProofs());
+        return calls;
+    }
+
+    /** These factories add a parameter to another call, so they are tried on the calls that they are documented for. */
+    private static List<Call<?>> callsWithProofs() {
+        List<Call<?>> calls = new ArrayList<>();
+        calls.add(CapsuleApi.withProof(CapsuleApi.publish(new byte[1], "x", "x"), new byte[1]));
+        for (Call<?> call : List.of(
+                CapsuleApi.show("x"),
+                CapsuleApi.content("x"),
+                CapsuleApi.fetch("x", FetchOptions.DEFAULT),
+                RunApi.start("x", new byte[1], RunOptions.DEFAULT),
+                RunApi.serve("x", "x", true))) {
+            calls.add(CapsuleApi.requiring(call, List.of("x")));
         }
         return calls;
     }
