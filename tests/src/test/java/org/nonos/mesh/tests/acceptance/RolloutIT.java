@@ -29,6 +29,7 @@ import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.follow.FollowApi;
 import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.gateway.follow.FollowTable;
@@ -143,7 +144,12 @@ class RolloutIT {
         commanded.mesh("seed", "stable.tool", "--stop").done();
         assertThat(commanded.client().send(CapsuleApi.show(second)).held()).isFalse();
 
+        String read = commanded
+                .client()
+                .send(ReadApi.follow("stable.tool", null, false))
+                .readId();
         publish(Files.writeString(work.resolve("tool.bin"), "one file"), "--as", "stable.tool");
+        await().until(() -> commanded.client().send(ReadApi.awaitNews(read)).newer());
         followOnce().done();
         assertThat(work.resolve("copy/tool.bin")).hasContent("one file");
     }

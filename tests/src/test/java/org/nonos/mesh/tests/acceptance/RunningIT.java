@@ -446,6 +446,33 @@ class RunningIT {
         awaitRunning(0);
     }
 
+    @Test
+    void aFollowedWebCapsuleGetsNoNewPermissionByItself() throws Exception {
+        Path web = Files.createDirectory(folder.resolve("followed"));
+        Files.write(web.resolve("main.wasm"), TestModules.compiled(Path.of("../examples/web/main.c")));
+        Files.writeString(web.resolve("capsule.json"), "{\"as\": \"web\"}");
+        String plain =
+                first.mesh("capsule", "publish", web, "--as", "stable.web").id();
+        String url = first.mesh("capsule", "start", "stable.web", "--follow", "--public")
+                .done();
+        try {
+            Files.writeString(web.resolve("capsule.json"), "{\"as\": \"web\", \"ask\": [\"clock\"]}");
+            String asking =
+                    first.mesh("capsule", "publish", web, "--as", "stable.web").id();
+            await().untilAsserted(() -> assertThat(first.mesh("capsule", "ps").done())
+                    .contains(plain, "asks for: clock")
+                    .doesNotContain(asking));
+            answers(url, "PATH_INFO");
+
+            first.mesh("capsule", "start", "stable.web", "--follow", "--public", "--allow", "clock")
+                    .done();
+            assertThat(first.mesh("capsule", "ps").done()).contains(asking).doesNotContain(plain);
+        } finally {
+            first.mesh("capsule", "stop", "stable.web").done();
+        }
+        awaitRunning(0);
+    }
+
     private static void survivesKills(String url) throws Exception {
         FutureTask<String> load = new FutureTask<>(() -> curl("-Z", "--parallel-max", "4", url + "load[1-200]"));
         Thread.startVirtualThread(load);

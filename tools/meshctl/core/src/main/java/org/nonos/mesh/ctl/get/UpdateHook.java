@@ -8,6 +8,7 @@ import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.platform.process.Processes;
 import org.nonos.mesh.platform.process.UserShell;
 
 /**
@@ -47,7 +48,7 @@ public record UpdateHook(String command, boolean quiet) {
                                 + "; the next round runs it again");
             }
         } finally {
-            process.destroy();
+            Processes.terminate(process);
         }
         folder.acknowledge();
     }

@@ -77,6 +77,7 @@ public final class NodeTraining {
                         "--mesh.realm=" + realm,
                         "--mesh.gateway.loopback=true",
                         "--mesh.gateway.beacon-enabled=false",
+                        "--mesh.gateway.follows=",
                         "--mesh.gateway.link-port=0",
                         "--mesh.gateway.admin-port=0",
                         "--mesh.gateway.socks-port=0"),

@@ -49,6 +49,8 @@ record TemporarySettings(List<String> lines, List<String> arguments, boolean loo
                 "--mesh.gateway.socks-port=0",
                 "--mesh.gateway.port-mapping=false",
                 "--mesh.gateway.pinnable=false",
+                // The environment may declare follows, which a stranger's mesh must not see.
+                "--mesh.gateway.follows=",
                 "--mesh.discovery.capabilities=gossip,guest",
                 "--mesh.discovery.target-links=" + ZoneLink.MAX_CONTACTS,
                 "--" + DialPolicy.SETTING + "=always"));

@@ -26,6 +26,13 @@ class TemporarySettingsTest {
     Path data;
 
     @Test
+    void declaredFollowsStayOutOfOtherMeshes() {
+        assertThat(TemporarySettings.of(FolderSettings.of(data), Optional.empty(), false)
+                        .arguments())
+                .contains("--mesh.gateway.follows=");
+    }
+
+    @Test
     void onlyWhatFindsTheMeshIsInherited() throws IOException {
         Files.write(
                 data.resolve("mesh.properties"),
