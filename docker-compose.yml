@@ -64,6 +64,8 @@ services:
       MESH_GATEWAY_RUNTIMESOCKET: /run/nonos-mesh-runtime/socket
       MESH_GATEWAY_ADVERTISEDENDPOINTS: ${MESH_ADVERTISED:-}
       MESH_GATEWAY_ZONES_OPENQUOTABYTES: ${MESH_MIRROR_QUOTA:-0}
+      # The node follows these labels (docs/rollouts.md).
+      MESH_GATEWAY_FOLLOWS: ${MESH_FOLLOWS:-}
       # Listens only if there is a URL, and is not published: Caddy forwards to it.
       MESH_GATEWAY_WEB_URL: ${MESH_WEB_URL:-}
       MESH_GATEWAY_WEB_CONTACT: ${MESH_WEB_CONTACT:-}

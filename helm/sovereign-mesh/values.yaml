@@ -39,6 +39,14 @@ mirror:
   # What each node stores of strangers' encrypted zones, such as 20Gi; 0: nothing. New volumes are larger by as much.
   quota: 0
 
+# Every node follows these labels, and switches when their publisher points them at a new capsule (docs/rollouts.md).
+follows:
+  # This Secret holds each zone's link under the zone's name, such as "shop". Only the gateway's container sees it.
+  existingSecret: ""
+  # An entry needs a name and an action, as in {name: stable.shop, action: start}. Its options are require, delay and live.
+  # The action "start" also takes public, listed, allow and probe.
+  entries: []
+
 # Further settings for all six services, as environment variables (docs/deploy.md says how they are named). A service
 # refuses a setting that it does not know, so what only one layer knows goes to services.<layer>.config.
 config: {}

@@ -63,6 +63,38 @@ state: 8645
 {{- join "," (prepend .Values.discovery.unicastTargets $own) -}}
 {{- end -}}
 
+{{/* Writes one entry as mesh.gateway.follows expects it. The link stays in the mounted Secret. */}}
+{{- define "mesh.follow" -}}
+{{ .action }} {{ .name }} link-file=/run/secrets/follows/{{ splitList "." .name | last }}
+{{- range $flag := list "public" "listed" "live" }}{{ if get $ $flag }} {{ $flag }}{{ end }}{{ end }}
+{{- with .allow }} allow={{ join "+" . }}{{ end }}
+{{- range .require }} require={{ . }}{{ end }}
+{{- with .delay }} delay={{ . }}{{ end }}
+{{- with .probe }} probe={{ . }}{{ end }}
+{{- end -}}
+
+{{/* The node would refuse these mistakes too, but only after an upgrade has stopped a working pod. */}}
+{{- define "mesh.follows" -}}
+{{- $names := dict -}}
+{{- $public := "" -}}
+{{- $entries := list -}}
+{{- range $index, $entry := . -}}
+{{- $where := printf "follows.entries[%d] (%s)" $index .name -}}
+{{- if hasKey $names .name -}}
+{{- fail (printf "%s repeats an earlier name; a node follows each label once" $where) -}}
+{{- else if and (eq .action "seed") (or .public .allow .probe) -}}
+{{- fail (printf "%s only seeds; public, allow and probe need the action start" $where) -}}
+{{- else if and .public $public -}}
+{{- fail (printf "%s cannot be public, because %s already has the node's own address" $where $public) -}}
+{{- else if .public -}}
+{{- $public = .name -}}
+{{- end -}}
+{{- $_ := set $names .name true -}}
+{{- $entries = append $entries (include "mesh.follow" $entry) -}}
+{{- end -}}
+{{- join "; " $entries -}}
+{{- end -}}
+
 {{/* Environment of one service, as a map: the operator's settings win over the chart's. */}}
 {{- define "mesh.settings" -}}
 {{- $settings := dict
@@ -97,6 +129,9 @@ state: 8645
 {{- $_ := set $settings "MESH_GATEWAY_RUNTIMESOCKET" "/run/nonos-mesh-runtime/socket" -}}
 {{- with include "mesh.mirrorBytes" .root | int64 -}}
 {{- $_ := set $settings "MESH_GATEWAY_ZONES_OPENQUOTABYTES" (toString .) -}}
+{{- end -}}
+{{- with (.root.Values.follows).entries -}}
+{{- $_ := set $settings "MESH_GATEWAY_FOLLOWS" (include "mesh.follows" .) -}}
 {{- end -}}
 {{- if (.root.Values.web).host -}}
 {{- /* Only the first pod finds a URL under its name. */ -}}

@@ -133,6 +133,11 @@ spec:
             - name: passphrase
               mountPath: /run/secrets/nonos-mesh
               readOnly: true
+            {{- if ($root.Values.follows).entries }}
+            - name: follows
+              mountPath: /run/secrets/follows
+              readOnly: true
+            {{- end }}
             {{- end }}
         {{- end }}
         - name: runtime
@@ -165,6 +170,12 @@ spec:
             items:
               - key: {{ .key }}
                 path: passphrase
+        {{- end }}
+        {{- if (.Values.follows).entries }}
+        - name: follows
+          secret:
+            secretName: {{ required "follows.existingSecret must name a Secret that holds each zone's link under the zone's name" .Values.follows.existingSecret | quote }}
+            defaultMode: 0440
         {{- end }}
         {{- if not .Values.persistence.enabled }}
         - name: data

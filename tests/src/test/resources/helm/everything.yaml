@@ -16,6 +16,9 @@ identity:
     key: phrase
 discovery:
   unicastTargets: ["mesh.example.org:40512", "[2001:db8::7]:40512"]
+follows:
+  existingSecret: links
+  entries: [{name: stable.shop, action: start}]
 config:
   MESH_REALM: loud
 services:

@@ -93,6 +93,15 @@ class ComposeFileTest {
     }
 
     @Test
+    void onlyTheGatewayGetsTheListOfFollows() {
+        for (String name : DockerHere.SERVICES) {
+            assertThat(map(service(name).get("environment")).get("MESH_GATEWAY_FOLLOWS"))
+                    .as(name)
+                    .isEqualTo(name.equals("gateway") ? "${MESH_FOLLOWS:-}" : null);
+        }
+    }
+
+    @Test
     void everySettingFromOutsideIsDocumented() throws IOException {
         String deploy = Files.readString(DockerHere.REPOSITORY.resolve("docs/deploy.md"));
         TreeSet<String> settings = new TreeSet<>();
