@@ -191,3 +191,19 @@ groups:
         annotations:
           summary: "The web mirror of node {{ $labels.node }} keeps turning requests away."
           remedy: "Check that the proxy sends X-Forwarded-For. Unless it is a flood, raise mesh.gateway.web.max-connections or requests-per-second."
+
+      - alert: MeshRolloutFailed
+        expr: max by (node, follow) (mesh_gateway_follow_failed) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} cannot switch to the wanted version of {{ $labels.follow }}."
+          remedy: "mesh capsule ps on that node gives the reason. Publish a repaired version, or point the label back; any earlier version keeps running."
+
+      - alert: MeshFollowStale
+        expr: max by (node, follow) (mesh_gateway_follow_stale) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} cannot confirm that its version of {{ $labels.follow }} is the newest."
+          remedy: "mesh capsule ps on that node gives the reason and the age. Check its links, and that the publisher's node runs and renews the zone."

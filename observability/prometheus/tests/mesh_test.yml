@@ -396,3 +396,47 @@ tests:
             exp_annotations:
               summary: "The web mirror of node a keeps turning requests away."
               remedy: "Check that the proxy sends X-Forwarded-For. Unless it is a flood, raise mesh.gateway.web.max-connections or requests-per-second."
+
+  - name: a node refuses a new version
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_follow_failed{node="a",follow="canary.shop",action="start"}'
+        values: '1x20 0x10'
+      - series: 'mesh_gateway_follow_failed{node="a",follow="stable.shop",action="start"}'
+        values: '0x30'
+      # This node recovers by itself within minutes.
+      - series: 'mesh_gateway_follow_failed{node="b",follow="canary.shop",action="seed"}'
+        values: '0x4 1 1 1 0x20'
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: MeshRolloutFailed
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a, follow: canary.shop}
+            exp_annotations:
+              summary: "Node a cannot switch to the wanted version of canary.shop."
+              remedy: "mesh capsule ps on that node gives the reason. Publish a repaired version, or point the label back; any earlier version keeps running."
+      - eval_time: 22m
+        alertname: MeshRolloutFailed
+        exp_alerts: []
+
+  - name: a followed label cannot be confirmed
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_follow_stale{node="a",follow="canary.shop",action="start"}'
+        values: '1x20 0x10'
+      - series: 'mesh_gateway_follow_stale{node="a",follow="stable.shop",action="start"}'
+        values: '0x30'
+      # This node recovers by itself within minutes.
+      - series: 'mesh_gateway_follow_stale{node="b",follow="canary.shop",action="seed"}'
+        values: '0x14 1 1 1 0x20'
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: MeshFollowStale
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a, follow: canary.shop}
+            exp_annotations:
+              summary: "Node a cannot confirm that its version of canary.shop is the newest."
+              remedy: "mesh capsule ps on that node gives the reason and the age. Check its links, and that the publisher's node runs and renews the zone."
+      - eval_time: 22m
+        alertname: MeshFollowStale
+        exp_alerts: []

@@ -22,6 +22,7 @@ declare namespace Api {
     ceremony: { items: Ceremony[] };
     doctor: { checks: { topic: string; sentence: string; remedy: string }[] };
     fees: Fees;
+    follows: Page<Follow>;
     market: Market;
     radio: { ports: RadioPort[]; stations: Station[]; objects: AirObject[]; broadcasts: Broadcast[] };
     runs: Page<Run>;
@@ -85,6 +86,12 @@ declare namespace Api {
     transferId: string; capsuleId: string; state: string; doneBytes: number; totalBytes: number; startedAtMillis: number;
     legs: (Path & { shards: number })[]; endedAtMillis?: number; failure?: string; waitingFor?: 'slot' | 'holder' | 'room';
     holders: string[]; reusedBytes: number; servedBytes: number;
+  }
+  interface FollowedVersion { capsuleId: string; version: string }
+  interface Follow {
+    name: string; action: string; declared: boolean; state: string; address?: string;
+    wanted?: FollowedVersion; running?: FollowedVersion;
+    switchAtMillis: number; confirmedAtMillis: number; stale: boolean; problem?: string; lookupProblem?: string;
   }
   interface Running { capsuleId: string; reported: boolean; kind: string; address?: string }
   interface Run {

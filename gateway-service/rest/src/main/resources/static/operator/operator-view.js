@@ -5,6 +5,7 @@ import { Ceremonies } from './ceremonies.js';
 import { Events } from './events.js';
 import { Fees } from './fees.js';
 import { Findings } from './findings.js';
+import { Follows } from './follows.js';
 import { Layers } from './layers.js';
 import { Network } from './network.js';
 import { NodeState } from './node-state.js';
@@ -31,6 +32,7 @@ export function OperatorView({ status }) {
         <${Picture} topology=${topology} known=${status.peers + 1} />
         <${Traffic} transfers=${topology.transfers} />
         <${Capsules} transfers=${topology.transfers} />
+        <${Follows} />
         <${Running} />
         <${Fees} />
         <${Layers} layers=${status.layers} />

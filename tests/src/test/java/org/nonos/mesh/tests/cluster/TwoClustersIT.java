@@ -48,6 +48,7 @@ import org.nonos.mesh.ctl.demo.DemoProgram;
 import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.tests.acceptance.TestMesh;
 import org.nonos.mesh.tests.acceptance.Uses;
+import org.nonos.mesh.tests.observability.FollowedLabel;
 import org.nonos.mesh.tests.observability.Observability;
 import org.nonos.mesh.tests.observability.Observability.Query;
 import org.nonos.mesh.zone.Ticket;
@@ -190,14 +191,16 @@ class TwoClustersIT {
 
     @Test
     @Order(5)
-    void prometheusScrapesAllSixServicesAndEveryDashboardQueryReturnsData() {
+    void prometheusScrapesAllSixServicesAndEveryDashboardQueryReturnsData() throws IOException {
         Assumptions.assumeTrue(
                 prometheus != null, "prometheus is not installed, so this test is skipped; .ci/run installs it");
 
         await().atMost(LIMIT).until(() -> prometheus.series("up == 1") == DockerHere.SERVICES.size());
-        await().atMost(LIMIT)
-                .pollInterval(Duration.ofSeconds(5))
-                .untilAsserted(() -> assertThat(queriesWithoutData()).isEmpty());
+        try (FollowedLabel _ = FollowedLabel.on(blueClient)) {
+            await().atMost(LIMIT)
+                    .pollInterval(Duration.ofSeconds(5))
+                    .untilAsserted(() -> assertThat(queriesWithoutData()).isEmpty());
+        }
     }
 
     private static List<String> queriesWithoutData() throws IOException, InterruptedException {

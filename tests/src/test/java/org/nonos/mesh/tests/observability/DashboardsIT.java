@@ -29,6 +29,7 @@ class DashboardsIT {
     private static Path folder;
 
     private static LivePrometheus prometheus;
+    private static FollowedLabel followed;
 
     @BeforeAll
     static void startPrometheusAndTraffic(TestMesh mesh) throws IOException {
@@ -41,6 +42,7 @@ class DashboardsIT {
                         .map(address -> LivePrometheus.target(address, address, "node"))
                         .toList()));
         await().atMost(LIMIT).until(() -> prometheus.isReady());
+        followed = FollowedLabel.on(mesh.node(1).client());
         traffic(mesh);
     }
 
@@ -58,6 +60,9 @@ class DashboardsIT {
     static void stop() {
         if (prometheus != null) {
             prometheus.close();
+        }
+        if (followed != null) {
+            followed.close();
         }
     }
 
