@@ -32,12 +32,6 @@ class MeshCrowd(Nodes):
     def settings(self, host: int) -> list[str]:
         return [] if host in self.behind_nat else [self.advertisement(host)]
 
-    def call(self, host: int, method: str, path: str, body: bytes = b"") -> bytes:
-        status, answer = self.request(host, method, path, body)
-        if status >= 300:
-            raise OSError(f"{method} {path} failed on node {host}: {answer.decode()}")
-        return answer
-
     def publish(self, name: str, content: bytes, fetchers: Sequence[int]) -> None:
         self.version += 1
         path = f"capsules?name={name}&version={self.version}"

@@ -60,17 +60,28 @@ class Nodes:
         return json.loads(answer) if status == 200 else {}
 
     def request(
-        self, host: int, method: str, path: str, body: bytes = b""
+        self, host: int, method: str, path: str, body: bytes | dict = b""
     ) -> tuple[int, bytes]:
         token = (self.home(host) / "gateway/admin-token").read_text().strip()
         admin = web.Visitor("127.0.0.1", partial(self.lines.connect, host, ADMIN_PORT))
         with admin.connect() as connection:
             headers = {"Authorization": f"Bearer {token}"}
-            if body:
+            if isinstance(body, dict):
+                headers["Content-Type"] = "application/json"
+                body = json.dumps(body).encode()
+            elif body:
                 headers["Content-Type"] = "application/octet-stream"
             connection.request(method, f"/api/v1/{path}", body or None, headers)
             answer = connection.getresponse()
             return answer.status, answer.read()
+
+    def call(
+        self, host: int, method: str, path: str, body: bytes | dict = b""
+    ) -> bytes:
+        status, answer = self.request(host, method, path, body)
+        if status >= 300:
+            raise OSError(f"{method} {path} failed on node {host}: {answer.decode()}")
+        return answer
 
     def use_mirror(self, owner: int, mirror: int) -> None:
         ticket = self.cli(mirror, "mirror", "invite", "--quota", "20G")

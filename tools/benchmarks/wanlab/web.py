@@ -113,13 +113,15 @@ class Visitor:
             yield "echo beside bulk ÷ alone", statistics.median(beside) / alone
 
 
-def over_socks(lines: Lines, proxy: int, host: str, port: int = 80) -> Visitor:
+def over_socks(
+    lines: Lines, proxy: int, host: str, port: int = 80, client: int = CLIENT
+) -> Visitor:
     """With a user name of its own, and so on a fresh path."""
     user = os.urandom(4).hex().encode()
     target = bytes([len(host)]) + host.encode() + port.to_bytes(2)
 
     def dial() -> socket.socket:
-        stream = lines.connect(CLIENT, proxy)
+        stream = lines.connect(client, proxy)
         for request, expected in (
             (b"\5\1\2", b"\5\2"),
             (b"\1\x08" + user + b"\1x", b"\1\0"),

@@ -1,0 +1,107 @@
+#!/usr/bin/python3
+"""Measures how a changed page of a 20 MB site reaches nine followers, beside rsync on the same emulated lines.
+
+Each result is appended to a file, and a Markdown table of the whole file is printed at the end.
+Needs Linux, root, Python 3.11, cc, iproute2, rsync and, like crowd.py, python3-libtorrent.
+"""
+
+import argparse
+import json
+import os
+import signal
+import sys
+import time
+from pathlib import Path
+
+from crowd import PAUSE_SECONDS, cell, last_seconds, record
+from crowd_lines import PUBLISHER, sent_bytes
+from lines import Lines
+from rollout_fleets import CHANGED_PAGE, FOLLOWERS, MODES, MeshFleet, RsyncFleet
+
+PAGES, PAGE_BYTES = 400, 50_000
+SERVER_LINE = "100:100:15:0"
+MEASURED_LINES = ["10:100:15:0"] + [SERVER_LINE] * len(FOLLOWERS)
+# The first version is not measured, so the publisher has a fast line for it.
+SETUP_LINES = [SERVER_LINE] * len(MEASURED_LINES)
+
+
+def write_site(site: Path) -> None:
+    site.mkdir()
+    (site / "index.html").write_text("<title>Shop</title>")
+    for number in range(PAGES):
+        (site / f"page{number:03}.html").write_bytes(os.urandom(PAGE_BYTES))
+
+
+def change_page(site: Path) -> None:
+    """The page grows, which shifts the second half of the capsule."""
+    page = site / CHANGED_PAGE
+    page.write_bytes(os.urandom(page.stat().st_size + 1000))
+
+
+def update(fleet: MeshFleet | RsyncFleet, site: Path) -> dict:
+    """A follower has a time only if it then delivers the new page."""
+    time.sleep(PAUSE_SECONDS)
+    before = sent_bytes(fleet.lines, PUBLISHER)
+    seconds = fleet.update(site)
+    sent = sent_bytes(fleet.lines, PUBLISHER) - before
+    return {
+        "attempts": len(FOLLOWERS),
+        "seconds": [round(seconds[it], 2) for it in fleet.verified(site, seconds)],
+        "copies": round(sent / (PAGES * PAGE_BYTES), 4),
+        "load": round(os.getloadavg()[0], 1),
+    }
+
+
+def measure(options: argparse.Namespace) -> None:
+    with Lines() as lines:
+        lines.build(MEASURED_LINES, "cubic")
+        mesh, rsync = MeshFleet(lines, options.mesh.resolve()), RsyncFleet(lines)
+        for mode in dict.fromkeys(options.modes):
+            site = rsync.served / mode
+            write_site(site)
+            lines.change(SETUP_LINES)
+            rsync.install(site)
+            with mesh.following(site, MODES[mode]):
+                lines.change(MEASURED_LINES)
+                for _ in range(options.updates):
+                    change_page(site)
+                    for system, fleet in (mode, mesh), ("rsync", rsync):
+                        record(
+                            options.results, {"system": system} | update(fleet, site)
+                        )
+
+
+def print_table(file: Path) -> None:
+    results = [json.loads(line) for line in file.read_text().splitlines()]
+    rsync = last_seconds([it for it in results if it["system"] == "rsync"])
+    print("| followers | updates | median | ÷ rsync |\n|---|---|---|---|")
+    for system in *MODES, "rsync":
+        runs = [it for it in results if it["system"] == system]
+        seconds = last_seconds(runs)
+        ratio = f"{seconds / rsync:.1f}" if seconds and rsync else "–"
+        print(f"| {system} | {len(runs)} | {cell(runs)} | {ratio} |")
+
+
+def main() -> None:
+    launcher = Path(__file__).resolve().parents[3] / "mesh"
+    parser = argparse.ArgumentParser(description=__doc__)
+    add = parser.add_argument
+    add("results", type=Path, help="the file of results; repeated runs give medians")
+    add("--modes", nargs="*", choices=MODES, help="name none for the table alone")
+    add("--updates", type=int, default=5, help="the number of versions in each mode")
+    add("--mesh", type=Path, default=launcher, help="a built launcher")
+    parser.set_defaults(modes=list(MODES))
+    options = parser.parse_args()
+    try:
+        options.results.open("a" if options.modes else "r").close()
+    except OSError as failure:
+        parser.error(f"the file of results cannot be opened: {failure}")
+    # An exit unwinds, so the lines are removed.
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+    if options.modes:
+        measure(options)
+    print_table(options.results)
+
+
+if __name__ == "__main__":
+    main()
