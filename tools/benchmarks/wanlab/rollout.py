@@ -19,6 +19,8 @@ from lines import Lines
 from rollout_fleets import CHANGED_PAGE, FOLLOWERS, MODES, MeshFleet, RsyncFleet
 
 PAGES, PAGE_BYTES = 400, 50_000
+# Hidden followers download everything, so one of their updates takes minutes.
+UPDATES = {"public": 5, "hidden": 1}
 SERVER_LINE = "100:100:15:0"
 MEASURED_LINES = ["10:100:15:0"] + [SERVER_LINE] * len(FOLLOWERS)
 # The first version is not measured, so the publisher has a fast line for it.
@@ -63,7 +65,7 @@ def measure(options: argparse.Namespace) -> None:
             rsync.install(site)
             with mesh.following(site, MODES[mode]):
                 lines.change(MEASURED_LINES)
-                for _ in range(options.updates):
+                for _ in range(options.updates or UPDATES[mode]):
                     change_page(site)
                     for system, fleet in (mode, mesh), ("rsync", rsync):
                         record(
@@ -88,7 +90,7 @@ def main() -> None:
     add = parser.add_argument
     add("results", type=Path, help="the file of results; repeated runs give medians")
     add("--modes", nargs="*", choices=MODES, help="name none for the table alone")
-    add("--updates", type=int, default=5, help="the number of versions in each mode")
+    add("--updates", type=int, help="the number of versions in each mode")
     add("--mesh", type=Path, default=launcher, help="a built launcher")
     parser.set_defaults(modes=list(MODES))
     options = parser.parse_args()
