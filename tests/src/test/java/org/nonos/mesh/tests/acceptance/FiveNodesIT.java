@@ -28,6 +28,7 @@ import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.admin.receipt.ReceiptApi;
 import org.nonos.mesh.admin.receipt.ReceiptJson;
+import org.nonos.mesh.tests.observability.FollowedLabel;
 import tools.jackson.databind.JsonNode;
 
 /** The main job, once through: five nodes, none configured with an address of another. */
@@ -221,8 +222,10 @@ class FiveNodesIT {
             documented.add(cell.group(1));
         }
         TreeSet<String> shown = new TreeSet<>();
-        for (TestNode node : mesh.nodes()) {
-            shown.addAll(new Figures(node.client()).meshMetrics());
+        try (FollowedLabel _ = FollowedLabel.on(mesh.node(3).client())) {
+            for (TestNode node : mesh.nodes()) {
+                shown.addAll(new Figures(node.client()).meshMetrics());
+            }
         }
         assertThat(documented).containsAll(shown);
         // A reason for failed builds appears with the first failure.
