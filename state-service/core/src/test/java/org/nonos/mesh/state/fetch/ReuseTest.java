@@ -99,7 +99,10 @@ class ReuseTest {
         assertOnlyTheChangeWasFetched();
         assertThat(fetcher.transfer().progress().verifiedChunks()).isEqualTo(3);
         // These are one page, three chunks, and one answer that fills their size class.
-        assertThat(line.sentBytes()).isEqualTo(5L * TransferShape.ANSWER_BYTES).isLessThan(next.length / 50);
+        // Each of the three legs also gets a HAVE of 12 bytes.
+        assertThat(line.sentBytes())
+                .isEqualTo(5L * TransferShape.ANSWER_BYTES + 3 * 12)
+                .isLessThan(next.length / 50);
     }
 
     @Test
