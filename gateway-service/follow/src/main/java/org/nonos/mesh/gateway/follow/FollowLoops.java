@@ -17,6 +17,9 @@ final class FollowLoops {
 
     private static final int MAX_REMEMBERED_MANIFESTS = 64;
 
+    /** A node may need some minutes for its first links, so this many of its first lookups are repeated without backing off. */
+    private static final int QUICK_RETRIES = 36;
+
     private final FollowParts parts;
     private final ZoneContext context;
     private final Rollout rollout;
@@ -26,6 +29,7 @@ final class FollowLoops {
     private final Map<String, Boolean> heard = new BoundedMap<>(MAX_REMEMBERED_MANIFESTS);
     private final AtomicBoolean reacting = new AtomicBoolean();
     private Optional<LabelSource.Sighting> last = Optional.empty();
+    private int quickRetriesLeft = QUICK_RETRIES;
 
     FollowLoops(FollowParts parts, Rollout rollout) {
         this.parts = parts;
@@ -95,8 +99,13 @@ final class FollowLoops {
     void watch() {
         try {
             last = Optional.of(rollout.lookUp(pause.expectsNoNews()));
+            quickRetriesLeft = 0;
         } catch (ZoneFailure _) {
             last = Optional.empty();
+            if (quickRetriesLeft > 0) {
+                quickRetriesLeft--;
+                pause.expectNews();
+            }
         }
         switcher.wake();
         try {

@@ -16,6 +16,7 @@ import org.nonos.mesh.gateway.service.zone.disk.FileTables;
 import org.nonos.mesh.gateway.zone.InlineExecutor;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -30,6 +31,7 @@ class FollowLoopsTest {
     private final VirtualTime time = new VirtualTime();
     private final List<Long> lookups = new ArrayList<>();
     private long changeAtMillis = Long.MAX_VALUE;
+    private boolean offline;
     private int fullLookups;
     private int waits;
     private FollowLoops loops;
@@ -37,7 +39,7 @@ class FollowLoopsTest {
     @TempDir
     Path folder;
 
-    private void followUntilQuiet(String action) {
+    private void follow(String action) {
         ZoneContext context = new ZoneContext(
                 new IdentityKey(new byte[IdentityKey.SEED_BYTES]),
                 new Realm("loops"),
@@ -55,6 +57,10 @@ class FollowLoopsTest {
                         List.of(spec),
                         false)
                 .require(spec.name());
+    }
+
+    private void followUntilQuiet(String action) {
+        follow(action);
         loops.watch();
         loops.rollout().advance();
         time.passMillis(Intervals.DAY);
@@ -65,6 +71,9 @@ class FollowLoopsTest {
 
     private LabelSource.Sighting lookUp(boolean recheck) {
         lookups.add(time.nowMillis());
+        if (offline) {
+            throw new ZoneFailure(ZoneFailure.Reason.NOT_FOUND, "The node has no link.");
+        }
         fullLookups += recheck ? 0 : 1;
         int revision = revision();
         return new LabelSource.Sighting(
@@ -128,5 +137,18 @@ class FollowLoopsTest {
 
         assertThat(waits).isEqualTo(3);
         assertThat(fullLookups).as("in case the mirror has missed the version").isEqualTo(2);
+    }
+
+    @Test
+    void aNodeThatStartsWithoutLinksRetriesQuicklyAtFirstAndRarelyLater() {
+        offline = true;
+        follow("seed");
+        watchFor(2 * Intervals.MINUTE);
+        assertThat(lookups).hasSizeGreaterThanOrEqualTo(16);
+
+        watchFor(Intervals.HOUR);
+        lookups.clear();
+        watchFor(Intervals.HOUR);
+        assertThat(lookups).hasSizeLessThanOrEqualTo(6);
     }
 }
