@@ -48,8 +48,9 @@ class ProofSystemsTest {
         assertThat(ReceiptKind.ofWireNumber(2)).contains(ReceiptKind.PUBLISHED);
         assertThat(ReceiptKind.ofWireNumber(3)).contains(ReceiptKind.RELAYED);
         assertThat(ReceiptKind.ofWireNumber(4)).contains(ReceiptKind.SEEDED);
+        assertThat(ReceiptKind.ofWireNumber(5)).contains(ReceiptKind.PROVED);
         assertThat(ReceiptKind.ofWireNumber(0)).isEmpty();
-        assertThat(ReceiptKind.ofWireNumber(5)).isEmpty();
+        assertThat(ReceiptKind.ofWireNumber(6)).isEmpty();
     }
 
     @Test
