@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.follow;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.store.RowTable;
 
-/** What all follows of a node share. */
+/** Holds the parts that all follows of a node share. */
 record FollowParts(
         ZoneContext context,
         LabelSource labels,

@@ -13,7 +13,7 @@ import org.nonos.mesh.proof.attached.ZkvmSeal;
 import org.nonos.mesh.protocol.text.SavedBytes;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
-/** What a zkVM's proof file holds: the seal with its prefix and, in some formats, the program's id and the journal. */
+/** A zkVM's proof file holds the seal with its prefix and, in some formats, the program's id and the journal. */
 final class ZkvmFile {
 
     static final int PREFIX_BYTES = 4;

@@ -98,7 +98,7 @@ public sealed interface StateInput {
         }
     }
 
-    /** As {@link FindCapsule}, but it also asks other nodes for an attached proof that is not here. */
+    /** Finds a capsule, and asks other nodes for its attached proof if this node lacks the proof. */
     record FindProof(Bytes32 capsuleId, boolean announced, Ask<Reply<CapsuleInfo>> ask)
             implements NeedsManifest<CapsuleInfo> {}
 

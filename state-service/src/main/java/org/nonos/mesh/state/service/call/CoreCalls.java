@@ -37,7 +37,7 @@ public final class CoreCalls {
         return request(request, PATIENCE_MILLIS);
     }
 
-    /** As {@link #request(Function)}, for an answer that waits for other nodes. */
+    /** Makes a request whose answer may have to wait for other nodes. */
     public <A> A request(Function<Ask<Reply<A>>, StateInput> request, long timeoutMillis) {
         return switch (ask(request, timeoutMillis)) {
             case Reply.Given<A>(A answer) -> answer;
