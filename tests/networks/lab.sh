@@ -193,7 +193,8 @@ on_proc_net() {
   local pid
   for pid in $(ip netns pids "$prefix-$1"); do
     [ "$(cat "/proc/$pid/comm")" = java ] || continue
-    nsenter --target "$pid" --mount "${@:2}" "/proc/$pid/net"
+    # The JVM with which mesh up greets ends as soon as the node is ready, which may be just now.
+    nsenter --target "$pid" --mount "${@:2}" "/proc/$pid/net" || [ ! -e "/proc/$pid/ns/mnt" ]
   done
 }
 
