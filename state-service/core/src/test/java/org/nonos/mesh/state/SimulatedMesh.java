@@ -142,7 +142,7 @@ public final class SimulatedMesh {
 
         private final Map<Bytes32, byte[]> proofsBeside = new HashMap<>();
 
-        /** What it attaches to its publications, true or not. */
+        /** The node attaches this to its publications, whether or not it is valid. */
         public Optional<AttachedProof> attaches = Optional.empty();
 
         /** How long the comparison of a capsule with its proof takes. */

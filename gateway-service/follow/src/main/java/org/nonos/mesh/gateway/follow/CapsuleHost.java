@@ -4,7 +4,7 @@ import java.util.function.BooleanSupplier;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.LabelName;
 
-/** What follows need of the node's storage and runtime. Calls block, and fail with a {@link FollowFailure}. */
+/** Gives follows the node's storage and runtime. Calls block, and fail with a {@link FollowFailure}. */
 public interface CapsuleHost {
 
     /** How this node holds a capsule. */
