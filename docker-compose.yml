@@ -5,7 +5,7 @@
 #   docker compose --profile web up -d                        with Caddy, for links that open in browsers (docs/web.md)
 #   docker compose exec gateway mesh status                   or another mesh command
 #
-# Reads under docker-compose 1.29 and Compose v2. What can be set from outside is named in docs/deploy.md.
+# Reads under docker-compose 1.29 and Compose v2. What can be set from outside is named in docs/compose.md.
 
 x-service: &service
   restart: unless-stopped

@@ -47,7 +47,7 @@ follows:
   # The action "start" also takes public, listed, allow and probe.
   entries: []
 
-# Further settings for all six services, as environment variables (docs/deploy.md says how they are named). A service
+# Further settings for all six services, as environment variables (docs/compose.md says how they are named). A service
 # refuses a setting that it does not know, so what only one layer knows goes to services.<layer>.config.
 config: {}
 

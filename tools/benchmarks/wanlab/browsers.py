@@ -29,7 +29,7 @@ def small_share(mirror: WebMirror) -> str:
     folder = mirror.folder("small")
     write_noise(folder / "noise.bin", NOISE_MIB)
     (folder / "note.txt").write_text("Meet at the lighthouse.")
-    shutil.copy(REPOSITORY / "docs/page.png", folder)
+    shutil.copy(REPOSITORY / "docs/images/page.png", folder)
     # 12 MB, so that a player needs several ranges.
     film = "-v error -f lavfi -i testsrc=d=60:r=4,noise=alls=60:allf=t -c:v libvpx -deadline realtime -g 8 -b:v 2200k"
     subprocess.run(["ffmpeg", *film.split(), folder / "minute.webm"], check=True)

@@ -1,4 +1,4 @@
-// Substitutes for names that not every disk can hold (docs/file-names.md). Tests hold this to the node's NameMapping.
+// Substitutes for names that not every disk can hold (docs/reference/file-names.md). Tests hold this to the node's NameMapping.
 import { buf as crc32 } from 'crc-32';
 import { utf8 } from '../zone/bytes';
 

@@ -1,4 +1,4 @@
-// The portable rules of docs/file-names.md, for warning a sender.
+// The portable rules of docs/reference/file-names.md, for warning a sender.
 
 const MAX_NAME_BYTES = 255;
 const MAX_PATH_BYTES = 768;

@@ -17,7 +17,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import java.util.List;
 
-/** The rules of docs/architecture.md, on the compiled classes. */
+/** The rules of docs/internals/architecture.md, on the compiled classes. */
 @AnalyzeClasses(
         packages = "org.nonos.mesh",
         importOptions = {ImportOption.DoNotIncludeTests.class, LayeringTest.WithoutTestJars.class})

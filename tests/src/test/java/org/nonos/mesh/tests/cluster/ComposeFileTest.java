@@ -103,7 +103,7 @@ class ComposeFileTest {
 
     @Test
     void everySettingFromOutsideIsDocumented() throws IOException {
-        String deploy = Files.readString(DockerHere.REPOSITORY.resolve("docs/deploy.md"));
+        String deploy = Files.readString(DockerHere.REPOSITORY.resolve("docs/compose.md"));
         TreeSet<String> settings = new TreeSet<>();
         Pattern.compile("\\$\\{(MESH_[A-Z0-9_]+)")
                 .matcher(Files.readString(DockerHere.REPOSITORY.resolve("docker-compose.yml")))

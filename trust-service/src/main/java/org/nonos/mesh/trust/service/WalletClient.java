@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The three calls to the operator's wallet program (docs/fees.md). Whatever is no final answer is "later", and the core asks
+ * The three calls to the operator's wallet program (docs/guides/fees.md). Whatever is no final answer is "later", and the core asks
  * again. What the program answers may be money, and is never logged.
  */
 final class WalletClient implements AutoCloseable {

@@ -19,7 +19,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 
 /**
  * What someone who watches one link, between an origin and its first relay, can tell: when cells pass, which way and how
- * many. What is inside is enciphered. docs/anonymity.md has the figures that this test holds.
+ * many. What is inside is enciphered. docs/internals/anonymity.md has the figures that this test holds.
  */
 class LinkObserverTest {
 

@@ -1,4 +1,4 @@
-/** Which names a disk can hold, and substitutes for the others: {@code docs/file-names.md}. */
+/** Which names a disk can hold, and substitutes for the others: {@code docs/reference/file-names.md}. */
 @NullMarked
 package org.nonos.mesh.platform.name;
 

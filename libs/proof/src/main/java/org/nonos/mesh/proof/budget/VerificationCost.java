@@ -7,7 +7,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * What the verification of a receipt is expected to cost if it is done alone, told from its bytes before it is done.
- * One unit is one Chaum–Pedersen proof, about 0.6 ms; the others are measured against it ({@code docs/performance.md}).
+ * One unit is one Chaum–Pedersen proof, about 0.6 ms; the others are measured against it ({@code docs/internals/performance.md}).
  */
 public final class VerificationCost {
 

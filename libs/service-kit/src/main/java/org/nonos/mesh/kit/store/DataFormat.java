@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.nonos.mesh.kit.health.OperatorError;
 
-/** The number in each layer's file {@code format}; docs/compatibility.md lists them. A folder without one is of format 3 or older. */
+/** The number in each layer's file {@code format}; docs/reference/compatibility.md lists them. A folder without one is of format 3 or older. */
 final class DataFormat {
     static final int CURRENT = 4;
 

@@ -13,7 +13,7 @@ import org.nonos.mesh.state.SimulatedMesh;
 
 /**
  * What someone who watches one link of a fetch learns of the capsule's size by counting: its class, and nothing finer.
- * docs/anonymity.md has what this shows.
+ * docs/internals/anonymity.md has what this shows.
  */
 class SizeObserverTest {
 

@@ -15,7 +15,7 @@ import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferState;
 
-/** What one fetch from one holder costs in bytes and in virtual time. The figures are in docs/performance.md. */
+/** What one fetch from one holder costs in bytes and in virtual time. The figures are in docs/internals/performance.md. */
 @Tag("slow")
 class SlowLineTest {
 

@@ -66,7 +66,9 @@ public final class MeshCommand implements Callable<Integer> {
                     "seconds between two publications (default: 120; in long runs more, up to a day for each node)")
     private @Nullable Integer publishSeconds;
 
-    @Option(names = "--scenario", description = "a file with what else happens; docs/simulator.md has its form")
+    @Option(
+            names = "--scenario",
+            description = "a file with what else happens; docs/internals/simulator.md has its form")
     private @Nullable Path scenario;
 
     @Option(

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.protocol.wire.Decoded;
 
-/** What happens to a mesh besides its nodes' own doings. {@code docs/simulator.md} has the form of its file. */
+/** What happens to a mesh besides its nodes' own doings. {@code docs/internals/simulator.md} has the form of its file. */
 record Scenario(List<Happening> happenings) {
 
     static final Scenario NONE = new Scenario(List.of());

@@ -12,7 +12,7 @@ import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.simulation.VirtualTime;
 
-/** Small versions of the runs in {@code docs/scale.md}: a few servers, sleeping laptops and passing readers. */
+/** Small versions of the runs in {@code docs/internals/scale.md}: a few servers, sleeping laptops and passing readers. */
 @Tag("slow")
 class LaptopMeshTest {
     private static final long SEED = Long.getLong("mesh.seed", 1);
