@@ -1,6 +1,7 @@
 package org.nonos.mesh.kit.boot;
 
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.nonos.mesh.kit.gateway.RemoteSigner;
 import org.nonos.mesh.kit.local.LocalChannels;
@@ -23,9 +24,7 @@ public class KitAutoConfiguration {
 
     @Bean
     LocalTransport localTransport(Environment environment, MeshProperties mesh, LocalProperties local) {
-        List<Layer> here = java.util.Arrays.stream(Layer.values())
-                .filter(layer -> MeshApplication.runsHere(environment, layer))
-                .toList();
+        List<Layer> here = layersHere(environment);
         boolean inProcess = local.mode().equals("in-process")
                 || (local.mode().equals("auto") && here.size() == Layer.values().length);
         if (inProcess) {
@@ -40,9 +39,15 @@ public class KitAutoConfiguration {
         return LocalTransport.Network.create(local, port, token);
     }
 
+    private static List<Layer> layersHere(Environment environment) {
+        return Arrays.stream(Layer.values())
+                .filter(layer -> MeshApplication.runsHere(environment, layer))
+                .toList();
+    }
+
     @Bean(destroyMethod = "close")
-    LocalChannels localChannels(LocalTransport transport) {
-        return new LocalChannels(transport);
+    LocalChannels localChannels(LocalTransport transport, Environment environment) {
+        return new LocalChannels(transport, layersHere(environment));
     }
 
     /** Layers may have called each other while they were being made. */

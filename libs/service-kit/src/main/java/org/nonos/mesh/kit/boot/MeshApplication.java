@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.kit.local.LocalTransport;
 import org.nonos.mesh.kit.loop.CoreLoop;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.slf4j.Logger;
@@ -57,6 +58,9 @@ public final class MeshApplication {
     public static ConfigurableApplicationContext run(Class<?> application, List<Layer> layers, String... args) {
         if (System.getProperty(LEAK_DETECTION) == null) {
             System.setProperty(LEAK_DETECTION, "disabled");
+        }
+        if (layers.size() < Layer.values().length) {
+            LocalTransport.Network.shortenAddressCaches();
         }
         Thread.setDefaultUncaughtExceptionHandler(MeshApplication::threadEnded);
         SpringApplication spring = new SpringApplication(application);
@@ -137,6 +141,8 @@ public final class MeshApplication {
         defaults.put("logging.level.reactor.netty.http.client", "off");
         // It logs a stack trace when another node exits during its clean-up. A failure to load is thrown anyway.
         defaults.put("logging.level.org.sqlite.SQLiteJDBCLoader", "off");
+        // It logs a stack trace for each failed lookup of a stopped service, which ConnectionWatch reports in one line.
+        defaults.put("logging.level.io.grpc.internal.ManagedChannelImpl", "error");
         defaults.put("logging.pattern.console", "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0}: %msg%n");
         return defaults;
     }

@@ -6,7 +6,9 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ChannelOption;
 import java.net.InetSocketAddress;
+import java.security.Security;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -49,6 +51,20 @@ public sealed interface LocalTransport {
     record Network(LocalProperties properties, int port, LocalToken token, ExecutorService executor)
             implements LocalTransport {
 
+        /** Nothing may answer at a container's former address, and Netty would wait there for 30 seconds. */
+        private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
+
+        /**
+         * Lets this JVM notice within a second that a service has a new address. By default, gRPC and the JDK each cache
+         * an address for 30 seconds. The JDK reads its setting once, so this must be called before the first lookup.
+         */
+        public static void shortenAddressCaches() {
+            // gRPC reads the first property, and the JDK reads the other two.
+            System.getProperties().putIfAbsent("networkaddress.cache.ttl", "0");
+            System.getProperties().putIfAbsent("sun.net.inetaddr.ttl", "1");
+            Security.setProperty("networkaddress.cache.negative.ttl", "0");
+        }
+
         public static Network create(LocalProperties properties, int port, LocalToken token) {
             return new Network(properties, port, token, Executors.newVirtualThreadPerTaskExecutor());
         }
@@ -64,6 +80,7 @@ public sealed interface LocalTransport {
         public ManagedChannelBuilder<?> channel(Layer layer) {
             return NettyChannelBuilder.forTarget("dns:///" + properties.target(layer))
                     .usePlaintext()
+                    .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                     .executor(executor)
                     .maxInboundMessageSize(MAX_MESSAGE_BYTES);
         }
