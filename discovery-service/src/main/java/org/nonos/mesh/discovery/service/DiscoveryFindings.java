@@ -11,47 +11,53 @@ final class DiscoveryFindings {
 
     static final Finding DETACHED = Finding.warning(
             "DISCOVERY-DETACHED",
-            "Discovery is not attached to the gateway, so it neither sends nor hears beacons.",
-            "Start the gateway service or look at its log; discovery attaches again by itself.");
+            "Discovery is not connected to the gateway, so it can neither send nor receive beacons.",
+            "Start the gateway service, or check its log. Discovery reconnects automatically.");
 
     static final Finding NO_PEERS = Finding.warning(
             "DISCOVERY-NO-PEERS",
             "No other node has been found yet.",
             "Start a node on the same network, join one with an invitation (mesh join), or set"
-                    + " mesh.discovery.unicast-targets; see that UDP 40512 and mesh.realm are right.");
+                    + " mesh.discovery.unicast-targets. Check that UDP port 40512 is open and that all nodes"
+                    + " have the same mesh.realm.");
 
     static final Finding NO_LINKS = Finding.warning(
             "DISCOVERY-NO-LINKS",
-            "Other nodes are known, but no link to any of them stands.",
-            "See that TCP 40511 is open between the nodes, and that mesh.discovery.advertised-endpoints, if set,"
-                    + " names addresses at which others reach this node.");
+            "Other nodes are known, but this node is not connected to any of them.",
+            "Check that TCP port 40511 is open between the nodes. If"
+                    + " mesh.discovery.advertised-endpoints is set, check that other nodes can reach those addresses.");
 
     static final Finding CANNOT_SIGN = Finding.critical(
             "DISCOVERY-CANNOT-SIGN",
-            "The gateway does not sign beacons, so others do not hear of this node.",
-            "Look at the gateway's log; discovery asks again every second.");
+            "The gateway is not signing beacons, so other nodes cannot discover this one.",
+            "Check the gateway's log. Discovery retries every second.");
 
-    private static final Finding CLOCK = clock("is not that of the others");
+    private static final Finding CLOCK = clock("differs from the clocks of the other nodes");
 
     static final Finding FORGOTTEN = Finding.info(
             "DISCOVERY-FORGOTTEN",
-            "Others hold newer words of this node than its data folder does; it goes on from there.",
-            "Nothing to do if an older copy of the folder was put back or a part of it was lost; if not, check the disk.");
+            "Other nodes have newer records of this node than its own data folder has. The node"
+                    + " continues from the newer records.",
+            "This is expected if you restored an older copy of the data folder, or if part of it was"
+                    + " lost. Otherwise, check the disk.");
 
     static final Finding IDENTITY_ELSEWHERE = Finding.critical(
             "DISCOVERY-IDENTITY-ELSEWHERE",
             "Another process uses this node's identity key.",
-            "Stop the other one, or give one of them a new identity: one key is one node.");
+            "Stop the other process, or give one of the two a new identity. Each node needs its own key.");
 
     static final Finding OVERLOADED = Finding.warning(
             "DISCOVERY-OVERLOADED",
-            "Datagrams or frames came faster than discovery could take them, and some were dropped.",
-            "If it lasts, find out who floods the network; mesh.discovery.refused tells why things are refused.");
+            "Messages arrived faster than discovery could process them, and some were dropped.",
+            "If this continues, find out who is flooding the network. The metric"
+                    + " mesh.discovery.refused counts refused messages by reason.");
 
     static final Finding PORTS_VARY = Finding.info(
             "DISCOVERY-PORTS-VARY",
-            "Each peer sees this node at another port, so it cannot link with nodes that are behind a router too.",
-            "Nothing: circuits through others reach them. For direct links, have the router pass the link port on.");
+            "Your router shows this node to each peer at a different port, so it cannot connect"
+                    + " directly to nodes that are also behind a router.",
+            "No action is needed, because those nodes can be reached through relays. For direct"
+                    + " connections, forward the link port in your router.");
 
     static final long LONELY_MILLIS = 15_000;
 
@@ -86,9 +92,9 @@ final class DiscoveryFindings {
         return Finding.warning(
                 "DISCOVERY-CLOCK",
                 "This machine's clock " + fault
-                        + ": no node heard lately is of its time, so they refuse each other's words.",
-                "Set the clock and the time zone (timedatectl shows both); the node goes on by itself within a minute. If"
-                        + " this clock is right, those of the others are wrong.");
+                        + ". No recently seen node agrees with its time, so the nodes reject each other's messages.",
+                "Correct the clock and the time zone (timedatectl shows both). The node then recovers"
+                        + " within a minute. If this clock is right, the other nodes' clocks are wrong.");
     }
 
     /** In the largest unit of which there are two. */

@@ -9,33 +9,38 @@ final class GossipFindings {
 
     static final Finding DETACHED = Finding.warning(
             "GOSSIP-DETACHED",
-            "Gossip is not attached to the gateway, so nothing is spread or heard.",
-            "Start the gateway service or look at its log; gossip attaches again by itself.");
+            "Gossip is not connected to the gateway, so it can neither send nor receive announcements.",
+            "Start the gateway service, or check its log. Gossip reconnects automatically.");
 
     static final Finding NO_LINKS = Finding.info(
             "GOSSIP-NO-LINKS",
-            "Gossip has no linked peer, so nothing is spread or heard.",
+            "No peer is connected, so gossip can neither send nor receive announcements.",
             "Wait for discovery to find a peer, or join one by invitation.");
 
     static final Finding TRUST_AWAY = Finding.warning(
             "GOSSIP-TRUST-AWAY",
-            "The trust service does not answer; gossip treats every peer as unknown, and items wait longer.",
-            "Start the trust service or look at its log; gossip asks again by itself.");
+            "The trust service does not answer, so gossip treats every peer as unknown and forwards"
+                    + " announcements more slowly.",
+            "Start the trust service, or check its log. Gossip retries automatically.");
 
     static final Finding SHEDDING = Finding.warning(
             "GOSSIP-SHEDDING",
-            "Outgoing queues are full; some items are only announced instead of sent.",
-            "If it lasts, raise mesh.gossip.limits.send-bytes-per-second, or find out who floods the mesh.");
+            "Gossip's outgoing queues are full, so for some items it sends only their ids, and peers"
+                    + " must request them.",
+            "If this continues, raise mesh.gossip.limits.send-bytes-per-second, or find out who is"
+                    + " flooding the mesh.");
 
     static final Finding SLOW_SUBSCRIBER = Finding.warning(
             "GOSSIP-SLOW-SUBSCRIBER",
-            "A layer of this node read gossip too slowly and was cut off; it subscribes again and reconciles.",
-            "Look at the load of the state, trust and routing services; mesh.gossip.subscriber-buffer gives them time.");
+            "A layer of this node read gossip too slowly and was disconnected. It will reconnect and"
+                    + " fetch what it missed.",
+            "Check the load of the state, trust and routing services. Raise"
+                    + " mesh.gossip.subscriber-buffer to give them more time.");
 
     static final Finding OVERLOADED = Finding.warning(
             "GOSSIP-OVERLOADED",
-            "Frames from peers came faster than gossip could take them, and some were dropped.",
-            "If it lasts, give the node more processor time or lower mesh.gossip.limits.peers.");
+            "Messages from peers arrived faster than gossip could process them, and some were dropped.",
+            "If this continues, give the node more processor time or lower mesh.gossip.limits.peers.");
 
     private GossipFindings() {}
 

@@ -13,13 +13,15 @@ final class RoutingFindings {
 
     static final Finding OVERLOADED = Finding.warning(
             "ROUTING-OVERLOADED",
-            "Inputs came faster than routing could take them, and some were dropped.",
-            "If it lasts, give the node more processor time or lower mesh.routing.limits.creates-per-second.");
+            "Messages arrived faster than routing could process them, and some were dropped.",
+            "If this continues, give the node more processor time or lower"
+                    + " mesh.routing.limits.creates-per-second.");
 
     static final Finding UNSIGNED = Finding.warning(
             "ROUTING-UNSIGNED",
-            "The gateway did not sign the list of this node's links, so others may not build circuits through it.",
-            "Look at the gateway's log; routing asks again by itself.");
+            "The gateway did not sign the list of this node's connections, so other nodes may be"
+                    + " unable to use it as a relay.",
+            "Check the gateway's log. Routing retries automatically.");
 
     private RoutingFindings() {}
 
@@ -28,42 +30,45 @@ final class RoutingFindings {
                 !facts.lineUp(),
                 Finding.critical(
                         "ROUTING-GATEWAY-AWAY",
-                        "The gateway's forwarding plane is away: no circuit can be built or relayed.",
-                        "Start the gateway service; routing attaches by itself."));
+                        "Routing is not connected to the gateway, so circuits can be neither built nor relayed.",
+                        "Start the gateway service. Routing reconnects automatically."));
         findings.when(
                 facts.lineUp() && !facts.onionKeyReady(),
                 Finding.warning(
                         "ROUTING-NO-ONION-KEY",
-                        "The onion key is not there yet, so this node cannot relay.",
-                        "Wait a moment; if it stays, look at the gateway's log for its key custody."));
+                        "Routing has not yet received its onion key from the gateway, so this node cannot act as a relay.",
+                        "Wait a moment. If this continues, check the gateway's log for errors about keys."));
         findings.when(
                 facts.lineUp() && facts.links() == 0,
                 Finding.warning(
                         "ROUTING-NO-LINKS",
-                        "No peer is linked: no circuit can begin.",
-                        "Bring another node into reach, or join one by invitation."));
+                        "No peer is connected, so this node cannot build circuits.",
+                        "Start another node on this network, or join one with an invitation (mesh join)."));
         boolean small = facts.nodesKnown() <= PathChooser.FEW_NODES;
         String known = facts.nodesKnown() == 1 ? "1 node is known" : facts.nodesKnown() + " nodes are known";
         findings.when(
                 facts.links() > 0 && (small || facts.reduced()),
                 Finding.warning(
                         "ROUTING-REDUCED-ANONYMITY",
-                        "Reduced anonymity: " + known + ", and circuits hide less than three hops in distinct"
-                                + " networks would.",
-                        "More nodes in more networks fix this; until then assume that relays may know who asks."));
+                        "Reduced anonymity: " + known
+                                + ", and circuits protect you less than they would with three relays in different networks.",
+                        "This improves as nodes from more networks join. Until then, assume that a relay can"
+                                + " tell which requests are yours."));
         int worst = facts.guards().worstCompletionPercent();
         findings.when(
                 worst < GUARD_NOTICE_PERCENT,
                 Finding.warning(
                         "ROUTING-GUARD-FAILS",
-                        "A guard lets only " + worst + " of 100 circuits through.",
-                        "Below 50 the other primary guards go first, by themselves; a guard may be overloaded, or try"
-                                + " to steer which circuits you use."));
+                        "Only " + worst + " of 100 circuits succeed through one of this node's entry relays (guards).",
+                        "The relay may be overloaded, or it may be trying to influence which circuits you use."
+                                + " When fewer than half of its circuits succeed, the node automatically prefers its other"
+                                + " entry relays."));
         findings.when(
                 facts.recentBuilds() >= BUILDS_TO_JUDGE && 2 * facts.recentFailures() >= facts.recentBuilds(),
                 Finding.warning(
                         "ROUTING-BUILDS-FAIL",
                         facts.recentFailures() + " of the last " + facts.recentBuilds() + " circuits failed.",
-                        "Look at mesh_routing_build_failures_total by reason; peers may be overloaded or gone."));
+                        "Peers may be overloaded or offline. The metric mesh_routing_build_failures_total counts"
+                                + " the failures by reason."));
     }
 }

@@ -22,13 +22,13 @@ import picocli.CommandLine.Model.UsageMessageSpec;
         name = "mesh",
         mixinStandardHelpOptions = true,
         versionProvider = MeshCtl.Version.class,
-        description = "A node for a network without authorities.",
+        description = "Runs and controls a node of a network that has no central authority.",
         commandListHeading = "",
         footer = {
             "",
-            "mesh help COMMAND shows the options of a command.",
+            "Run mesh help COMMAND to see the options of a command.",
             "",
-            "Exit status: 0 done, 1 the node could not do it, 64 wrong command line,",
+            "Exit status: 0 success, 1 the operation failed, 64 invalid command line,",
             "66 not found, 69 no node answers, 75 link unreachable, 77 token refused,",
             "78 a data folder or setting is wrong."
         })

@@ -39,7 +39,7 @@ final class TrainCommand implements Callable<Integer> {
     private static final int SMALL_FILES = 100;
     private static final int WAIT_SECONDS = 60;
 
-    @Parameters(paramLabel = "JAR", description = "the node's packaged jar; the unpacked one is in app beside it")
+    @Parameters(paramLabel = "JAR", description = "The node's packaged jar; the unpacked one is in app beside it.")
     Path jar = Path.of(".");
 
     @Override

@@ -11,33 +11,37 @@ final class TrustFindings {
 
     static final Finding DETACHED = Finding.warning(
             "TRUST-DETACHED",
-            "Trust is not attached to the gateway: uptime is not observed, and nothing is signed or reconciled.",
-            "Start the gateway service or look at its log; trust attaches again by itself.");
+            "Trust is not connected to the gateway, so it cannot observe the uptime of peers, or"
+                    + " sign and exchange evidence about them.",
+            "Start the gateway service, or check its log. Trust reconnects automatically.");
 
     static final Finding GOSSIP_AWAY = Finding.warning(
             "TRUST-GOSSIP-AWAY",
-            "The gossip service does not answer, so evidence reaches other nodes late, by reconciliation alone.",
-            "Start the gossip service or look at its log; trust asks again by itself.");
+            "The gossip service does not answer, so trust evidence reaches other nodes only during"
+                    + " periodic synchronisation.",
+            "Start the gossip service, or check its log. Trust retries automatically.");
 
     static final Finding DISCOVERY_AWAY = Finding.info(
             "TRUST-DISCOVERY-AWAY",
-            "The discovery service does not answer, so this node's beacon names an old evidence root.",
-            "Start the discovery service or look at its log; trust tells it again by itself.");
+            "The discovery service does not answer, so this node's beacon carries an outdated hash"
+                    + " of its trust evidence.",
+            "Start the discovery service, or check its log. Trust retries automatically.");
 
     static final Finding UNSIGNED = Finding.warning(
             "TRUST-UNSIGNED",
             "The gateway did not sign evidence, so new observations are not passed on yet.",
-            "Look at the gateway's log; observations are kept, and signing is tried again by itself.");
+            "Check the gateway's log. The observations are kept, and trust retries automatically.");
 
     static final Finding OVERLOADED = Finding.warning(
             "TRUST-OVERLOADED",
-            "Inputs came faster than trust could take them, and some were dropped.",
-            "If it lasts, give the node more processor time or lower mesh.trust.limits.max-links.");
+            "Messages arrived faster than trust could process them, and some were dropped.",
+            "If this continues, give the node more processor time or lower mesh.trust.limits.max-links.");
 
     static final Finding ISSUERS_FULL = Finding.info(
             "TRUST-ISSUERS-FULL",
-            "Evidence of some nodes is not kept, because that of higher-ranked ones fills the table.",
-            "Raise mesh.trust.limits.max-issuers if the mesh is that large; a flood of new identities needs nothing.");
+            "The table of trust evidence is full, so evidence from the lowest-ranked nodes is not stored.",
+            "If the mesh really has that many nodes, raise mesh.trust.limits.max-issuers. If"
+                    + " somebody is flooding it with new identities, no action is needed.");
 
     static final Finding OWN_CONTRADICTED = Finding.critical(
             "TRUST-OWN-CONTRADICTED",
@@ -47,21 +51,26 @@ final class TrustFindings {
     static final Finding UNREADABLE = Finding.warning(
             "TRUST-UNREADABLE",
             "Some stored observations or evidence could not be read at the start and are left out.",
-            "Check the disk; evidence comes back from other nodes, own observations begin anew.");
+            "Check the disk. The node fetches the evidence from other nodes again, but its own lost"
+                    + " observations cannot be recovered.");
 
     static final Finding RINGS_UNAVAILABLE = Finding.warning(
             "TRUST-RINGS-UNAVAILABLE",
-            "The curve library does not load, so proof keys cannot be checked and there are no rings.",
-            "Run the node on a platform that the library supports; everything else goes on.");
+            "The native BLS12-381 library cannot be loaded, so this node cannot check proof keys or"
+                    + " form the rings that anonymous receipts need.",
+            "Run the node on a platform that the library supports. Its other functions are not affected.");
 
     static final Finding WALLET_AWAY = Finding.warning(
             "TRUST-WALLET-AWAY",
-            "The wallet program, or the mint or node behind it, does not answer, so a bill waits.",
-            "Start the program of mesh.trust.settlement.desk or look at its log; trust asks again by itself.");
+            "A bill is waiting because the wallet program, or the mint or payment node that it uses,"
+                    + " does not answer.",
+            "Start the wallet program that mesh.trust.settlement.desk points to, or check its log."
+                    + " Trust retries automatically.");
     static final Finding BILL_OPEN = Finding.info(
             "TRUST-BILL-OPEN",
-            "A peer has sent a bill that this node does not pay by itself.",
-            "mesh fees shows it. Unpaid, it costs nothing but priority at that peer once the credit there is used up.");
+            "A peer has sent a bill that this node does not pay automatically.",
+            "Run mesh fees to see the bill. If you do not pay it, you only lose priority at that"
+                    + " peer once your credit there is used up.");
 
     private TrustFindings() {}
 
@@ -82,14 +91,17 @@ final class TrustFindings {
     private static Finding cold(int members) {
         return Finding.info(
                 "TRUST-RING-COLD",
-                "Cold ring: " + members + " members, not yet backed by trust.",
-                "Nothing to do: the ring is no longer cold once this node trusts 16 of its members.");
+                "The ring (the group that hides who made an anonymous receipt) has " + members
+                        + " members, but this node does not trust enough of them yet.",
+                "No action is needed. This finding clears once this node trusts 16 members of the ring.");
     }
 
     private static Finding distrusted(int nodes) {
         return Finding.info(
                 "TRUST-DISTRUSTED",
-                nodes + (nodes == 1 ? " node is" : " nodes are") + " distrusted for what this node has seen.",
-                "Nothing to do: such nodes serve as no relay and gossip slowest. mesh trust says why.");
+                nodes + (nodes == 1 ? " node is" : " nodes are")
+                        + " distrusted because of behaviour that this node has observed.",
+                "No action is needed. Distrusted nodes are not used as relays, and their gossip has the"
+                        + " lowest priority. Run mesh trust NODE to see the reasons.");
     }
 }

@@ -12,14 +12,14 @@ public final class StateFindings {
 
     public static final Finding OVERLOADED = Finding.warning(
             "STATE-OVERLOADED",
-            "Inputs came faster than the state layer could take them; some were dropped or came late.",
-            "If it lasts, give the node more processor time or a faster disk.");
+            "Messages arrived faster than the state layer could process them, and some were dropped" + " or delayed.",
+            "If this continues, give the node more processor time or a faster disk.");
 
     /** Until the node's identity is known, and while nothing gets signed. */
     public static final Finding NO_GATEWAY = Finding.warning(
             "STATE-NO-GATEWAY",
-            "The state layer waits for the gateway, which keeps the node's identity.",
-            "Start the gateway service of this node; the state layer goes on by itself.");
+            "The state layer is waiting for the gateway, which holds the node's identity key.",
+            "Start the gateway service of this node. The state layer then continues automatically.");
 
     private final Findings findings;
     private volatile @Nullable ContentRoom room;
@@ -59,7 +59,8 @@ public final class StateFindings {
                 none,
                 Finding.info(
                         "STATE-NO-CEREMONY-KEY",
-                        "Groth16 is on and this node has accepted no key yet: its receipts use the ring system.",
+                        "Groth16 is enabled, but this node has accepted no key so far, so its receipts use ring"
+                                + " proofs instead.",
                         "Start a ceremony with \"mesh ceremony start\", or join one that \"mesh ceremony status\""
                                 + " shows."));
     }
@@ -73,7 +74,8 @@ public final class StateFindings {
                                 + " fetched. "
                                 + DiskRoom.text(watched.freeBytes().orElse(0)) + " are free, and "
                                 + DiskRoom.text(watched.reserveBytes()) + " are kept for the node's records.",
-                        "Free some space; nothing stored is lost, and this finding goes once there is room."));
+                        "Free some disk space. No stored data has been lost, and this finding clears as soon as"
+                                + " there is enough space."));
     }
 
     public void recordsDamaged(int count) {
@@ -82,7 +84,7 @@ public final class StateFindings {
                 Finding.warning(
                         "STATE-RECORDS-DAMAGED",
                         count + " records in the state layer's store could not be read and were left out.",
-                        "Peers bring manifests and receipts again by themselves; check the disk."));
+                        "Check the disk. The node fetches missing manifests and receipts from its peers automatically."));
     }
 
     public void contentWaits(int capsules) {
@@ -90,12 +92,13 @@ public final class StateFindings {
                 capsules > 0,
                 Finding.warning(
                         "STATE-RECORDS-LOST",
-                        "The state layer's records were lost; the content of "
+                        "The state layer's records were lost. The content of "
                                 + (capsules == 1 ? "one capsule" : capsules + " capsules")
-                                + " lies in its folder and does not count yet.",
-                        "Keep the node running and linked to others: each capsule counts again once its manifest is"
-                                + " known and its content checked. Files in state/content that still wait after days are"
-                                + " of capsules that nobody knows any more, and may be deleted."));
+                                + " is still on disk, but it cannot be used yet.",
+                        "Keep the node running and connected. Each capsule becomes available again once its"
+                                + " manifest has arrived and its content has been verified. If files in state/content are"
+                                + " still unused after several days, no node knows their capsules any more, and you may"
+                                + " delete them."));
     }
 
     public void trouble(Trouble trouble, boolean stands) {
@@ -107,23 +110,23 @@ public final class StateFindings {
             case MANIFESTS_FULL ->
                 Finding.info(
                         "STATE-MANIFESTS-FULL",
-                        "The mesh has more manifests than this node keeps: of the publishers with most, the oldest"
-                                + " are evicted.",
-                        "Nothing need be done: what this node published, holds or fetches stays. To know more"
-                                + " capsules, raise mesh.state.limits.max-manifests.");
+                        "The table of capsule manifests is full, so this node evicts the oldest manifests of the"
+                                + " publishers that have the most.",
+                        "No action is needed, because capsules that this node has published, holds or is"
+                                + " fetching are kept. To list more capsules, raise mesh.state.limits.max-manifests.");
             case RECEIPTS_FULL ->
                 Finding.info(
                         "STATE-RECEIPTS-FULL",
-                        "The mesh has more receipts than this node keeps: of the capsules with most, those that expire"
-                                + " first are evicted.",
-                        "Nothing need be done: what a manifest requires stays. To keep more, raise"
-                                + " mesh.state.limits.max-receipts.");
+                        "The table of receipts is full. From the capsules that have the most receipts, this node"
+                                + " evicts those that expire first.",
+                        "No action is needed, because receipts that a manifest requires are kept. To keep more"
+                                + " receipts, raise mesh.state.limits.max-receipts.");
             case CHUNK_DAMAGED ->
                 Finding.warning(
                         "STATE-CHUNK-DAMAGED",
-                        "A stored chunk no longer has the content that the manifest says; it is not served, and"
-                                + " fetched again.",
-                        "Check the disk if this comes back; the finding goes when the capsule is whole again.");
+                        "A stored chunk of a capsule is damaged. The node has stopped serving that chunk and"
+                                + " will fetch it again.",
+                        "Check the disk if this happens again. The finding clears when the capsule has been repaired.");
         };
     }
 }

@@ -14,8 +14,8 @@ public final class FareOptions {
     @Option(
             names = "--fare",
             paramLabel = "N",
-            description = "priority class on busy links: 1, 2 or 3 pay 1, 4 or 16 units per cell and node; 0 is free"
-                    + " (default: what this node's ordinary circuits pay; see mesh market)")
+            description = "The priority class on busy connections. Fares 1, 2 and 3 pay each relaying node 1, 4"
+                    + " and 16 units per cell, and fare 0 is free (default: this node's usual fare). See mesh market.")
     @Nullable
     public Integer fare;
 
@@ -23,7 +23,7 @@ public final class FareOptions {
             names = "--at-most",
             paramLabel = "UNITS",
             converter = TypedUnits.class,
-            description = "spend no more than this, such as 2,000,000 or 2M, then continue as free traffic")
+            description = "Spend at most this many units, such as 2,000,000 or 2M, and then continue without priority.")
     @Nullable
     public Long atMost;
 

@@ -46,24 +46,25 @@ public final class NodeOptions {
             names = "--data",
             paramLabel = "DIR",
             defaultValue = NodeFolder.USUAL,
-            description = "the node's data folder, which holds its admin token (default: ${DEFAULT-VALUE})")
+            description = "The node's data folder, which holds its admin token (default: ${DEFAULT-VALUE}).")
     public Path data = Path.of(".");
 
     @Option(
             names = "--url",
             paramLabel = "URL",
             defaultValue = "",
-            description = "the node's admin address (default: what the node wrote into its data folder)")
+            description = "The address of the node's admin API (default: the address recorded in the data folder).")
     public String url = "";
 
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "with --url: the token file of a remote or containerised node")
+            description = "With --url, the file that contains the admin token of a node on another machine or in a"
+                    + " container.")
     @Nullable
     public Path tokenFile;
 
-    @Option(names = "--json", description = "print the node's answer as JSON")
+    @Option(names = "--json", description = "Print the node's answer as JSON.")
     public boolean json;
 
     /** Read once, since the file may be a pipe. */

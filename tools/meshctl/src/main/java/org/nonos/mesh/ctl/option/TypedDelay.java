@@ -9,7 +9,8 @@ import picocli.CommandLine.TypeConversionException;
 public final class TypedDelay implements ITypeConverter<FollowDelay> {
 
     public static final String HELP =
-            "wait before taking each later version: a time like 10m, or a random time like 1m..10m";
+            "Wait before switching to each new version. Give a duration such as 10m, or a range such"
+                    + " as 1m..10m for a random delay.";
 
     @Override
     public FollowDelay convert(String typed) {

@@ -26,7 +26,8 @@ record FollowFindings(FollowTable follows) implements FindingSource {
                 Finding.warning(
                         "GATEWAY-FOLLOW-FAILED",
                         failed,
-                        "mesh capsule ps shows what runs instead. Publish a repaired version, or point the label back with mesh zone set."));
+                        "Run mesh capsule ps to see which version is running instead. Publish a repaired"
+                                + " version, or point the label at an earlier version with mesh zone set."));
         String stale = all.stream()
                 .filter(FollowStatus::stale)
                 .map(FollowFindings::staleness)
@@ -36,7 +37,8 @@ record FollowFindings(FollowTable follows) implements FindingSource {
                 Finding.warning(
                         "GATEWAY-FOLLOW-STALE",
                         stale,
-                        "The node keeps what it has. Check its connection, and that the publisher's node runs and renews the zone."));
+                        "The node keeps its current version. Check its network connection, and check that the"
+                                + " publisher's node is running and renews the zone."));
     }
 
     private static String staleness(FollowStatus status) {

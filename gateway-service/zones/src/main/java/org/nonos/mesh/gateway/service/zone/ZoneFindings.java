@@ -20,25 +20,28 @@ record ZoneFindings(NodeRoles roles, ZoneDisk disk, ZoneMetrics metrics) impleme
                 Finding.info(
                         "GATEWAY-ZONE-UNMIRRORED",
                         "A shared link has no mirror, so it works only while this node runs.",
-                        "Have a friend run mesh mirror invite, and give the ticket to mesh mirror use."));
+                        "Ask a friend with a server to run mesh mirror invite, and then run mesh mirror use with"
+                                + " the ticket that it prints."));
         findings.when(
                 owned.count(it -> it.state() == ZoneStatus.State.UNAVAILABLE) > 0,
                 Finding.warning(
                         "GATEWAY-ZONE-UNAVAILABLE",
-                        "Neither this node nor a mirror serves one of its links.",
-                        "mesh zone list shows which, and mesh zone show says why."));
+                        "One of your shared links does not work, because neither this node nor a mirror serves it.",
+                        "Run mesh zone list to find the link, and mesh zone show to see the reason."));
         findings.when(
                 owned.count(ZoneStatus::overtaken) > 0,
                 Finding.warning(
                         "GATEWAY-ZONE-OVERTAKEN",
-                        "The mesh has a newer version of a zone than this node wrote.",
-                        "mesh zone list marks it. After a restored backup or with a second writer, run mesh zone recover. Otherwise its key is stolen: run mesh zone rotate."));
+                        "The mesh has a newer version of one of your zones than the last version that this node wrote.",
+                        "Run mesh zone list to find the zone. If you restored a backup or also share it from"
+                                + " another machine, run mesh zone recover. Otherwise its key has been stolen, and you"
+                                + " should run mesh zone rotate."));
         findings.when(
                 owned.count(it -> it.state() == ZoneStatus.State.WAITING) > 0,
                 Finding.warning(
                         "GATEWAY-ZONE-WAITING",
-                        "No mirror has taken an update yet, so readers still get the version before it.",
-                        "mesh zone list shows which, and mesh zone show says why."));
+                        "No mirror has accepted one of your updates yet, so readers still get the previous version.",
+                        "Run mesh zone list to find the link, and mesh zone show to see the reason."));
         findings.when(
                 owned.count(it -> it.state() == ZoneStatus.State.WITHDRAWN
                                 && !it.warnings().isEmpty())
@@ -46,24 +49,26 @@ record ZoneFindings(NodeRoles roles, ZoneDisk disk, ZoneMetrics metrics) impleme
                 Finding.warning(
                         "GATEWAY-ZONE-WITHDRAWING",
                         "A withdrawal has not reached every mirror, so its link may still work.",
-                        "Keep this node running and online; mesh zone list marks the link."));
+                        "Keep this node running and online. Run mesh zone list to see which link is affected."));
         findings.when(
                 owned.count(it -> it.state() != ZoneStatus.State.WITHDRAWN && it.isIncomplete()) > 0,
                 Finding.warning(
                         "GATEWAY-ZONE-INCOMPLETE",
                         "A mirror may still serve files that an update with --fresh has removed, or the mirror for browsers lacks the newest version.",
-                        "Keep this node running and online; mesh zone list marks the link, and mesh zone show names the mirror."));
+                        "Keep this node running and online. Run mesh zone list to find the link, and mesh zone"
+                                + " show to find the mirror."));
         findings.when(
                 roles.ownerUpkeep().awaitsClock(),
                 Finding.warning(
                         "GATEWAY-ZONE-CLOCK",
                         "A zone is due to be renewed or deleted, but no peer has confirmed this machine's clock.",
-                        "Check the clock and the network; mesh zone renew renews it anyway."));
+                        "Check the clock and the network. To renew the zone anyway, run mesh zone renew."));
         findings.when(
                 metrics.isRecent(ZoneEvent.MIRROR_FULL),
                 Finding.info(
                         "GATEWAY-MIRROR-FULL",
-                        "This mirror has refused a zone within the last hour because a quota is full; it keeps what it has.",
+                        "This mirror has refused a zone within the last hour because a quota is full. The zones"
+                                + " that it already stores are kept.",
                         "See mesh mirror list, and raise a quota if you want to store more."));
         findings.when(
                 metrics.isRecent(ZoneEvent.STORAGE_FAILED),
@@ -75,15 +80,17 @@ record ZoneFindings(NodeRoles roles, ZoneDisk disk, ZoneMetrics metrics) impleme
                 metrics.isRecent(ZoneEvent.DIRECTORY_FULL),
                 Finding.warning(
                         "GATEWAY-ZONE-DIRECTORY-FULL",
-                        "This node keeps as many heads as it may, and has refused a new zone within the last hour.",
-                        "Raise mesh.gateway.zones.max-heads; each takes 20 kB of disk."));
+                        "The table of other people's share records is full, so this node has refused a new"
+                                + " record within the last hour.",
+                        "Raise mesh.gateway.zones.max-heads. Each record takes 20 kB of disk space."));
         findings.when(
                 metrics.isRecent(ZoneEvent.CHUNK_DAMAGED)
                         || disk.keys().hasDamage()
                         || disk.records().hasDamage(),
                 Finding.warning(
                         "GATEWAY-ZONE-DAMAGED",
-                        "A file of a zone is damaged. Mirrored packs are fetched again; keys and names are not.",
+                        "A stored file of a zone is damaged. The node fetches mirrored content again"
+                                + " automatically, but it cannot repair keys or names.",
                         "Check the disk. If a zone or a name is missing, restore gateway/zone-keys from a backup."));
     }
 }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "capsule",
         mixinStandardHelpOptions = true,
-        description = "Publishes, fetches, keeps and runs capsules.",
+        description = "Publishes, fetches, stores and runs capsules, which are public, signed files.",
         subcommands = {
             PublishCommand.class,
             CapsuleCommand.List.class,
@@ -76,20 +76,21 @@ public final class CapsuleCommand {
     @Command(
             name = "fetch",
             mixinStandardHelpOptions = true,
-            description = "Fetches a capsule over several onion circuits at once, verifying every shard.")
+            description = "Downloads and verifies a capsule, and announces this node's copy so that others can"
+                    + " fetch from it.")
     static final class Fetch implements Callable<Integer> {
 
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(paramLabel = "CAPSULE", description = "the capsule's id: 64 hexadecimal digits")
+        @Parameters(paramLabel = "CAPSULE", description = "The capsule's id, which has 64 hexadecimal digits.")
         String capsuleId = "";
 
         @Option(
                 names = {"-o", "--output"},
                 paramLabel = "FILE",
-                description = "also write its bytes to this file, which is replaced atomically; - is standard"
-                        + " output. A published folder comes back as a folder, unless FILE ends in .zip")
+                description = "Also write the content to this file, replacing it atomically. Use - for standard"
+                        + " output. A published folder is unpacked unless FILE ends in .zip.")
         @Nullable
         Path output;
 
@@ -97,21 +98,23 @@ public final class CapsuleCommand {
                 names = "--wait",
                 paramLabel = "SECONDS",
                 defaultValue = "15",
-                description = "how long to wait for a capsule that this node does not know yet (default: 15): gossip"
-                        + " takes up to 2 s from node to node, and what it missed comes within some 5 s more")
+                description = "How many seconds to wait if this node does not know the capsule yet (default: 15). An"
+                        + " announcement takes up to 2 seconds per node, and about 5 seconds more if it was missed.")
         int waitSeconds = 15;
 
         @Option(
                 names = "--legs",
                 paramLabel = "N",
-                description = "over how many circuits, 1 to 4 (default: as many as the capsule's coding is made for)")
+                description = "The number of circuits to download over, from 1 to 4 (default: the number that the"
+                        + " capsule was encoded for).")
         int legs;
 
         @Option(
                 names = "--profile",
                 paramLabel = "PROFILE",
                 defaultValue = "frugal",
-                description = "frugal: parities only where something is late (default); fast: always")
+                description = "When to request redundant (parity) data. With frugal, the default, it is requested only"
+                        + " when other data is late. With fast, it is always requested.")
         String profile = "frugal";
 
         @Mixin
@@ -174,31 +177,42 @@ public final class CapsuleCommand {
         }
     }
 
-    @Command(name = "remove", mixinStandardHelpOptions = true, description = "Deletes this node's copy.")
+    @Command(name = "remove", mixinStandardHelpOptions = true, description = "Deletes this node's copy of a capsule.")
     int remove(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
+            @Parameters(paramLabel = "CAPSULE", description = "The capsule's id.") String capsule) {
         return node.change("removed from this node; others keep their copies", CapsuleApi.remove(id(capsule)));
     }
 
-    @Command(name = "cancel", mixinStandardHelpOptions = true, description = "Cancels a fetch; received data is kept.")
+    @Command(
+            name = "cancel",
+            mixinStandardHelpOptions = true,
+            description = "Cancels a fetch, but keeps the data that has already arrived.")
     int cancel(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
-        return node.change("cancelled; mesh capsule remove deletes what came", CapsuleApi.cancelFetch(id(capsule)));
+            @Parameters(paramLabel = "CAPSULE", description = "The capsule's id.") String capsule) {
+        return node.change(
+                "cancelled; run mesh capsule remove to delete the data that has already arrived",
+                CapsuleApi.cancelFetch(id(capsule)));
     }
 
-    @Command(name = "pin", mixinStandardHelpOptions = true, description = "Protects a capsule from eviction.")
+    @Command(
+            name = "pin",
+            mixinStandardHelpOptions = true,
+            description = "Protects a capsule from being deleted when the node needs space.")
     int pin(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
+            @Parameters(paramLabel = "CAPSULE", description = "The capsule's id.") String capsule) {
         return node.change("pinned", CapsuleApi.pin(id(capsule)));
     }
 
-    @Command(name = "unpin", mixinStandardHelpOptions = true, description = "Allows a capsule to be evicted.")
+    @Command(
+            name = "unpin",
+            mixinStandardHelpOptions = true,
+            description = "Allows the node to delete a capsule when it needs space.")
     int unpin(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
+            @Parameters(paramLabel = "CAPSULE", description = "The capsule's id.") String capsule) {
         return node.change("unpinned", CapsuleApi.unpin(id(capsule)));
     }
 

@@ -7,13 +7,17 @@ import picocli.CommandLine.Parameters;
 
 /** The capsule that a command sets going, and what the operator allows it. */
 final class CapsuleToRun {
-    @Parameters(index = "0", paramLabel = "CAPSULE", description = "the capsule's id; for start --follow, LABEL.ZONE")
+    @Parameters(
+            index = "0",
+            paramLabel = "CAPSULE",
+            description = "The capsule's id. With start --follow, give a label as LABEL.ZONE instead.")
     String capsule = "";
 
     @Option(
             names = "--allow",
             paramLabel = "WHAT",
-            description = "clock, random or clock,random, for a capsule that asks for the real ones")
+            description = "Give the program the real clock or real random numbers if it asks for them. Use clock,"
+                    + " random or clock,random.")
     String allowed = "";
 
     @Mixin

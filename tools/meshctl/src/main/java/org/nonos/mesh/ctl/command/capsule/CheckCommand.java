@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,
-        description = "Repeats the run that a receipt attests. Status 0: same, 1: differs, 75: cannot tell.")
+        description = "Repeats the run that a receipt attests. The exit status is 0 if the result is the same,"
+                + " 1 if it differs, and 75 if the node cannot tell.")
 final class CheckCommand implements Callable<Integer> {
 
     /** How long a receipt may still be on its way. */
@@ -26,7 +27,7 @@ final class CheckCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
 
-    @Parameters(paramLabel = "RECEIPT", description = "the receipt's id")
+    @Parameters(paramLabel = "RECEIPT", description = "The receipt's id.")
     String receipt = "";
 
     @Override

@@ -27,20 +27,22 @@ public final class FollowOptions {
 
     @Option(
             names = "--follow",
-            description = "take LABEL.ZONE, and switch to each capsule that the label names, also after a restart")
+            description = "Follow the label LABEL.ZONE, and switch to each new capsule that it points to. The node"
+                    + " keeps following after a restart.")
     boolean follow;
 
     @Option(
             names = "--delay",
             paramLabel = "DELAY",
             converter = TypedDelay.class,
-            description = "with --follow: " + TypedDelay.HELP)
+            description = TypedDelay.HELP + " This requires --follow.")
     @Nullable
     FollowDelay delay;
 
     @Option(
             names = "--live",
-            description = "with --follow: hear of every change of the label at once; about 150 MB a day")
+            description = "With --follow, learn of every change to the label immediately. This uses about 150 MB"
+                    + " of traffic a day.")
     boolean live;
 
     /** @throws CtlFailure if an option that needs {@code --follow} is given without it */

@@ -40,7 +40,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "publish",
         mixinStandardHelpOptions = true,
-        description = "Publishes a file or a folder as a capsule: public, under this node's name, and permanent.")
+        description = "Publishes a file or folder as a capsule. A capsule is public, names this node as its"
+                + " publisher, and cannot be recalled.")
 public final class PublishCommand implements Callable<Integer> {
 
     public static final String NOTICE = "a capsule is public, carries this node's name and cannot be recalled";
@@ -48,53 +49,52 @@ public final class PublishCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
 
-    @Parameters(
-            paramLabel = "FILE",
-            description =
-                    "the file or folder to publish; - reads standard input to its end, and pipes are read likewise")
+    @Parameters(paramLabel = "FILE", description = "The file, folder or pipe to publish. Use - to read standard input.")
     Path file = Path.of("");
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "the capsule's name, at most " + CapsuleDescription.MAX_NAME_BYTES
-                    + " bytes of UTF-8 (default: the file's, shortened if need be)")
+            description = "The capsule's name, at most " + CapsuleDescription.MAX_NAME_BYTES
+                    + " bytes of UTF-8 (default: the file's name, shortened if necessary).")
     @Nullable
     String name;
 
-    @Option(names = "--version-label", paramLabel = "VERSION", defaultValue = "1", description = "default: 1")
+    @Option(names = "--version-label", paramLabel = "VERSION", defaultValue = "1", description = "Default: 1.")
     String version = "1";
 
     @Option(
             names = "--data-shards",
             paramLabel = "N",
             defaultValue = "4",
-            description = "4 (for three circuits, the default) or 6 (for four circuits), with two parities each")
+            description = "The number of data shards that each chunk is split into. Use 4 (the default) for"
+                    + " downloads over three circuits, or 6 for four circuits. Two parity shards are always added.")
     int dataShards = 4;
 
     @Option(
             names = "--dry-run",
-            description = "list what would be published, with sizes, and publish nothing; needs no node")
+            description = "List the files that would be published and their sizes, but publish nothing. No node"
+                    + " needs to be running.")
     boolean dryRun;
 
     @Option(
             names = "--exclude",
             paramLabel = "PATTERN",
-            description =
-                    "leave out what matches, written as in .gitignore; repeatable. Files named .meshignore in the folder do the same")
+            description = "Leave out files that match this pattern, which is written as in .gitignore. May be"
+                    + " repeated. Patterns in .meshignore files also apply.")
     List<String> excludes = new ArrayList<>();
 
     @Option(
             names = "--include-secrets",
-            description =
-                    "include a folder's well-known secret files, such as .env and private keys. A node's secrets are always refused")
+            description = "Include files that usually contain secrets, such as .env and private keys. A node's own"
+                    + " keys and tokens are always refused.")
     boolean includeSecrets;
 
     @Option(
             names = "--as",
             paramLabel = "LABEL.ZONE",
-            description =
-                    "also point this label of your zone at the capsule, so that its followers switch; a new name makes a zone")
+            description = "Also point this label of your zone at the capsule, so that nodes which follow the label"
+                    + " switch to it. The zone is created if it does not exist.")
     @Nullable
     String as;
 

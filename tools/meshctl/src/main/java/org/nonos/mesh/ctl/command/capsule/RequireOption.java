@@ -21,8 +21,9 @@ public final class RequireOption {
             names = "--require",
             paramLabel = "NAME",
             converter = TypedName.class,
-            description =
-                    "accept only a capsule with a proof under this key or program, as mesh proof id prints it; exit status 65 otherwise. Repeat it to accept any of several")
+            description = "Accept the capsule only if it has a proof for this key or program, and otherwise exit"
+                    + " with status 65. Use the name that mesh proof id prints. Repeat the option to accept"
+                    + " any of several names.")
     List<String> names = new ArrayList<>();
 
     /** Refuses a malformed or empty name before anything else happens. */

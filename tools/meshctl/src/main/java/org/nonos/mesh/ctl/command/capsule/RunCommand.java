@@ -33,8 +33,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "run",
         mixinStandardHelpOptions = true,
-        description =
-                "Runs a WebAssembly capsule in a sandbox. Output and exit status are the program's; 125 if it was stopped.")
+        description = "Runs a WebAssembly capsule in a sandbox, and passes on the program's output and exit"
+                + " status. The status is 125 if the node stopped the program.")
 final class RunCommand implements Callable<Integer> {
 
     @Mixin
@@ -46,36 +46,47 @@ final class RunCommand implements Callable<Integer> {
     @Parameters(
             index = "1..*",
             paramLabel = "ARG",
-            description = "for the program; after -- they may begin with a dash")
+            description = "The program's arguments. Put -- before them if any begins with a dash.")
     List<String> arguments = List.of();
 
     @Option(
             names = "--input",
             paramLabel = "FILE",
-            description = "its standard input, at most 16 MiB; - is that of this command")
+            description = "The file to use as the program's standard input, at most 16 MiB. Use - to pass on this"
+                    + " command's standard input.")
     @Nullable
     Path input;
 
-    @Option(names = "--file", paramLabel = "PATH", description = "a file or folder that it finds in /in; repeatable")
+    @Option(
+            names = "--file",
+            paramLabel = "PATH",
+            description = "A file or folder that the program can read in /in. May be repeated.")
     List<Path> files = List.of();
 
-    @Option(names = "--env", paramLabel = "NAME=VALUE", description = "an environment variable; repeatable")
+    @Option(
+            names = "--env",
+            paramLabel = "NAME=VALUE",
+            description = "Set an environment variable for the program. May be repeated.")
     List<String> environment = List.of();
 
-    @Option(names = "--argv0", paramLabel = "NAME", description = "the name by which it is called (default: capsule)")
+    @Option(
+            names = "--argv0",
+            paramLabel = "NAME",
+            description = "The name that the program sees as its own (default: capsule).")
     @Nullable
     String programName;
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "DIR",
-            description = "a new folder for what it leaves in /out")
+            description = "Save the files that the program writes to /out in this new folder.")
     @Nullable
     Path output;
 
     @Option(
             names = "--receipt",
-            description = "attest the run; this publishes its arguments, environment, input and input files")
+            description = "Create a receipt that attests the run. This publishes the run's arguments, environment,"
+                    + " standard input and input files.")
     boolean receipt;
 
     @Override

@@ -43,7 +43,8 @@ final class ServiceCommands {
 
         @Option(
                 names = "--public",
-                description = "under this node's own address: faster, but whoever knows the address knows the node")
+                description = "Serve it at this node's own address. This is faster, but anybody who knows the address"
+                        + " can identify the node.")
         boolean atNode;
 
         @Mixin
@@ -51,14 +52,15 @@ final class ServiceCommands {
 
         @Option(
                 names = "--listed",
-                description =
-                        "with --follow: fetch and offer versions in public, which is faster but reveals a hidden site's host")
+                description = "With --follow, fetch each version publicly and offer it to other nodes. This is faster,"
+                        + " but reveals which node hosts a hidden site.")
         boolean listed;
 
         @Option(
                 names = "--probe",
                 paramLabel = "PATH",
-                description = "with --follow: the page that a version must answer before visitors get it (default: /)")
+                description = "With --follow, the page that a new version must serve successfully before visitors are"
+                        + " switched to it (default: /).")
         @Nullable
         String probe;
 
@@ -91,13 +93,19 @@ final class ServiceCommands {
         }
     }
 
-    @Command(name = "stop", mixinStandardHelpOptions = true, description = "Stops a capsule, or ends a follow.")
+    @Command(
+            name = "stop",
+            mixinStandardHelpOptions = true,
+            description = "Stops a running capsule, or stops following a label.")
     static final class Stop implements Callable<Integer> {
 
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(index = "0", paramLabel = "CAPSULE", description = "the capsule's id, or a follow's LABEL.ZONE")
+        @Parameters(
+                index = "0",
+                paramLabel = "CAPSULE",
+                description = "The capsule's id, or the followed label as LABEL.ZONE.")
         String capsule = "";
 
         @Override
@@ -111,7 +119,10 @@ final class ServiceCommands {
         }
     }
 
-    @Command(name = "ps", mixinStandardHelpOptions = true, description = "Lists what this node runs and follows.")
+    @Command(
+            name = "ps",
+            mixinStandardHelpOptions = true,
+            description = "Lists the capsules that this node runs and the labels that it follows.")
     static final class Ps implements Callable<Integer> {
 
         @Mixin
@@ -162,7 +173,7 @@ final class ServiceCommands {
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(index = "0", paramLabel = "CAPSULE", description = "the capsule's id")
+        @Parameters(index = "0", paramLabel = "CAPSULE", description = "The capsule's id.")
         String capsule = "";
 
         @Override

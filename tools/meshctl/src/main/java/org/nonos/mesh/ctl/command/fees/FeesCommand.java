@@ -20,10 +20,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "fees",
         mixinStandardHelpOptions = true,
-        description = "Shows what this node has earned and spent, who owes and is owed, and its bills.")
+        description = "Shows what this node has earned and spent, its balance with each peer, and its bills.")
 public final class FeesCommand implements Callable<Integer> {
 
-    private static final String BILL = "its id, as mesh fees shows it";
+    private static final String BILL = "The bill's id, as shown by mesh fees.";
 
     @Mixin
     NodeOptions statement = new NodeOptions();
@@ -36,10 +36,12 @@ public final class FeesCommand implements Callable<Integer> {
     @Command(
             name = "bill",
             mixinStandardHelpOptions = true,
-            description = "Bills a linked peer for the largest round sum that it owes.")
+            description = "Bills a connected peer for the largest round sum that it owes.")
     int bill(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "PEER", description = "its onion address, or the prefix that mesh fees shows")
+            @Parameters(
+                            paramLabel = "PEER",
+                            description = "The peer's onion address, or the prefix that mesh fees shows.")
                     String peer) {
         try (NodeClient client = node.connect()) {
             node.show(
@@ -53,7 +55,7 @@ public final class FeesCommand implements Callable<Integer> {
     @Command(
             name = "pay",
             mixinStandardHelpOptions = true,
-            description = "Has the wallet program pay a peer's bill, regardless of the daily limit.")
+            description = "Pays a peer's bill through the wallet program, regardless of the daily limit.")
     int pay(@Mixin NodeOptions node, @Parameters(paramLabel = "BILL", description = BILL) String bill) {
         return node.ask(FeeApi.pay(id(bill)), new FeeStatement(System.out)::printBill);
     }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "circuits",
         mixinStandardHelpOptions = true,
-        description = "Lists the circuits that start at this node.")
+        description = "Lists the circuits (encrypted paths through relays) that start at this node.")
 public final class CircuitsCommand implements Callable<Integer> {
 
     @Mixin

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "event",
         mixinStandardHelpOptions = true,
-        description = "Sends a signed notice to all nodes, and lists those of others.",
+        description = "Sends signed notices to all nodes, and lists the notices of other nodes.",
         subcommands = {EventCommand.Send.class, EventCommand.Listing.class})
 public final class EventCommand {
     private EventCommand() {}
@@ -33,18 +33,24 @@ public final class EventCommand {
     @Command(
             name = "send",
             mixinStandardHelpOptions = true,
-            description = "Notifies every node, under this node's address. It cannot be undone.")
+            description = "Sends a public notice, signed by this node, to every node. This cannot be undone.")
     static final class Send implements Callable<Integer> {
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(paramLabel = "TEXT", arity = "1..*", description = "one line, at most 256 bytes")
+        @Parameters(paramLabel = "TEXT", arity = "1..*", description = "The notice, as one line of at most 256 bytes.")
         List<String> words = new ArrayList<>();
 
-        @Option(names = "--type", paramLabel = "TYPE", description = "what it is about (default: ${DEFAULT-VALUE})")
+        @Option(
+                names = "--type",
+                paramLabel = "TYPE",
+                description = "The category of the notice (default: ${DEFAULT-VALUE}).")
         String type = "notice";
 
-        @Option(names = "--attribute", paramLabel = "NAME=VALUE", description = "for programs; up to 15 times")
+        @Option(
+                names = "--attribute",
+                paramLabel = "NAME=VALUE",
+                description = "Add a named value for programs to read. May be given up to 15 times.")
         Map<String, String> attributes = new LinkedHashMap<>();
 
         @Override
@@ -58,7 +64,7 @@ public final class EventCommand {
     @Command(
             name = "list",
             mixinStandardHelpOptions = true,
-            description = "Lists the events that this node has sent or heard, the last to arrive first.")
+            description = "Lists the events that this node has sent or received, most recently received first.")
     static final class Listing implements Callable<Integer> {
         @Mixin
         NodeOptions node = new NodeOptions();

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "invite",
         mixinStandardHelpOptions = true,
-        description = "Prints an invitation: pass it on, and the other runs mesh join INVITATION.",
+        description = "Prints an invitation that lets another node connect to this one with mesh join.",
         footerHeading = "%nExample:%n",
         footer = {"  mesh invite"})
 public final class InviteCommand implements Callable<Integer> {

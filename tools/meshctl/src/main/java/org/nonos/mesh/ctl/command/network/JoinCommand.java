@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "join",
         mixinStandardHelpOptions = true,
-        description = "Accepts an invitation that another node's operator gave you, and waits for the link.",
+        description = "Accepts an invitation that another node's operator gave you, and waits for the connection.",
         footerHeading = "%nExample:%n",
         footer = {"  mesh join INVITATION"})
 public final class JoinCommand implements Callable<Integer> {
@@ -42,11 +42,13 @@ public final class JoinCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "INVITATION",
-            description =
-                    "what mesh invite printed on the other machine, a file that holds it, or - for standard input")
+            description = "The invitation that mesh invite printed on the other machine, or a file that contains"
+                    + " it. Use - to read standard input.")
     List<String> invitation = List.of();
 
-    @Option(names = "--no-wait", description = "exit once the invitation is accepted, without waiting for the link")
+    @Option(
+            names = "--no-wait",
+            description = "Exit once the invitation is accepted, without waiting for the connection.")
     boolean noWait;
 
     @Override

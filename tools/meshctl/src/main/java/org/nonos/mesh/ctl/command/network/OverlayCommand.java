@@ -13,7 +13,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "overlay",
         mixinStandardHelpOptions = true,
-        description = "Shows the Tor or Anyone daemon, this node's address there, and the links and services over it.")
+        description = "Shows the state of the Tor or Anyone daemon, this node's address in that network, and"
+                + " the connections and services that use it.")
 public final class OverlayCommand implements Callable<Integer> {
 
     public static final String NONE =

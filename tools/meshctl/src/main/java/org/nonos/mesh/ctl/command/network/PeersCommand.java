@@ -50,11 +50,15 @@ public final class PeersCommand implements Callable<Integer> {
         };
     }
 
-    @Command(name = "add", mixinStandardHelpOptions = true, description = "Dials a node, and waits for the link.")
+    @Command(
+            name = "add",
+            mixinStandardHelpOptions = true,
+            description = "Connects to a node, and waits until the connection is established.")
     int add(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "NODE", description = "its onion address") String other,
-            @Parameters(paramLabel = "ENDPOINT", description = "HOST or HOST:PORT") String endpoint)
+            @Parameters(paramLabel = "NODE", description = "The node's onion address.") String other,
+            @Parameters(paramLabel = "ENDPOINT", description = "The node's network address, as HOST or HOST:PORT.")
+                    String endpoint)
             throws InterruptedException {
         try (NodeClient client = node.connect()) {
             client.send(PeerApi.dial(other.strip(), endpoint));
@@ -63,20 +67,30 @@ public final class PeersCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    @Command(name = "drop", mixinStandardHelpOptions = true, description = "Closes a link; either node may dial again.")
+    @Command(
+            name = "drop",
+            mixinStandardHelpOptions = true,
+            description = "Closes the connection to a node. Either node may connect again later.")
     int drop(
-            @Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = "its onion address") String other) {
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "NODE", description = "The node's onion address.") String other) {
         return node.change("dropped", PeerApi.drop(other.strip()));
     }
 
-    @Command(name = "ban", mixinStandardHelpOptions = true, description = "Bans a node, even across restarts.")
-    int ban(@Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = "its onion address") String other) {
+    @Command(
+            name = "ban",
+            mixinStandardHelpOptions = true,
+            description = "Bans a node. The ban remains in force after a restart.")
+    int ban(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "NODE", description = "The node's onion address.") String other) {
         return node.change("banned", PeerApi.ban(other.strip()));
     }
 
     @Command(name = "unban", mixinStandardHelpOptions = true, description = "Lifts a ban.")
     int unban(
-            @Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = "its onion address") String other) {
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "NODE", description = "The node's onion address.") String other) {
         return node.change("unbanned", PeerApi.unban(other.strip()));
     }
 
@@ -91,7 +105,8 @@ public final class PeersCommand implements Callable<Integer> {
     @Command(
             name = "pins",
             mixinStandardHelpOptions = true,
-            description = "Lists the post-quantum keys that other nodes must prove.")
+            description = "Lists the post-quantum keys that this node remembers for other nodes and requires when"
+                    + " they connect.")
     int pins(@Mixin NodeOptions node) {
         return node.ask(PeerApi.pins(), all -> {
             Table pins = new Table("NODE", "KEY", "SOURCE", "REFUSED LINKS");
@@ -110,7 +125,8 @@ public final class PeersCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true,
             description = "Forgets the post-quantum key of a node that went back to an earlier release.")
     int unpin(
-            @Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = "its onion address") String other) {
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "NODE", description = "The node's onion address.") String other) {
         return node.change("unpinned", PeerApi.unpin(other.strip()));
     }
 }

@@ -11,7 +11,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Shows the state roots and which peers agree. */
-@Command(name = "state", mixinStandardHelpOptions = true, description = "Shows the state roots and which peers agree.")
+@Command(
+        name = "state",
+        mixinStandardHelpOptions = true,
+        description = "Shows the hashes (Merkle roots) of this node's public state, and which peers have the"
+                + " same state.")
 public final class StateCommand implements Callable<Integer> {
 
     @Mixin

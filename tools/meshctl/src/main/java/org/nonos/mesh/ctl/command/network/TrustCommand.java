@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         name = "trust",
         mixinStandardHelpOptions = true,
         subcommands = TrustCommand.Rings.class,
-        description = "Shows this node's own view of others: scores, and the reasons for one of them.")
+        description = "Shows how much this node trusts other nodes, or explains the score of one node.")
 public final class TrustCommand implements Callable<Integer> {
 
     @Mixin
@@ -32,7 +32,7 @@ public final class TrustCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "NODE",
             defaultValue = "",
-            description = "onion address: explain this node's score")
+            description = "The onion address of the node whose score you want explained.")
     String subject = "";
 
     @Override
@@ -52,7 +52,7 @@ public final class TrustCommand implements Callable<Integer> {
     @Command(
             name = "rings",
             mixinStandardHelpOptions = true,
-            description = "Shows the rings among whose members anonymous receipts hide.")
+            description = "Shows the rings, which are the groups of nodes that hide who made an anonymous receipt.")
     static final class Rings implements Callable<Integer> {
 
         @Mixin

@@ -26,10 +26,10 @@ public final class BackupCommands {
                 names = "--data",
                 paramLabel = "DIR",
                 defaultValue = NodeFolder.USUAL,
-                description = "the node's data folder (default: ${DEFAULT-VALUE})")
+                description = "The node's data folder (default: ${DEFAULT-VALUE}).")
         Path data = Path.of(".");
 
-        @Parameters(paramLabel = "FILE")
+        @Parameters(paramLabel = "FILE", description = "The backup or identity file.")
         Path file = Path.of("");
 
         int write(boolean identityOnly) throws IOException {
@@ -101,7 +101,7 @@ public final class BackupCommands {
         @Command(
                 name = "export",
                 mixinStandardHelpOptions = true,
-                description = "Writes key, settings and services to a file.")
+                description = "Writes the node's identity key, settings and services to a file.")
         int export(@Mixin Places places) throws IOException {
             return places.write(true);
         }
@@ -109,7 +109,7 @@ public final class BackupCommands {
         @Command(
                 name = "import",
                 mixinStandardHelpOptions = true,
-                description = "Restores a data folder from such a file.")
+                description = "Creates a data folder from a file that mesh identity export wrote.")
         int bring(@Mixin Places places) throws IOException {
             return places.restore();
         }

@@ -23,13 +23,13 @@ public final class ConfigCommand {
     @Command(
             name = "check",
             mixinStandardHelpOptions = true,
-            description = "Validates all settings; status 78 if one is wrong.")
+            description = "Validates all settings. The exit status is 78 if a setting is invalid.")
     int check(
             @Option(
                             names = "--data",
                             paramLabel = "DIR",
                             defaultValue = NodeFolder.USUAL,
-                            description = "the node's data folder (default: ${DEFAULT-VALUE})")
+                            description = "The node's data folder (default: ${DEFAULT-VALUE}).")
                     Path data)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(NodeProcess.command());
@@ -53,7 +53,8 @@ public final class ConfigCommand {
     @Command(name = "log", mixinStandardHelpOptions = true, description = "Sets the running node's log level.")
     int log(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "LEVEL", description = "error, warn, info, debug or trace") String level,
+            @Parameters(paramLabel = "LEVEL", description = "The new log level: error, warn, info, debug or trace.")
+                    String level,
             @Option(names = "--layer", paramLabel = "LAYER", defaultValue = "all") String layer) {
         return node.change("set until the next start", NodeApi.setLogLevel(layer, level));
     }

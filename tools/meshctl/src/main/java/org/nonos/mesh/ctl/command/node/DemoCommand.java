@@ -25,12 +25,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
-        description =
-                "Starts five nodes on this machine: one shares a folder and is killed, and a friend gets it by name. "
-                        + "Then one publishes a file as a capsule, "
-                        + "another fetches it over onion circuits, one is killed and comes back, all agree, "
-                        + "four fetch from a slow one at once, and one pays for priority on a congested link. "
-                        + "With --ceremony: three nodes make a Groth16 key and use it.")
+        description = "Demonstrates sharing, publishing, recovery from crashes and paid priority with five"
+                + " nodes on this machine.")
 public final class DemoCommand implements Callable<Integer> {
 
     private static final int NODES = 5;
@@ -39,27 +35,29 @@ public final class DemoCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description = "what to publish (default: a program, packed with 40 MB of data)")
+            description = "The file to publish (default: a program, packed with 40 MB of data).")
     @Nullable
     Path file;
 
-    @Option(names = "--exit", description = "exit when the steps are done instead of waiting for Ctrl-C")
+    @Option(names = "--exit", description = "Exit when the steps are done instead of waiting for Ctrl-C.")
     boolean exit;
 
-    @Option(names = "--keep", paramLabel = "DIR", description = "keep the nodes' data folders and logs in DIR")
+    @Option(names = "--keep", paramLabel = "DIR", description = "Keep the nodes' data folders and logs in DIR.")
     @Nullable
     Path keep;
 
     @Option(
             names = "--ceremony",
-            description = "show Groth16 instead: three nodes make a key together, and prove a receipt with it")
+            description =
+                    "Demonstrate Groth16 instead. Three nodes create a key together and use it to prove a receipt.")
     boolean ceremony;
 
     @Option(
             names = "--depth",
             paramLabel = "N",
             defaultValue = "20",
-            description = "with --ceremony: for trees of up to 2^N members, 2 to 20 (default: 20); 2 is quickest")
+            description = "With --ceremony, create a key for up to 2^N members. N is from 2, which is quickest, to"
+                    + " 20 (default: 20).")
     int depth = 20;
 
     @Override

@@ -44,7 +44,7 @@ public final class DesktopCommand {
     @Command(
             name = "remove",
             mixinStandardHelpOptions = true,
-            description = "Removes what install has added.",
+            description = "Removes the menu entry and the link handler.",
             footerHeading = "%nExample:%n",
             footer = {"  mesh desktop remove"})
     int remove() throws IOException, InterruptedException {
@@ -57,7 +57,7 @@ public final class DesktopCommand {
     @Command(
             name = "open",
             mixinStandardHelpOptions = true,
-            description = "Starts the node and opens its page; with a link, asks whether to get it.",
+            description = "Starts the node and opens its web page. If you give a link, it asks whether to download it.",
             footerHeading = "%nExample:%n",
             footer = {"  mesh desktop open"})
     int open(
@@ -65,7 +65,7 @@ public final class DesktopCommand {
                             arity = "0..1",
                             paramLabel = "LINK",
                             defaultValue = "mesh:",
-                            description = "a link that begins with mesh:")
+                            description = "A link that begins with \"mesh:\".")
                     String link)
             throws InterruptedException {
         boolean page = link.matches("mesh:/*");

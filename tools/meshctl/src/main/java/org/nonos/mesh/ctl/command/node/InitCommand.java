@@ -30,15 +30,20 @@ public final class InitCommand implements Callable<Integer> {
             names = "--data",
             paramLabel = "DIR",
             defaultValue = NodeFolder.USUAL,
-            description = "the data folder (default: ${DEFAULT-VALUE})")
+            description = "The data folder (default: ${DEFAULT-VALUE}).")
     Path data = Path.of(".");
 
-    @Option(names = "--realm", defaultValue = "nonos", description = "the mesh to take part in (default: nonos)")
+    @Option(
+            names = "--realm",
+            defaultValue = "nonos",
+            description = "The name of the mesh to join. Only nodes with the same realm connect to each other"
+                    + " (default: nonos).")
     String realm = "nonos";
 
     @Option(
             names = "--ask-passphrase",
-            description = "ask for a passphrase for the identity key and keep it in a 0600 file in the folder")
+            description = "Ask for a passphrase for the identity key, and store it in the data folder in a file"
+                    + " that only you can read.")
     boolean askPassphrase;
 
     @Override

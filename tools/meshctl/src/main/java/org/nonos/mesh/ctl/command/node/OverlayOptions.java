@@ -9,18 +9,19 @@ final class OverlayOptions {
     @Option(
             names = "--overlay",
             paramLabel = "NETWORK",
-            description = "also link through the tor or anyone daemon that runs on this machine")
+            description = "Also connect to peers through a daemon that runs on this machine. Use tor or anyone.")
     String network = "";
 
     @Option(
             names = "--overlay-only",
-            description = "use only the overlay, so that peers never see this node's address; needs a new identity")
+            description = "Connect only through Tor or Anyone, so that peers never see this node's IP address."
+                    + " This requires a new identity.")
     boolean only;
 
     @Option(
             names = "--bridge",
             paramLabel = "ADDRESS:PORT",
-            description = "run an obfs4 bridge at this address, and include it in invitations")
+            description = "Run an obfs4 bridge at this address, and include it in invitations.")
     String bridge = "";
 
     /** Empty values for what was not given. */

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "up",
         mixinStandardHelpOptions = true,
-        description = "Runs one node until Ctrl-C.",
+        description = "Runs a node until you press Ctrl-C.",
         footerHeading = "%nExamples:%n",
         footer = {"  mesh up", "  mesh up --join INVITATION"})
 public final class UpCommand implements Callable<Integer> {
@@ -42,37 +42,46 @@ public final class UpCommand implements Callable<Integer> {
             names = "--data",
             paramLabel = "DIR",
             defaultValue = NodeFolder.USUAL,
-            description = "the node's data folder (default: ${DEFAULT-VALUE})")
+            description = "The node's data folder (default: ${DEFAULT-VALUE}).")
     Path data = Path.of(".");
 
-    @Option(names = "--join", paramLabel = "INVITATION", description = "accept this invitation once the node is up")
+    @Option(names = "--join", paramLabel = "INVITATION", description = "Accept this invitation once the node is up.")
     @Nullable
     String invitation;
 
-    @Option(names = "--realm", paramLabel = "NAME", description = "the mesh to take part in (default: nonos)")
+    @Option(
+            names = "--realm",
+            paramLabel = "NAME",
+            description = "The name of the mesh to join. Only nodes with the same realm connect to each other"
+                    + " (default: nonos).")
     @Nullable
     String realm;
 
-    @Option(names = "--passphrase-file", paramLabel = "FILE", description = "passphrase of the identity key")
+    @Option(
+            names = "--passphrase-file",
+            paramLabel = "FILE",
+            description = "A file that contains the passphrase of the identity key.")
     @Nullable
     Path passphraseFile;
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "any setting, for example --set mesh.gateway.link-port=40600")
+            description = "Set any setting, as in --set mesh.gateway.link-port=40600. May be repeated.")
     Map<String, String> settings = Map.of();
 
     @Option(
             names = "--heap",
             paramLabel = "SIZE",
-            description = "maximum heap size, for example 384m (default: depends on available memory, up to 512m)")
+            description = "The maximum size of the Java heap, such as 384m (default: up to 512m, depending on the"
+                    + " available memory).")
     @Nullable
     String heap;
 
     @Option(
             names = "--metered",
-            description = "for a metered connection: no padding, few links, no relaying or seeding")
+            description = "Reduce traffic on a metered connection. The node sends no padding, keeps few"
+                    + " connections, and neither relays nor seeds.")
     boolean metered;
 
     @Mixin

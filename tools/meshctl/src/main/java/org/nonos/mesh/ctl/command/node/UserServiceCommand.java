@@ -31,19 +31,20 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "service",
         mixinStandardHelpOptions = true,
-        description = "Runs your node in the background, from login.")
+        description = "Runs your node in the background whenever you are logged in.")
 public final class UserServiceCommand {
 
     @Command(
             name = "install",
             mixinStandardHelpOptions = true,
-            description = "Starts the node now and at each login; run again, it restarts the node.")
+            description = "Starts the node now and at each login. If the service is already installed, this"
+                    + " restarts the node.")
     void install(
             @Option(
                             names = "--data",
                             paramLabel = "DIR",
                             defaultValue = NodeFolder.USUAL,
-                            description = "the node's data folder (default: ${DEFAULT-VALUE})")
+                            description = "The node's data folder (default: ${DEFAULT-VALUE}).")
                     Path data)
             throws IOException, InterruptedException {
         autostart().install(ShellLaunch.of(data, System.getenv()));
@@ -52,7 +53,7 @@ public final class UserServiceCommand {
     @Command(
             name = "remove",
             mixinStandardHelpOptions = true,
-            description = "Stops the node and no longer starts it; keeps its data.")
+            description = "Stops the node and no longer starts it at login. Its data is kept.")
     void remove() throws IOException, InterruptedException {
         autostart().remove();
     }
@@ -60,7 +61,8 @@ public final class UserServiceCommand {
     @Command(
             name = "status",
             mixinStandardHelpOptions = true,
-            description = "Shows the service; status 0 if its node is ready, 66 if there is none, else 69.")
+            description = "Shows the state of the service. The exit status is 0 if the node is ready, 66 if no"
+                    + " service is installed, and 69 otherwise.")
     int status() throws IOException, InterruptedException {
         return autostart().status();
     }
@@ -68,7 +70,8 @@ public final class UserServiceCommand {
     @Command(
             name = "jobs",
             mixinStandardHelpOptions = true,
-            description = "Lists the watches and follows that run or are kept, and kept ones that have ended.")
+            description =
+                    "Lists the jobs of mesh share --watch and mesh follow, including background jobs that have ended.")
     void jobs(@Mixin NodeOptions node) throws IOException {
         JobFolder folder = new JobFolder(node.data);
         Map<String, JobJson> all = new TreeMap<>();
@@ -105,10 +108,14 @@ public final class UserServiceCommand {
     @Command(
             name = "forget",
             mixinStandardHelpOptions = true,
-            description = "Ends a kept watch or follow; its link and its files stay.")
+            description =
+                    "Ends a background job that was started with --keep. Its link and its files are not affected.")
     void forget(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "JOB", description = "its id, the watched zone's name, or the followed folder")
+            @Parameters(
+                            paramLabel = "JOB",
+                            description =
+                                    "The job's id, the name of the watched zone, or the folder that the job keeps up to date.")
                     String typed)
             throws IOException {
         JobFolder folder = new JobFolder(node.data);

@@ -34,7 +34,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Makes Groth16 keys together with other nodes. A key is sound if, in each phase, one contributor was honest.",
-            "start it on one node, join it on each participant, and watch it with status --follow."
+            "Start the ceremony on one node, join it on each participating node, and watch it with"
+                    + " status --follow."
         },
         subcommands = {
             CeremonyCommand.Start.class,
@@ -69,21 +70,25 @@ public final class CeremonyCommand {
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(paramLabel = "CIRCUIT", description = "which circuit the key is for; status lists those known")
+        @Parameters(
+                paramLabel = "CIRCUIT",
+                description =
+                        "The proof circuit that the key is for. Run mesh ceremony status to list the known circuits.")
         String circuit = "";
 
         @Option(
                 names = "--participant",
                 required = true,
                 paramLabel = "NODE",
-                description = "who contributes, in this order; name this node too if it is to; may be repeated")
+                description = "A node that contributes. Repeat the option for each participant, in the order of their"
+                        + " turns. Include this node if it should contribute.")
         java.util.List<String> participants = java.util.List.of();
 
         @Option(
                 names = "--cycles-per-turn",
                 paramLabel = "N",
                 defaultValue = "30",
-                description = "whoever has not contributed after so many proof cycles is skipped (default: 30)")
+                description = "Skip a participant that has not contributed after this many proof cycles (default: 30).")
         int cyclesPerTurn = 30;
 
         @Override
@@ -112,7 +117,7 @@ public final class CeremonyCommand {
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(paramLabel = "CEREMONY", description = "the ceremony's id")
+        @Parameters(paramLabel = "CEREMONY", description = "The ceremony's id.")
         String ceremonyId = "";
 
         @Option(
@@ -120,10 +125,10 @@ public final class CeremonyCommand {
                 interactive = true,
                 arity = "0..1",
                 paramLabel = "TEXT",
-                description = "prompt for extra entropy, mixed with the system's randomness; not kept")
+                description = "Prompt for random text to mix with the system's randomness. The text is not stored.")
         char[] entropy = new char[0];
 
-        @Option(names = "--detach", description = "do not wait: the node contributes by itself")
+        @Option(names = "--detach", description = "Return immediately. The node contributes in the background.")
         boolean detach;
 
         @Override
@@ -139,14 +144,15 @@ public final class CeremonyCommand {
             mixinStandardHelpOptions = true,
             description = {
                 "Lets this node fetch and verify every contribution, without contributing.",
-                "Done (0) when the ceremony is complete and every contribution that counts was verified."
+                "The exit status is 0 when the ceremony is complete and every accepted contribution has"
+                        + " been verified."
             })
     static final class Verify implements Callable<Integer> {
 
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(paramLabel = "CEREMONY", description = "the ceremony's id")
+        @Parameters(paramLabel = "CEREMONY", description = "The ceremony's id.")
         String ceremonyId = "";
 
         @Override
@@ -178,16 +184,17 @@ public final class CeremonyCommand {
     @Command(
             name = "status",
             mixinStandardHelpOptions = true,
-            description = "Shows all ceremonies, or one: who contributed, whose turn it is, what happens next.")
+            description = "Lists all ceremonies. For a single ceremony, it shows who has contributed, whose turn"
+                    + " it is and what happens next.")
     static final class Status implements Callable<Integer> {
 
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(arity = "0..1", paramLabel = "CEREMONY", defaultValue = "", description = "the ceremony's id")
+        @Parameters(arity = "0..1", paramLabel = "CEREMONY", defaultValue = "", description = "The ceremony's id.")
         String ceremonyId = "";
 
-        @Option(names = "--follow", description = "follow it until it ends")
+        @Option(names = "--follow", description = "Keep showing the ceremony's progress until it ends.")
         boolean follow;
 
         @Override
@@ -212,14 +219,14 @@ public final class CeremonyCommand {
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(paramLabel = "CEREMONY", description = "the ceremony's id")
+        @Parameters(paramLabel = "CEREMONY", description = "The ceremony's id.")
         String ceremonyId = "";
 
         @Option(
                 names = {"-o", "--output"},
                 required = true,
                 paramLabel = "FILE",
-                description = "the output file")
+                description = "The output file.")
         Path output = Path.of("");
 
         @Override

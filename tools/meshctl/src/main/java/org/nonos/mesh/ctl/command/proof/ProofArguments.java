@@ -22,11 +22,13 @@ import org.nonos.mesh.protocol.wire.Hashes;
 final class ProofArguments {
 
     static final String HASH_INPUTS_HELP =
-            "the positions of the two public inputs that hold the halves of the content's SHA-256, counted from 0";
+            "The positions, counted from 0, of the two public inputs that hold the halves of the"
+                    + " content's SHA-256.";
     static final String PROGRAM_HELP =
-            "risc0:IMAGE_ID or sp1:VKEY if the content is the program's journal; add @OFFSET if the journal holds the content's SHA-256 there";
-    static final String JOURNAL_HELP = "the journal or public values, if the proof's file does not contain them";
-    static final String RELEASES_HELP = "a JSON file that adds or revokes zkVM releases";
+            "The zkVM program, as risc0:IMAGE_ID or sp1:VKEY. The content must be the program's"
+                    + " journal. If the journal contains the content's SHA-256 instead, add its position as @OFFSET.";
+    static final String JOURNAL_HELP = "The journal or public values, if the proof's file does not contain them.";
+    static final String RELEASES_HELP = "A JSON file that adds or revokes zkVM releases.";
 
     private static final Set<String> USAGE_CODES = Set.of(ProofSource.BAD_OPTIONS, "bad-hash-inputs", "bad-proof-name");
 

@@ -30,7 +30,7 @@ final class ProofIdCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "a verifying key, a RISC Zero receipt as JSON, or an SP1 fixture or saved proof")
+            description = "A verifying key, a RISC Zero receipt as JSON, or an SP1 fixture or saved proof.")
     Path file = Path.of("");
 
     @Option(names = "--hash-inputs", paramLabel = "I,J", description = ProofArguments.HASH_INPUTS_HELP)
@@ -41,7 +41,7 @@ final class ProofIdCommand implements Callable<Integer> {
     @Nullable
     Path releases;
 
-    @Option(names = "--json", description = "print the answer as JSON, with a key's curve and encoding")
+    @Option(names = "--json", description = "Print the answer as JSON, with a key's curve and encoding.")
     boolean json;
 
     @Override

@@ -19,15 +19,15 @@ public final class ProofOptions {
     @Option(
             names = "--proof",
             paramLabel = "FILE",
-            description = "attach this Groth16 proof of snarkjs, gnark, arkworks, RISC Zero or SP1")
+            description = "Attach this Groth16 proof of snarkjs, gnark, arkworks, RISC Zero or SP1.")
     @Nullable
     Path proof;
 
-    @Option(names = "--key", paramLabel = "FILE", description = "the verifying key of a circuit's proof")
+    @Option(names = "--key", paramLabel = "FILE", description = "The verifying key of a circuit's proof.")
     @Nullable
     Path key;
 
-    @Option(names = "--inputs", paramLabel = "FILE", description = "the public inputs of a circuit's proof")
+    @Option(names = "--inputs", paramLabel = "FILE", description = "The public inputs of a circuit's proof.")
     @Nullable
     Path inputs;
 

@@ -47,18 +47,18 @@ final class ProofVerifyCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..3",
             paramLabel = "FILE",
-            description =
-                    "KEY PROOF INPUTS for snarkjs, gnark and arkworks; PROOF or PROOF JOURNAL for RISC Zero and SP1")
+            description = "For snarkjs, gnark and arkworks, give three files: KEY PROOF INPUTS. For RISC Zero and"
+                    + " SP1, give PROOF or PROOF JOURNAL.")
     List<Path> files = new ArrayList<>();
 
-    @Option(names = "--content", paramLabel = "FILE", description = "also check that the proof is bound to this file")
+    @Option(names = "--content", paramLabel = "FILE", description = "Also check that the proof is bound to this file.")
     @Nullable
     Path content;
 
     @Mixin
     BindingOptions binding = new BindingOptions();
 
-    @Option(names = "--json", description = "print the answer as JSON")
+    @Option(names = "--json", description = "Print the answer as JSON.")
     boolean json;
 
     @Override

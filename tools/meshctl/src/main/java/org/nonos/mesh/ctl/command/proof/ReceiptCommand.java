@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "receipt",
         mixinStandardHelpOptions = true,
-        description = "Makes, verifies, shows, imports and exports proof receipts; mesh receipts lists them.",
+        description = "Creates, verifies, shows, imports and exports proof receipts. To list them, use mesh receipts.",
         subcommands = {
             ReceiptCommand.Prove.class,
             ReceiptCommand.Verify.class,
@@ -49,7 +49,8 @@ public final class ReceiptCommand {
     @Command(
             name = "prove",
             mixinStandardHelpOptions = true,
-            description = "Lets this node attest something about a capsule, anonymously if it is in a ring.")
+            description = "Creates a receipt in which this node attests something about a capsule. The receipt is"
+                    + " anonymous if the node belongs to a ring (see mesh trust rings).")
     static final class Prove implements Callable<Integer> {
 
         @Mixin
@@ -59,20 +60,21 @@ public final class ReceiptCommand {
                 names = "--capsule",
                 required = true,
                 paramLabel = "CAPSULE",
-                description = "its id: 64 hexadecimal digits")
+                description = "The capsule's id, which has 64 hexadecimal digits.")
         String capsuleId = "";
 
         @Option(
                 names = "--kind",
                 required = true,
                 paramLabel = "KIND",
-                description = "executed, published, relayed or seeded")
+                description =
+                        "What this node attests that it did with the capsule: executed, published, relayed or seeded.")
         String kind = "";
 
         @Option(
                 names = {"-o", "--output"},
                 paramLabel = "FILE",
-                description = "also write the receipt's bytes to this file")
+                description = "Also write the receipt's bytes to this file.")
         @Nullable
         Path output;
 
@@ -97,19 +99,23 @@ public final class ReceiptCommand {
     @Command(
             name = "verify",
             mixinStandardHelpOptions = true,
-            description = "Verifies a receipt, an exported one without a node; exit status 0 only if it is valid.")
+            description = "Verifies a receipt, and exits with status 0 only if it is valid. An exported receipt"
+                    + " can be verified without a node.")
     static final class Verify implements Callable<Integer> {
 
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(paramLabel = "FILE|ID", description = "a file with a receipt's bytes, or the id of a stored one")
+        @Parameters(
+                paramLabel = "FILE|ID",
+                description = "A file that contains a receipt, or the id of a stored receipt.")
         String subject = "";
 
         @Option(
                 names = "--key",
                 paramLabel = "FINGERPRINT",
-                description = "for an exported Groth16 receipt: the verifying key that you trust")
+                description = "The fingerprint of the verifying key that you trust. It is needed for an exported"
+                        + " Groth16 receipt.")
         String key = "";
 
         @Override
@@ -141,7 +147,7 @@ public final class ReceiptCommand {
     @Command(
             name = "show",
             mixinStandardHelpOptions = true,
-            description = "Shows a stored receipt, or one in a file: what it proves and what it does not.")
+            description = "Shows a receipt, and explains what it proves and what it does not prove.")
     static final class Show implements Callable<Integer> {
 
         @Mixin
@@ -149,13 +155,13 @@ public final class ReceiptCommand {
 
         @Parameters(
                 paramLabel = "RECEIPT",
-                description = "the receipt's id: 64 hexadecimal digits; or a file with its bytes")
+                description = "The receipt's id, which has 64 hexadecimal digits, or a file that contains the receipt.")
         String subject = "";
 
         @Option(
                 names = {"-o", "--output"},
                 paramLabel = "FILE",
-                description = "also write the receipt's bytes to this file")
+                description = "Also write the receipt's bytes to this file.")
         @Nullable
         Path output;
 
@@ -175,7 +181,7 @@ public final class ReceiptCommand {
     @Command(
             name = "import",
             mixinStandardHelpOptions = true,
-            description = "Imports a receipt from a file: verifies, stores and gossips it.")
+            description = "Verifies a receipt from a file, stores it, and announces it to other nodes.")
     static final class Import implements Callable<Integer> {
 
         @Mixin
@@ -183,7 +189,7 @@ public final class ReceiptCommand {
 
         @Parameters(
                 paramLabel = "FILE",
-                description = "a file with a receipt's bytes, as they are, in hexadecimal digits, base64 or JSON")
+                description = "A file that contains the receipt as binary data, hexadecimal text, base64 or JSON.")
         String file = "";
 
         @Override
@@ -201,19 +207,20 @@ public final class ReceiptCommand {
     @Command(
             name = "export",
             mixinStandardHelpOptions = true,
-            description = "Writes a stored receipt with its ring, to be verified offline at any time.")
+            description = "Writes a stored receipt and its ring of possible authors to a file that can be verified"
+                    + " offline at any time.")
     static final class Export implements Callable<Integer> {
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(paramLabel = "RECEIPT", description = "its id: 64 hexadecimal digits")
+        @Parameters(paramLabel = "RECEIPT", description = "The capsule's id, which has 64 hexadecimal digits.")
         String receiptId = "";
 
         @Option(
                 names = {"-o", "--output"},
                 required = true,
                 paramLabel = "FILE",
-                description = "the file to write")
+                description = "The file to write.")
         Path output = Path.of("");
 
         @Override

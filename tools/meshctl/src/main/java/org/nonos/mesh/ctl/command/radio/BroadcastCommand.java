@@ -41,42 +41,51 @@ public final class BroadcastCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
 
-    @Parameters(paramLabel = "WHAT", description = "a capsule's id, or one of the words records and invitation")
+    @Parameters(
+            paramLabel = "WHAT",
+            description =
+                    "What to send: a capsule's id, the word \"records\" for node records, or the word \"invitation\".")
     String what = "";
 
-    @Option(names = "--on", paramLabel = "PORT", description = "a radio port, as mesh radio lists them")
+    @Option(
+            names = "--on",
+            paramLabel = "PORT",
+            description = "Send on this radio port. Run mesh radio to list the ports.")
     @Nullable
     String port;
 
     @Option(
             names = "--for",
             paramLabel = "TIME",
-            description = "with --on: how long, like 90s, 30m, 6h or 2d (default: 1h)")
+            description = "With --on, how long to keep sending, such as 90s, 30m, 6h or 2d (default: 1h).")
     @Nullable
     String time;
 
     @Option(
             names = "--to",
             paramLabel = "FILE",
-            description = "a file of frames; with the extension .html, QR codes to print")
+            description = "Write the frames to this file. If its name ends in .html, they are written as printable"
+                    + " QR codes.")
     @Nullable
     Path file;
 
     @Option(
             names = "--frame-bytes",
             paramLabel = "N",
-            description = "with --to: 200 to 1464 (default: 1464; in QR codes 600)")
+            description =
+                    "With --to, the size of each frame, from 200 to 1464 bytes (default: 1464, or 600 for QR codes).")
     @Nullable
     Integer frameBytes;
 
     @Option(
             names = "--extra",
             paramLabel = "PERCENT",
-            description = "with --to: percentage of extra symbols, against loss (default: 20)")
+            description =
+                    "With --to, the percentage of redundant data to add to make up for lost frames (default: 20).")
     @Nullable
     Integer extraPercent;
 
-    @Option(names = "--stop", description = "stop the broadcast on all ports")
+    @Option(names = "--stop", description = "Stop the broadcast on all ports.")
     boolean stop;
 
     @Override

@@ -42,7 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
         mixinStandardHelpOptions = true,
         description = {
             "Reads what mesh broadcast --to wrote, or listens to a satellite receiver until an object is complete.",
-            "Incomplete objects are kept, and further files add to them."
+            "The node keeps incomplete data, so you can supply the missing frames later."
         })
 public final class ReceiveCommand implements Callable<Integer> {
 
@@ -54,8 +54,8 @@ public final class ReceiveCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "FROM",
-            description =
-                    "files of frames, pictures of QR codes (PNG, JPEG), their texts, - for standard input; or udp:239.0.0.2:4433")
+            description = "Files of frames, PNG or JPEG pictures of QR codes, or files with the text of those"
+                    + " codes. Use - for standard input, or an address such as udp:239.0.0.2:4433 for a receiver.")
     List<String> sources = List.of();
 
     @Override

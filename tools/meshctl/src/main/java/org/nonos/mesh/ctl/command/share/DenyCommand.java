@@ -33,19 +33,24 @@ public final class DenyCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
 
-    @Parameters(paramLabel = "TARGET", description = "links, names, capsule ids, zone:HASH or capsule:HASH")
+    @Parameters(
+            paramLabel = "TARGET",
+            description = "What to deny: links, names, capsule ids, zone:HASH or capsule:HASH.")
     List<String> targets = new ArrayList<>();
 
     @Option(
             names = "--from",
             paramLabel = "FILE",
-            description = "a list, with # before comments; - is standard input; repeatable")
+            description = "Read the targets from a file, in which # starts a comment. Use - for standard input."
+                    + " May be repeated.")
     List<Path> files = new ArrayList<>();
 
-    @Option(names = "--list", description = "print what is denied, as hashes that give no access")
+    @Option(
+            names = "--list",
+            description = "List the denied zones and capsules as hashes, which give no access to the content.")
     boolean list;
 
-    @Option(names = "--undo", description = "allow them again")
+    @Option(names = "--undo", description = "Allow the targets again.")
     boolean undo;
 
     @Override

@@ -9,8 +9,8 @@ final class DialOption {
 
     @Option(
             names = "--dial",
-            description =
-                    "if your mesh lacks the link, dial its addresses without asking; its maker can see your IP address")
+            description = "If the link cannot be found in your mesh, connect to the addresses in it without"
+                    + " asking. Whoever made the link can then see your IP address.")
     boolean dial;
 
     /** In a kept job, {@code --dial} alone does not show that it was typed: release 0.3.0 stored it after any dial. */

@@ -10,8 +10,8 @@ final class DirectOption {
     @Option(
             names = "--direct",
             negatable = true,
-            description =
-                    "skip the relays: faster and still encrypted, but the mirror sees your node and IP address (default: see mesh mirror direct)")
+            description = "Connect to the mirror without relays. This is faster and still encrypted, but the"
+                    + " mirror sees your node and IP address. Use mesh mirror direct to set the default.")
     @Nullable
     Boolean chosen;
 

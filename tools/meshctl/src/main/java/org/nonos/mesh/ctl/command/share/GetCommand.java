@@ -33,7 +33,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "get",
         mixinStandardHelpOptions = true,
-        description = "Gets a link, a name or a capsule without announcing it. Needs no running node.",
+        description = "Downloads a shared link or a capsule without announcing it to other nodes. No node"
+                + " needs to be running.",
         footerHeading = "%nExamples:%n",
         footer = {"  mesh get LINK -o photos", "  mesh get alice/may/1.jpg"})
 public final class GetCommand implements Callable<Integer> {
@@ -53,24 +54,25 @@ public final class GetCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "TARGET",
-            description = "a link, a name or a capsule id, each with an optional /path; - reads it from standard input")
+            description = "A link, a name or a capsule id, optionally followed by /path. Use - to read it from"
+                    + " standard input.")
     List<String> words = List.of();
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "PATH",
-            description =
-                    "where it goes (default: a new name in this folder); - is standard output, which gets a shared folder as tar")
+            description = "Where to save the download (default: a new file or folder in the current folder). Use -"
+                    + " for standard output, where a shared folder is written as a tar archive.")
     @Nullable
     Path output;
 
-    @Option(names = "--force", description = "with -o: replace files of the same names")
+    @Option(names = "--force", description = "With -o, replace existing files that have the same names.")
     boolean force;
 
-    @Option(names = "--stale", description = "accept a version that has expired")
+    @Option(names = "--stale", description = "Accept a version that has expired.")
     boolean stale;
 
-    @Option(names = "--whole", description = "fetch everything, so that no mirror sees which part is read")
+    @Option(names = "--whole", description = "Fetch everything, so that no mirror sees which part is read.")
     boolean whole;
 
     @Override

@@ -52,7 +52,7 @@ final class HistoryCommands {
     @Command(
             name = "restore",
             mixinStandardHelpOptions = true,
-            description = "Shares an earlier version again; your own folder stays as it is.")
+            description = "Shares an earlier version again. Your own folder is not changed.")
     static final class Restore implements Callable<Integer> {
         @Mixin
         NodeOptions node = new NodeOptions();
@@ -60,10 +60,15 @@ final class HistoryCommands {
         @Parameters(index = "0", paramLabel = "ZONE", description = ZoneCommand.ZONE)
         String zone = "";
 
-        @Parameters(index = "1", paramLabel = "VERSION", description = "as mesh zone history shows it, such as 1.4")
+        @Parameters(
+                index = "1",
+                paramLabel = "VERSION",
+                description = "The version to restore, such as 1.4. Run mesh zone history to list the versions.")
         String version = "";
 
-        @Option(names = "--overwrite", description = "even if the newest version was written elsewhere")
+        @Option(
+                names = "--overwrite",
+                description = "Restore the version even if the newest one was written on another machine.")
         boolean overwrite;
 
         @Override

@@ -15,7 +15,8 @@ import picocli.CommandLine.Option;
 final class KeepOption {
     @Option(
             names = "--keep",
-            description = "go on in the background whenever the node runs, also after a reboot (see mesh service)")
+            description =
+                    "Continue in the background whenever the node is running, even after a reboot. See mesh service.")
     boolean keep;
 
     /** The node's {@code JobSupervisor} gives this option. */

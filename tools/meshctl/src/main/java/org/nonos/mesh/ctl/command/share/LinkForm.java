@@ -19,21 +19,22 @@ final class LinkForm {
 
     @Option(
             names = "--invite",
-            description =
-                    "without a mirror: lead strangers through this node's peers, or to this node, which reveals it")
+            description = "Let people outside your mesh use a link that has no mirror. This puts your peers'"
+                    + " addresses, or your own, into the link. Your own address identifies you.")
     boolean invite;
 
     @Option(
             names = "--bare",
-            description = "name no address in the link, which then works only within this node's mesh")
+            description = "Put no network address into the link. The link then works only within this node's mesh.")
     boolean bare;
 
     @Option(
             names = "--web",
-            description = "have a mirror serve it to browsers too; whoever controls that web address can steal the key")
+            description = "Make the link open in a browser too, through a mirror. Whoever controls the mirror's"
+                    + " web address can steal the link's key.")
     boolean web;
 
-    @Option(names = "--no-web", description = "end what --web began")
+    @Option(names = "--no-web", description = "Stop serving the link to browsers.")
     boolean noWeb;
 
     void check() {

@@ -35,14 +35,14 @@ import tools.jackson.databind.json.JsonMapper;
         name = "mirror",
         subcommands = MirrorDirectCommand.class,
         mixinStandardHelpOptions = true,
-        description = "Stores others' encrypted files, or has a friend's node store yours.",
+        description = "Manages mirrors, which are nodes that store encrypted shares while their owners are offline.",
         footerHeading = "%nExamples:%n",
         footer = {"  mesh mirror invite --quota 5G", "  mesh mirror use TICKET"})
 public final class MirrorCommand {
 
-    private static final String QUOTA = "the most to store, such as 5G or 500MiB";
-    private static final String GRANT = "its id, from mesh mirror list";
-    private static final String PURGE = "delete its zones now, and not when they expire";
+    private static final String QUOTA = "The maximum amount to store, such as 5G or 500MiB.";
+    private static final String GRANT = "The grant's id, as shown by mesh mirror list.";
+    private static final String PURGE = "Delete the stored zones now instead of keeping them until they expire.";
 
     /** Of a new ticket, unless --traffic is given: its quota can be downloaded so many times a month. */
     private static final double DOWNLOADS_PER_MONTH = 10;
@@ -50,14 +50,16 @@ public final class MirrorCommand {
     static final class Web {
         @Option(
                 names = "--web",
-                description = "also serve browsers, for zones whose owner asks; needs mesh.gateway.web.url")
+                description = "Also serve this ticket's zones to browsers if they are shared with --web. This requires"
+                        + " the setting mesh.gateway.web.url.")
         boolean allowed;
 
         @Option(
                 names = "--traffic",
                 paramLabel = "SIZE",
                 converter = TypedSize.class,
-                description = "with --web: the most that browsers fetch in a month (default: ten times the quota)")
+                description =
+                        "With --web, the maximum that browsers may download in a month (default: ten times the quota).")
         @Nullable
         Long trafficBytes;
 
@@ -82,7 +84,7 @@ public final class MirrorCommand {
     @Command(
             name = "invite",
             mixinStandardHelpOptions = true,
-            description = "Prints a ticket with which a friend stores zones on this node.")
+            description = "Prints a ticket that lets a friend store shares on this node.")
     int invite(
             @Mixin NodeOptions node,
             @Mixin Quota quota,
@@ -90,14 +92,15 @@ public final class MirrorCommand {
                             names = "--note",
                             paramLabel = "TEXT",
                             defaultValue = "",
-                            description = "whom it is for; stays on this node")
+                            description = "A reminder of who the ticket is for. It is stored only on this node.")
                     String note,
             @Option(
                             names = "--address",
                             paramLabel = "HOST[:PORT]",
                             defaultValue = "",
                             description =
-                                    "where others reach this node; several with commas (default: what it advertises)")
+                                    "The address at which others reach this node. Separate several with commas (default: the"
+                                            + " addresses that the node advertises).")
                     String address,
             @Mixin Web web) {
         long webBytes = web.monthlyBytes(quota.bytes);
@@ -122,13 +125,14 @@ public final class MirrorCommand {
     @Command(
             name = "use",
             mixinStandardHelpOptions = true,
-            description = "Stores this node's zones on a friend's mirror, the present ones too.")
+            description = "Stores this node's existing and future shares on a friend's mirror.")
     int use(
             @Mixin NodeOptions node,
             @Parameters(
                             arity = "1..*",
                             paramLabel = "TICKET",
-                            description = "what mesh mirror invite printed; - reads it from standard input")
+                            description =
+                                    "The ticket that mesh mirror invite printed. Use - to read it from standard input.")
                     List<String> ticket)
             throws IOException {
         return new MirrorUse(node, NameCommand.valid(Ticket.parse(TextInput.pasted(ticket)))).run();
@@ -137,14 +141,18 @@ public final class MirrorCommand {
     @Command(name = "forget", mixinStandardHelpOptions = true, description = "Stops using a mirror.")
     int forget(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "NODE", description = "its address, from mesh mirror list") String mirror) {
+            @Parameters(paramLabel = "NODE", description = "The mirror's node address, as shown by mesh mirror list.")
+                    String mirror) {
         return node.withNode(_ -> node.change(
-                "forgotten; it keeps what it has until that expires or is withdrawn",
+                "forgotten; the mirror keeps the shares that it has until they expire or are withdrawn",
                 MirrorApi.forget(
                         NameCommand.valid(NodeId.parse(mirror)).onionAddress().text())));
     }
 
-    @Command(name = "open", mixinStandardHelpOptions = true, description = "Stores zones for strangers too.")
+    @Command(
+            name = "open",
+            mixinStandardHelpOptions = true,
+            description = "Makes this node a public mirror, which also stores shares for people who have no ticket.")
     int open(@Mixin NodeOptions node, @Mixin Quota quota) {
         return node.ask(
                 MirrorApi.setQuota(MirrorApi.OPEN, quota.bytes),
@@ -153,12 +161,18 @@ public final class MirrorCommand {
                                 + " to strangers. You cannot inspect what they store, which may be a legal risk; mesh deny removes a zone, mesh mirror close ends the offer"));
     }
 
-    @Command(name = "close", mixinStandardHelpOptions = true, description = "Takes no more zones from strangers.")
+    @Command(
+            name = "close",
+            mixinStandardHelpOptions = true,
+            description = "Stops accepting shares from people who have no ticket.")
     int close(@Mixin NodeOptions node, @Option(names = "--purge", description = PURGE) boolean purge) {
         return node.change("closed to strangers; " + fate(purge), MirrorApi.revoke(MirrorApi.OPEN, purge));
     }
 
-    @Command(name = "quota", mixinStandardHelpOptions = true, description = "Changes the quota of a ticket or seed.")
+    @Command(
+            name = "quota",
+            mixinStandardHelpOptions = true,
+            description = "Changes the storage quota of a ticket or of a seeded zone.")
     int quota(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "GRANT", description = GRANT) String grant,
@@ -172,11 +186,14 @@ public final class MirrorCommand {
     @Command(
             name = "web",
             mixinStandardHelpOptions = true,
-            description = "Sets what browsers may fetch of a ticket's zones in a month.")
+            description = "Sets how much browsers may download each month from the zones stored with a ticket.")
     int web(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "GRANT", description = GRANT) String grant,
-            @Parameters(paramLabel = "SIZE", converter = SizeOrOff.class, description = "such as 50G, or off")
+            @Parameters(
+                            paramLabel = "SIZE",
+                            converter = SizeOrOff.class,
+                            description = "The monthly limit, such as 50G. Use \"off\" to stop serving browsers.")
                     long webBytes) {
         return node.ask(
                 MirrorApi.setWebBudget(grantId(grant), webBytes),

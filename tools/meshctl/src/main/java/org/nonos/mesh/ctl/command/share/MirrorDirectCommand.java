@@ -22,7 +22,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "direct",
         mixinStandardHelpOptions = true,
-        description = "Makes --direct the default for one mirror, or lists such mirrors.")
+        description = "Makes --direct the default for a mirror. Without NODE, it lists the mirrors for which"
+                + " that is the default.")
 final class MirrorDirectCommand implements Callable<Integer> {
 
     @Mixin
@@ -31,11 +32,11 @@ final class MirrorDirectCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "NODE",
-            description = "its address, from mesh mirror list or mesh get --direct")
+            description = "The mirror's node address, as shown by mesh mirror list or mesh get --direct.")
     @Nullable
     String mirror;
 
-    @Option(names = "--off", description = "return to circuits")
+    @Option(names = "--off", description = "Reach this mirror through relays again.")
     boolean off;
 
     @Override

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "name",
         mixinStandardHelpOptions = true,
-        description = "Keeps your own names for links; no other node learns them.",
+        description = "Manages your own short names for links. No other node learns these names.",
         footerHeading = "%nExample:%n",
         footer = {"  mesh name add alice LINK"})
 public final class NameCommand {
@@ -28,17 +28,22 @@ public final class NameCommand {
     @Command(name = "add", mixinStandardHelpOptions = true, description = "Gives a link a name.")
     int add(
             @Mixin NodeOptions node,
-            @Parameters(index = "0", paramLabel = "NAME", description = "up to 32 of a-z, 0-9 and inner hyphens")
+            @Parameters(
+                            index = "0",
+                            paramLabel = "NAME",
+                            description =
+                                    "The new name, of up to 32 characters. It may contain a-z, 0-9 and hyphens, but cannot"
+                                            + " begin or end with a hyphen.")
                     String name,
             @Parameters(
                             index = "1..*",
                             arity = "1..*",
                             paramLabel = "LINK",
-                            description = "a link or another name; - reads it from standard input")
+                            description = "A link or an existing name. Use - to read it from standard input.")
                     List<String> link,
             @Option(
                             names = {"--force", "--replace"},
-                            description = "replace a name that means another zone")
+                            description = "Replace the name if it already refers to another link.")
                     boolean force) {
         Call<NameJson> call = ReadApi.addName(name(name), TextInput.pasted(link), force);
         return node.withNode(
@@ -61,7 +66,8 @@ public final class NameCommand {
     @Command(name = "remove", mixinStandardHelpOptions = true, description = "Removes a name.")
     int remove(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "NAME", description = "as mesh name list shows it") String name) {
+            @Parameters(paramLabel = "NAME", description = "The name to remove, as shown by mesh name list.")
+                    String name) {
         return node.withNode(_ -> node.change("removed", ReadApi.removeName(name(name))));
     }
 

@@ -11,12 +11,15 @@ import picocli.CommandLine.Option;
 /** The options of {@code share} that say what is read of the files. */
 final class ReadOptions {
 
-    @Option(names = "--no-times", description = "leave out when the files were modified; remembered with --as")
+    @Option(
+            names = "--no-times",
+            description = "Do not share the files' modification times. With --as, this also applies to later updates.")
     boolean noTimes;
 
     @Option(
             names = "--rescan",
-            description = "also read the files whose size, times and inode are as at the last share")
+            description =
+                    "Read every file again, even if its size, times and inode have not changed since the last share.")
     boolean rescan;
 
     /** @param everything as for {@code --fresh} and {@code --dry-run} */

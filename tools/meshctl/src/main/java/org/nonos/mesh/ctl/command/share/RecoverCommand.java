@@ -40,20 +40,21 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "recover",
         mixinStandardHelpOptions = true,
-        description = "After a restored backup: gets the newest version of each named zone back, and goes on from it.")
+        description = "Fetches the newest version of each of your named zones after you have restored a"
+                + " backup, so that you can update them again.")
 final class RecoverCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
 
     @Parameters(
             paramLabel = "NAME",
-            description = "only these zones (default: all, also those that are younger than the backup)")
+            description = "The zones to recover (default: all, including those created after the backup).")
     List<String> names = List.of();
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "DIR",
-            description = "also write each zone's files below DIR/NAME, which becomes its source")
+            description = "Also write each zone's files to DIR/NAME. Later updates are then shared from there.")
     @Nullable
     Path output;
 

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "seed",
         mixinStandardHelpOptions = true,
-        description = "Keeps a copy of a zone or capsule, and serves it under this node's name.")
+        description = "Keeps a copy of a zone or capsule, and serves it publicly from this node.")
 public final class SeedCommand implements Callable<Integer> {
 
     private static final int MANIFEST_WAIT_SECONDS = 15;
@@ -53,18 +53,19 @@ public final class SeedCommand implements Callable<Integer> {
     @Mixin
     FollowOptions follow = new FollowOptions();
 
-    @Parameters(arity = "1..*", paramLabel = "TARGET", description = "a name, a link or a capsule id")
+    @Parameters(arity = "1..*", paramLabel = "TARGET", description = "A name, a link or a capsule id.")
     List<String> words = List.of();
 
     @Option(
             names = "--quota",
             paramLabel = "SIZE",
             converter = TypedSize.class,
-            description = "for a zone and its later versions (default: three times its size, at least 1GiB)")
+            description = "The maximum space for a zone and its later versions (default: three times its size, and"
+                    + " at least 1GiB).")
     @Nullable
     Long quota;
 
-    @Option(names = "--stop", description = "stop serving it, and delete this node's copy")
+    @Option(names = "--stop", description = "Stop serving it, and delete this node's copy.")
     boolean stop;
 
     @Override

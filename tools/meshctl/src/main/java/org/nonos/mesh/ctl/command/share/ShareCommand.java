@@ -62,52 +62,60 @@ public final class ShareCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "PATH",
-            description = "files and folders; - alone reads standard input (default with --as: as before)")
+            description = "The files and folders to share. Use - alone to read standard input. With --as, the"
+                    + " default is the paths that you shared last time.")
     List<Path> paths = List.of();
 
     @Option(
             names = "--for",
             paramLabel = "DURATION",
             converter = TypedDuration.class,
-            description =
-                    "how long the link lasts, such as 12h or 2w, up to 90d (default: 7d; with --as, 90d and renewed)")
+            description = "How long the link works, such as 12h or 2w, up to 90d. The default is 7d. With --as, it"
+                    + " is the previous lifetime or 90d, and the running node renews the link.")
     @Nullable
     Duration lifetime;
 
     @Option(
             names = "--as",
             paramLabel = "NAME",
-            description = "make or update the zone of this name; its link stays the same")
+            description =
+                    "Create or update the share (zone) with this name. Its link stays the same after each update.")
     @Nullable
     String name;
 
     @Option(
             names = "--copies",
             paramLabel = "N",
-            description = "copies on mirrors, 0 to 16 (default: as before, else 5)")
+            description = "The number of copies to store on mirrors, from 0 to 16 (default: the previous number,"
+                    + " or 5 for a new link).")
     @Nullable
     Integer copies;
 
     @Option(
             names = "--mirror",
             paramLabel = "NODE",
-            description = "of your invited mirrors, use only this one for a new link; repeatable; open: none of them")
+            description = "Choose which of your invited mirrors a new link uses. May be repeated. With the value"
+                    + " \"open\", only public mirrors are used.")
     List<String> mirrors = new ArrayList<>();
 
     @Option(
             names = "--fresh",
-            description = "neither compress nor reuse stored content, so that no deleted file stays readable")
+            description = "Encrypt all files again, without compression or reuse of stored content, so that"
+                    + " deleted files cannot be read from the new version.")
     boolean fresh;
 
-    @Option(names = "--force", description = "update the zone even if that removes all or nearly all of it")
+    @Option(names = "--force", description = "Update the zone even if that removes all or nearly all of its files.")
     boolean force;
 
-    @Option(names = "--overwrite", description = "update the zone even if its newest version was written elsewhere")
+    @Option(
+            names = "--overwrite",
+            description = "Update the zone even if its newest version was written on another machine.")
     boolean overwrite;
 
     @Option(
             names = "--watch",
-            description = "with --as: share again whenever the files have changed and settled, until Ctrl-C")
+            description = "With --as, keep watching the files, and share a new version after each change until you"
+                    + " press Ctrl-C.")
     boolean watch;
 
     @Mixin
@@ -117,10 +125,12 @@ public final class ShareCommand implements Callable<Integer> {
     @Option(names = "--zone-id", hidden = true)
     String zoneId = "";
 
-    @Option(names = "--reset-excludes", description = "forget the zone's remembered --exclude and --no-times")
+    @Option(
+            names = "--reset-excludes",
+            description = "Forget the --exclude and --no-times options that were remembered for this zone.")
     boolean resetExcludes;
 
-    @Option(names = "--qr", description = "also show the link as a QR code")
+    @Option(names = "--qr", description = "Also show the link as a QR code.")
     boolean qr;
 
     @Mixin
@@ -135,15 +145,17 @@ public final class ShareCommand implements Callable<Integer> {
     @Option(
             names = "--exclude",
             paramLabel = "PATTERN",
-            description = "leave out what matches, as .meshignore files do; repeatable, and remembered with --as")
+            description = "Leave out files that match this pattern, which is written as in .gitignore. May be"
+                    + " repeated. With --as, it also applies to later updates.")
     List<String> excludes = new ArrayList<>();
 
     @Option(
             names = "--include-secrets",
-            description = "include well-known secret files, such as .env; never a node's secrets")
+            description = "Include files that usually contain secrets, such as .env and private keys. A node's own"
+                    + " keys and tokens are always refused.")
     boolean includeSecrets;
 
-    @Option(names = "--dry-run", description = "list what would be shared, and share nothing")
+    @Option(names = "--dry-run", description = "List what would be shared, and share nothing.")
     boolean dryRun;
 
     @Override

@@ -37,8 +37,8 @@ final class UpdateOptions {
     @Option(
             names = "--exec",
             paramLabel = "COMMAND",
-            description =
-                    "a shell command to run after each complete update; it gets MESH_OUTPUT, MESH_CAPSULE_ID and others in its environment")
+            description = "Run this shell command after each complete update. Its environment includes"
+                    + " MESH_OUTPUT, MESH_ZONE_VERSION and MESH_CAPSULE_ID.")
     @Nullable
     String exec;
 

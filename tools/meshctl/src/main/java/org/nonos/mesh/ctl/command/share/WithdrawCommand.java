@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "withdraw",
         mixinStandardHelpOptions = true,
-        description = "Ends a link of this node, and has mirrors delete its files.",
+        description = "Ends a link that you have shared, and tells the mirrors to delete its files.",
         footerHeading = "%nExamples:%n",
         footer = {"  mesh withdraw LINK", "  mesh withdraw blog"})
 public final class WithdrawCommand implements Callable<Integer> {

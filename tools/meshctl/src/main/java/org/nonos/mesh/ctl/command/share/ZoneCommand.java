@@ -36,12 +36,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "zone",
         mixinStandardHelpOptions = true,
-        description = "Shows what this node has shared, and manages its versions, labels and keys.",
+        description = "Shows this node's shares (zones), and manages their versions, labels and keys.",
         subcommands = {HistoryCommands.History.class, HistoryCommands.Restore.class, RecoverCommand.class})
 public final class ZoneCommand {
 
-    static final String ZONE = "the zone's name, link or id";
-    private static final String LABEL = "readers write it before their name for the zone, as in git.alice";
+    static final String ZONE = "The zone's name, link or id.";
+    private static final String LABEL =
+            "The label. Readers write it before their name for the zone, like \"git\" in git.alice.";
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the zones that this node owns.")
     int list(@Mixin NodeOptions node) {
@@ -100,13 +101,18 @@ public final class ZoneCommand {
             description = "Points a label to a zone, capsule, service or node.")
     int set(
             @Mixin NodeOptions node,
-            @Parameters(index = "0", paramLabel = "ZONE", description = ZONE + "; a new name makes a zone") String zone,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "ZONE",
+                            description = ZONE + " The zone is created if the name is new.")
+                    String zone,
             @Parameters(index = "1", paramLabel = "LABEL", description = LABEL) String label,
             @Parameters(
                             index = "2..*",
                             arity = "1..*",
                             paramLabel = "TARGET",
-                            description = "a link, name, capsule id, or address of a service or node")
+                            description =
+                                    "What the label points to: a link, a name, a capsule id, or the address of a service or node.")
                     List<String> target) {
         return change(
                 node,
@@ -131,7 +137,10 @@ public final class ZoneCommand {
         });
     }
 
-    @Command(name = "renew", mixinStandardHelpOptions = true, description = "Lets the present version last longer.")
+    @Command(
+            name = "renew",
+            mixinStandardHelpOptions = true,
+            description = "Extends the lifetime of a zone's current version.")
     int renew(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "ZONE", description = ZONE) String zone,
@@ -139,7 +148,8 @@ public final class ZoneCommand {
                             names = "--for",
                             paramLabel = "DURATION",
                             converter = TypedDuration.class,
-                            description = "from now, up to 90d (default: as long as before)")
+                            description =
+                                    "The new lifetime, counted from now, up to 90d (default: the previous lifetime).")
                     @Nullable
                     Duration lifetime) {
         return change(
@@ -159,9 +169,12 @@ public final class ZoneCommand {
                             names = "--root",
                             required = true,
                             paramLabel = "FILE",
-                            description = "where the key goes, unencrypted")
+                            description = "The new file to write the key to. The key is not encrypted.")
                     Path file,
-            @Option(names = "--forget", description = "then delete the node's copy; updates do not need it")
+            @Option(
+                            names = "--forget",
+                            description =
+                                    "Delete the node's copy of the root key afterwards. You can still update the zone without it.")
                     boolean forget) {
         if (Target.isStream(file)) {
             throw new CtlFailure(ExitCode.USAGE, "--root needs a new file, so that the key is known to be on disk");
@@ -187,22 +200,28 @@ public final class ZoneCommand {
     @Command(
             name = "rotate",
             mixinStandardHelpOptions = true,
-            description = "Replaces a zone's working key, as after a theft; the address stays.")
+            description = "Replaces the key that signs a zone's updates, for example after it was stolen. The"
+                    + " zone's address stays the same.")
     int rotate(
             @Mixin NodeOptions node,
             @Parameters(
                             paramLabel = "ZONE",
-                            description = ZONE + "; with a new name and --adopt, this node takes the zone over")
+                            description = ZONE + " To take over a zone from another node, give a new name and --adopt.")
                     String zone,
             @Option(
                             names = "--root",
                             paramLabel = "FILE",
-                            description = "the exported root key (default: the node's copy)")
+                            description = "The exported root key (default: the node's copy).")
                     @Nullable
                     Path file,
-            @Option(names = "--adopt", description = "keep the newest content in the mesh, which may be a thief's")
+            @Option(
+                            names = "--adopt",
+                            description =
+                                    "Keep the newest content found in the mesh, even though a thief may have written it.")
                     boolean adopt,
-            @Option(names = "--overwrite", description = "replace the newest content by what this node wrote last")
+            @Option(
+                            names = "--overwrite",
+                            description = "Replace the newest content with the last version that this node wrote.")
                     boolean overwrite) {
         if (adopt && overwrite) {
             throw new CtlFailure(ExitCode.USAGE, "choose either --adopt or --overwrite");

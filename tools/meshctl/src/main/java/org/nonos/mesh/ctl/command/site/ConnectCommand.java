@@ -36,10 +36,10 @@ public final class ConnectCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
 
-    @Parameters(index = "0", paramLabel = "HOST", description = "a name such as git.alice.mesh, or an address")
+    @Parameters(index = "0", paramLabel = "HOST", description = "A name such as git.alice.mesh, or an address.")
     String host = "";
 
-    @Parameters(index = "1", paramLabel = "PORT", description = "the service's port")
+    @Parameters(index = "1", paramLabel = "PORT", description = "The service's port.")
     int port;
 
     @Override

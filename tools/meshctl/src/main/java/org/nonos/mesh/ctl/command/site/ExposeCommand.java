@@ -35,7 +35,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Makes a TCP service of this machine (127.0.0.1:PORT) reachable in the mesh, until it is removed.",
-            "It gets an address of its own, which does not reveal its host. Without PORT: lists the services."
+            "The service gets its own address, which does not reveal its host. Without PORT, the"
+                    + " command lists the exposed services."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  mesh expose 8080", "  mesh expose 22 --as 22"})
@@ -48,46 +49,50 @@ public final class ExposeCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "PORT", description = "where it listens")
+    @Parameters(arity = "0..1", paramLabel = "PORT", description = "The local port that the service listens on.")
     @Nullable
     Integer targetPort;
 
-    @Option(names = "--as", paramLabel = "PORT", description = "the port that clients connect to (default: 80)")
+    @Option(names = "--as", paramLabel = "PORT", description = "The port that clients connect to (default: 80).")
     @Nullable
     Integer port;
 
     @Option(
             names = "--public",
-            description = "under this node's own address: faster, but whoever knows the address knows the node")
+            description = "Serve it at this node's own address. This is faster, but anybody who knows the address"
+                    + " can identify the node.")
     boolean atNode;
 
     @Option(
             names = "--overlay",
-            description = "also under an address in Tor or Anyone, for people who have only its client")
+            description = "Also give the service an address in Tor or Anyone, for people who use that network and"
+                    + " have no mesh node.")
     boolean overlay;
 
     @Option(
             names = "--client",
             paramLabel = "KEY",
-            description = "with PORT or --allow: authorise the client that has this key (see --client-key); may be"
-                    + " repeated")
+            description = "With PORT or --allow, give access to the client that has this key (see --client-key)."
+                    + " May be repeated.")
     List<String> clients = List.of();
 
     @Option(
             names = "--allow",
             paramLabel = "ID",
-            description = "let only the clients named with --client reach this service; without any, everyone")
+            description =
+                    "Restrict this service to the clients given with --client. Without --client, open it to everyone.")
     @Nullable
     String allow;
 
-    @Option(names = "--remove", paramLabel = "ID", description = "remove the service")
+    @Option(names = "--remove", paramLabel = "ID", description = "Remove the service.")
     @Nullable
     String remove;
 
     @Option(
             names = "--client-key",
             paramLabel = "ADDRESS",
-            description = "print this node's client key for someone else's service, to be given to its owner")
+            description = "Print this node's client key for someone else's service. Give the key to the service's"
+                    + " owner to get access.")
     @Nullable
     String keyFor;
 

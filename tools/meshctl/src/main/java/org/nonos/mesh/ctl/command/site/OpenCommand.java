@@ -29,13 +29,13 @@ public final class OpenCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "TARGET",
-            description = "a name, a link, a capsule id or a service's address, with an optional path")
+            description = "A name, a link, a capsule id or a service's address, with an optional path.")
     String target = "";
 
-    @Option(names = "--print", description = "only print the URL")
+    @Option(names = "--print", description = "Print the URL without starting a browser.")
     boolean print;
 
-    @Option(names = "--stale", description = "accept a version that has expired")
+    @Option(names = "--stale", description = "Accept a version that has expired.")
     boolean stale;
 
     @Override

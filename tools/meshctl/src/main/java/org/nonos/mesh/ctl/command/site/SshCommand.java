@@ -40,7 +40,8 @@ public final class SshCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "ARGUMENT",
-            description = "as for ssh, after the options of mesh: me@git.alice.mesh")
+            description =
+                    "The usual arguments of ssh, such as me@git.alice.mesh. They must come after the options of mesh.")
     List<String> arguments = new ArrayList<>();
 
     /** From the first word that is no option of ours, all are ssh's. */
