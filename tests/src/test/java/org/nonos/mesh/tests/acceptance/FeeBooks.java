@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.core.ConditionFactory;
 import org.nonos.mesh.admin.fee.AccountJson;
 import org.nonos.mesh.admin.fee.BillJson;
@@ -45,6 +46,19 @@ final class FeeBooks {
                     .as("the sum of the balances in %s", all)
                     .isZero();
         });
+    }
+
+    /**
+     * Waits until the accounts contain every cell that was sent, and every debt has its cheque. The forwarding plane reports the
+     * last cells of a fetch a moment later. The balances add up in that moment too, but a node that is killed then forgets those cells.
+     */
+    static void awaitAllCellsBooked(TestMesh mesh) {
+        AtomicLong lastSpent = new AtomicLong(-1);
+        soon("no more cells to book").during(Duration.ofSeconds(3)).until(() -> {
+            long spent = mesh.nodes().stream().mapToLong(FeeBooks::spent).sum();
+            return lastSpent.getAndSet(spent) == spent;
+        });
+        awaitAddingUp(mesh);
     }
 
     /** Without proofs, for which some cheques are always under way. */

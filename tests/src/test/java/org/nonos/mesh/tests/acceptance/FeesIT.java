@@ -224,7 +224,7 @@ class FeesIT {
     @Order(Integer.MAX_VALUE - 1)
     void nodesThatAreKilledBetweenPayingAndNotingItPayOnce() throws Exception {
         Settlement bill = new Settlement();
-        FeeBooks.awaitAddingUp(mesh);
+        FeeBooks.awaitAllCellsBooked(mesh);
         long uncoveredBefore = uncoveredOnTheirLink();
         Semaphore billed = new Semaphore(0);
         Semaphore killed = new Semaphore(0);
