@@ -87,6 +87,9 @@ public sealed interface DiscoveryInput {
     /** Whether this node mirrors the zones of strangers. */
     record OpenMirror(boolean open) implements DiscoveryInput {}
 
+    /** Says whether the node is near its monthly traffic limit, so that its record must offer nothing to strangers. */
+    record SavingTraffic(boolean saving) implements DiscoveryInput {}
+
     /** Asks for an invitation's text. A refusal's detail is a sentence for the operator, here and below. */
     record Invite(Ask<Decoded<String>> ask) implements OfChannel {}
 

@@ -65,6 +65,7 @@ final class SelfStatement {
 
     private int lowestFare;
     private boolean openMirror;
+    private boolean savingTraffic;
     private boolean inTheWorks;
     private long lastSequence;
     private long reservedTo;
@@ -142,6 +143,22 @@ final class SelfStatement {
         openMirror = open;
     }
 
+    void saveTraffic(boolean saving) {
+        stale |= saving != savingTraffic;
+        savingTraffic = saving;
+    }
+
+    /** A node that saves traffic stays a zone directory, because that role costs little and moving its heads would cost more. */
+    private long capabilities() {
+        long all = settings.capabilities()
+                | Capability.bits(Set.of(Capability.DIALS, Capability.UNDATED_HANDSHAKES))
+                | new ZoneRoles(Capability.STORE.in(settings.capabilities()), openMirror).capabilityBits()
+                | Fares.capabilityBits(lowestFare);
+        return savingTraffic
+                ? all & ~Capability.bits(Set.of(Capability.RELAY, Capability.STORE, Capability.OPEN_MIRROR))
+                : all;
+    }
+
     Capacity capacity() {
         return capacity;
     }
@@ -181,10 +198,7 @@ final class SelfStatement {
         return new NodeFacts(
                 id,
                 realmTag,
-                settings.capabilities()
-                        | Capability.bits(Set.of(Capability.DIALS, Capability.UNDATED_HANDSHAKES))
-                        | new ZoneRoles(Capability.STORE.in(settings.capabilities()), openMirror).capabilityBits()
-                        | Fares.capabilityBits(lowestFare),
+                capabilities(),
                 listening,
                 capacity.storageClass(),
                 capacity.bandwidthClass(),

@@ -79,4 +79,9 @@ final class DiscoveryGatewayListener implements GatewayListener {
         core.accept(new DiscoveryInput.CircuitFrameIn(
                 frame.getConversation(), frame.getMessage(), frame.getPayload().toByteArray()));
     }
+
+    @Override
+    public void onSavingTraffic(boolean saving) {
+        core.accept(new DiscoveryInput.SavingTraffic(saving));
+    }
 }

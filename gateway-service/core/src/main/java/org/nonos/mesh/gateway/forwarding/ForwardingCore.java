@@ -101,6 +101,7 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
             case ForwardingInput.RefuseRelay(long request, String ignored) -> relays.refuse(request);
             case ForwardingInput.RefuseLink(NodeId peer) -> relays.linkRefused(peer);
             case ForwardingInput.ExpectBriefLink(NodeId peer) -> relays.expectBriefLink(peer);
+            case ForwardingInput.Relaying(boolean allowed) -> relays.allowRelaying(allowed);
             case ForwardingInput.Stance(FeeStance stance) -> fares.links.stance(stance);
             case ForwardingInput.Credit(CreditLimit limit) -> fares.links.limit(limit);
             case ForwardingInput.Tick() -> tick();

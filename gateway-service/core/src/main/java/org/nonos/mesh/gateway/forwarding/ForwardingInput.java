@@ -66,6 +66,9 @@ public sealed interface ForwardingInput {
         }
     }
 
+    /** Says whether this node extends the circuits of others. Circuits that exist are not affected. */
+    record Relaying(boolean allowed) implements ForwardingInput {}
+
     /** From trust; with {@link FeeStance#OFF} all credit limits are void. */
     record Stance(FeeStance stance) implements ForwardingInput {}
 

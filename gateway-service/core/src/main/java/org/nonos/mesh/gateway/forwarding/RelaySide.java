@@ -25,6 +25,7 @@ final class RelaySide {
     private final RelayCryptography cryptography;
     private final OnDemandLinks onDemand;
     private boolean routingAttached;
+    private boolean relaying = true;
     private long lastRequest;
 
     RelaySide(
@@ -43,6 +44,10 @@ final class RelaySide {
 
     void routing(boolean attached) {
         routingAttached = attached;
+    }
+
+    void allowRelaying(boolean allowed) {
+        relaying = allowed;
     }
 
     // How they begin
@@ -190,11 +195,18 @@ final class RelaySide {
     }
 
     private void dial(Relayed circuit, CellCommand command, RelayMessage.Dial dial) {
-        if (mayGrow(circuit, command, dial.next())) {
+        if (!mayGrow(circuit, command, dial.next())) {
+            circuits.protocol(circuit);
+        } else if (relaying) {
             onDemand.awaitRecord(circuit, dial.next());
         } else {
-            circuits.protocol(circuit);
+            refuseToRelay(circuit);
         }
+    }
+
+    private void refuseToRelay(Relayed circuit) {
+        circuits.refused("traffic-limit");
+        circuits.sendTo(circuit, new RelayMessage.ExtendFailed(DestroyReason.RESOURCE_LIMIT));
     }
 
     void recordCame(NodeId peer, byte[] record) {
@@ -205,6 +217,10 @@ final class RelaySide {
         NodeId to = extend.next();
         if (!mayGrow(circuit, command, to)) {
             circuits.protocol(circuit);
+            return;
+        }
+        if (!relaying) {
+            refuseToRelay(circuit);
             return;
         }
         PlaneLink link = circuits.links.get(to);

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
+import org.nonos.mesh.gateway.forwarding.ForwardingInput;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.service.attach.AttachmentHandler.GatewayParts;
 import org.nonos.mesh.gateway.service.attach.Attachments;
@@ -35,6 +36,8 @@ import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.gateway.service.network.NetworkWatch;
+import org.nonos.mesh.gateway.service.traffic.MonthlyTraffic;
+import org.nonos.mesh.gateway.traffic.TrafficStage;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.QuotedRealm;
 import org.nonos.mesh.kit.health.Findings;
@@ -215,6 +218,31 @@ public class GatewayAutoConfiguration {
         gatewayOutside.connect(loop);
         gatewayAttachments.connect(loop::submit);
         return loop;
+    }
+
+    @Bean
+    MonthlyTraffic gatewayMonthlyTraffic(
+            GatewayProperties properties,
+            IdentityCustody gatewayIdentity,
+            Links gatewayLinks,
+            ForwardingLoop gatewayForwarding,
+            Attachments gatewayAttachments,
+            MeterRegistry registry) {
+        MonthlyTraffic traffic = MonthlyTraffic.start(
+                properties.trafficPlan(),
+                gatewayLinks.meter(),
+                gatewayIdentity.folder().path(),
+                registry);
+        traffic.subscribe(stage -> {
+            gatewayAttachments.saveTraffic(stage.isAtLeast(TrafficStage.SAVING), gatewayLinks);
+            gatewayForwarding.submit(new ForwardingInput.Relaying(!stage.isAtLeast(TrafficStage.REFUSING)));
+            gatewayLinks.suspend(stage == TrafficStage.EXHAUSTED);
+            if (stage == TrafficStage.NORMAL) {
+                // A new period has begun. The layers dial their peers at once, as they do on a new network.
+                gatewayAttachments.moved(gatewayLinks);
+            }
+        });
+        return traffic;
     }
 
     @Bean

@@ -16,6 +16,7 @@ import org.nonos.mesh.gateway.service.beacon.BeaconSettings;
 import org.nonos.mesh.gateway.service.link.DialFilter;
 import org.nonos.mesh.gateway.service.link.Interfaces;
 import org.nonos.mesh.gateway.service.link.LinkSettings;
+import org.nonos.mesh.gateway.traffic.TrafficPlan;
 import org.nonos.mesh.protocol.discovery.DialScope;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.TypedEndpoints;
@@ -43,6 +44,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param correctClock whether the node goes by its peers' time where this machine's clock is wrong
  * @param linkPadding whether links to guards are padded, in both directions
  * @param bandwidthCapBytes a second, for all links together, in each direction; 0: no cap
+ * @param monthlyTrafficBytes limits the traffic of links and the web mirror in a month; 0 means that there is no limit
+ * @param monthlyTrafficResetDay is the day of the month on which the count starts again
+ * @param monthlyTrafficDirection says whether both directions count, or only the sent bytes
  * @param beaconEnabled whether UDP beacons are sent and heard
  * @param beaconPort UDP, the same for all nodes of a LAN
  * @param beaconInterfaces names of network interfaces; empty: all that can multicast
@@ -69,6 +73,9 @@ public record GatewayProperties(
         @DefaultValue("true") boolean correctClock,
         @DefaultValue("true") boolean linkPadding,
         @DefaultValue("0") int bandwidthCapBytes,
+        @DefaultValue("0") long monthlyTrafficBytes,
+        @DefaultValue("1") int monthlyTrafficResetDay,
+        @DefaultValue("both") TrafficPlan.Direction monthlyTrafficDirection,
         @DefaultValue("true") boolean beaconEnabled,
         @DefaultValue("40512") int beaconPort,
         @DefaultValue List<String> beaconInterfaces,
@@ -87,6 +94,7 @@ public record GatewayProperties(
             throw new IllegalArgumentException("mesh.gateway.bandwidth-cap-bytes must be 0 or at least "
                     + LEAST_CAP_BYTES + ", is " + bandwidthCapBytes);
         }
+        TrafficPlan.check(monthlyTrafficBytes, monthlyTrafficResetDay);
         if (passphraseOptional && passphraseFile != null && Files.notExists(passphraseFile)) {
             passphraseFile = null;
         }
@@ -104,6 +112,10 @@ public record GatewayProperties(
         dialExceptions =
                 dialExceptions.stream().map(text -> exception(text).text()).toList();
         advertisedEndpoints = endpoints(advertisedEndpoints, linkPort);
+    }
+
+    TrafficPlan trafficPlan() {
+        return new TrafficPlan(monthlyTrafficBytes, monthlyTrafficResetDay, monthlyTrafficDirection);
     }
 
     LinkSettings linkSettings() {

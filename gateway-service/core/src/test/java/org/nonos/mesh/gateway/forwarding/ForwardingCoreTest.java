@@ -121,4 +121,21 @@ class ForwardingCoreTest {
         assertThat(mesh.plane(1).relayedCircuits())
                 .isLessThanOrEqualTo(GatewayLimits.defaults().maxCircuitsPerLink());
     }
+
+    @Test
+    void aNodeThatStopsRelayingRefusesOnlyNewCircuitsThatPassThroughIt() {
+        mesh.build(1, 1, 2, 3);
+        mesh.put(2, new ForwardingInput.Relaying(false));
+        mesh.build(2, 1, 2);
+        assertThat(mesh.of(0, ForwardingEffect.CircuitClosed.class)).isEmpty();
+
+        mesh.put(0, new ForwardingInput.ExtendOrigin(2, mesh.ids.get(3), mesh.material(2, 2)));
+        mesh.run();
+        assertThat(mesh.of(0, ForwardingEffect.CircuitClosed.class)).hasSize(1);
+        assertThat(mesh.plane(3).relayedCircuits()).isEqualTo(1);
+
+        mesh.put(2, new ForwardingInput.Relaying(true));
+        mesh.build(3, 1, 2, 3);
+        assertThat(mesh.plane(3).relayedCircuits()).isEqualTo(2);
+    }
 }

@@ -69,7 +69,10 @@ public enum LinkEnd {
     /** It offered another one. */
     PINNED_KEY_CHANGED,
     /** It did not prove the post-quantum key that it offered. */
-    POST_QUANTUM_PROOF;
+    POST_QUANTUM_PROOF,
+
+    /** This node has reached its monthly traffic limit. */
+    TRAFFIC_LIMIT;
 
     private static final Map<String, LinkEnd> BY_CODE =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(LinkEnd::code, Function.identity()));

@@ -232,6 +232,7 @@ public final class GatewayAttachment implements SmartLifecycle {
                 }
                 retryMillis = FIRST_RETRY_MILLIS;
                 channels.clock().correctBy(message.getWelcome().getClockOffsetMillis());
+                listener.onSavingTraffic(message.getWelcome().getSavingTraffic());
                 listener.onAttached(message.getWelcome().getIdentity());
             }
             case LINK_UP -> listener.onLinkUp(node(message.getLinkUp().getNodeId()), message.getLinkUp());
@@ -255,6 +256,7 @@ public final class GatewayAttachment implements SmartLifecycle {
                         LinkEnd.ofCode(message.getDialFailed().getReason()));
             case CIRCUIT_FRAME -> listener.onCircuitFrame(message.getCircuitFrame());
             case STANCE -> listener.onStance(FeeViews.stance(message.getStance()));
+            case SAVING_TRAFFIC -> listener.onSavingTraffic(message.getSavingTraffic());
             case FARES -> listener.onFares(FeeViews.count(message.getFares()));
             case MOVED -> listener.onMoved(message.getMoved());
             case CLOCK_OFFSET_MILLIS -> channels.clock().correctBy(message.getClockOffsetMillis());

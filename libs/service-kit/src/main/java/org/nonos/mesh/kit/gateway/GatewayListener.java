@@ -54,4 +54,7 @@ public interface GatewayListener {
     /** @deprecated override {@link #onDialFailed(NodeId, LinkEnd)} */
     @Deprecated
     default void onDialFailed(NodeId peer, String reason) {}
+
+    /** Says whether the node is near its monthly traffic limit. It is also called just before {@link #onAttached}. */
+    default void onSavingTraffic(boolean saving) {}
 }

@@ -35,6 +35,7 @@ public final class Attachments implements LinkListener {
     private final Map<Layer, LayerSubscription<LayerDown>> attached = new ConcurrentHashMap<>();
     private final Consumer<String> refusals;
     private volatile long clockOffsetMillis;
+    private volatile boolean savingTraffic;
     private volatile @Nullable LayerDown stance;
     private volatile Consumer<ForwardingInput> plane = _ -> {};
 
@@ -53,6 +54,7 @@ public final class Attachments implements LinkListener {
             attachment.must(LayerDown.newBuilder()
                     .setWelcome(Welcome.newBuilder()
                             .setIdentity(identity.response())
+                            .setSavingTraffic(savingTraffic)
                             .setClockOffsetMillis(clockOffsetMillis))
                     .build());
             standing.forEach(link -> attachment.must(up(link)));
@@ -180,6 +182,14 @@ public final class Attachments implements LinkListener {
         links.snapshot(_ -> {
             clockOffsetMillis = offsetMillis;
             toAll(LayerDown.newBuilder().setClockOffsetMillis(offsetMillis).build());
+        });
+    }
+
+    /** Tells the layers, and those that attach later, whether the node is near its monthly traffic limit. */
+    public void saveTraffic(boolean saving, Links links) {
+        links.snapshot(_ -> {
+            savingTraffic = saving;
+            toAll(LayerDown.newBuilder().setSavingTraffic(saving).build());
         });
     }
 

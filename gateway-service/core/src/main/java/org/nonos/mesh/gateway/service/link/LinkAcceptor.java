@@ -70,9 +70,7 @@ final class LinkAcceptor {
         Channel listening = sockets.listenLocally(channel -> {
                     if (admits(
                             channel,
-                            table.isClosed()
-                                    ? LinkEnd.SHUTTING_DOWN.code()
-                                    : node.admission().admitCarried(true))) {
+                            table.refusal().orElseGet(() -> node.admission().admitCarried(true)))) {
                         sockets.assemble(
                                 channel,
                                 node.admission()::releaseCarried,
@@ -115,9 +113,7 @@ final class LinkAcceptor {
 
     private void accept(SocketChannel channel) {
         InetAddress address = channel.remoteAddress().getAddress();
-        String refusal = table.isClosed()
-                ? LinkEnd.SHUTTING_DOWN.code()
-                : node.admission().admitInbound(address);
+        String refusal = table.refusal().orElseGet(() -> node.admission().admitInbound(address));
         if (refusal.equals(LinkEnd.TOO_MANY_LINKS.code()) && node.admission().admitReferral(address)) {
             node.refused(refusal);
             sockets.assemble(channel, node.admission()::releaseReferral, LinkHandler.forReferral(node, table, dialer));

@@ -126,6 +126,10 @@ final class LinkDialer {
         if (table.isClosed() || peer.equals(node.self()) || table.has(peer)) {
             return false;
         }
+        if (table.isSuspended()) {
+            report(peer, LinkEnd.TRAFFIC_LIMIT);
+            return false;
+        }
         boolean banned = node.admission().isBanned(peer);
         if (banned || attempts.size() >= node.limits().maxDials()) {
             report(peer, banned ? LinkEnd.BANNED : LinkEnd.TOO_MANY_DIALS);
@@ -154,9 +158,7 @@ final class LinkDialer {
 
     /** Empty where there is no room for it, and then the opening has heard why. */
     Optional<ChannelFuture> connect(InetSocketAddress address, int fromPort, Opening opening) {
-        String refusal = table.isClosed()
-                ? LinkEnd.SHUTTING_DOWN.code()
-                : node.admission().admitOutbound(address.getAddress());
+        String refusal = table.refusal().orElseGet(() -> node.admission().admitOutbound(address.getAddress()));
         if (!refusal.isEmpty()) {
             opening.failed().accept(LinkEnd.ofCode(refusal));
             return Optional.empty();
@@ -170,9 +172,7 @@ final class LinkDialer {
 
     /** Ends in a link, or the opening hears why not. */
     void connect(Detour detour, Opening opening) {
-        String refusal = table.isClosed()
-                ? LinkEnd.SHUTTING_DOWN.code()
-                : node.admission().admitCarried(false);
+        String refusal = table.refusal().orElseGet(() -> node.admission().admitCarried(false));
         if (!refusal.isEmpty()) {
             opening.failed().accept(LinkEnd.ofCode(refusal));
             return;

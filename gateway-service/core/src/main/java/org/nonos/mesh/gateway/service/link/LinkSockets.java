@@ -41,6 +41,7 @@ final class LinkSockets {
 
     private final LinkNode node;
     private final LinkTls tls;
+    private final TrafficMeter meter = new TrafficMeter();
     private volatile @Nullable Channel listener;
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
             THREADS, new DefaultThreadFactory("mesh-gateway-link", true), NativeSockets.handlers());
@@ -154,9 +155,14 @@ final class LinkSockets {
                 ? tls.serverHandler(channel.alloc(), timeoutMillis)
                 : tls.clientHandler(channel.alloc(), timeoutMillis);
         channel.pipeline()
+                .addLast(meter)
                 .addLast(secure)
                 .addLast(new FrameDecoder(Hello.MAX_BYTES, node.arena()))
                 .addLast(handler);
+    }
+
+    TrafficMeter meter() {
+        return meter;
     }
 
     EventLoop executor() {

@@ -23,6 +23,7 @@ final class LinkTable {
     private final LongAdder pastReceived = new LongAdder();
     private final LongAdder pastSent = new LongAdder();
     private volatile boolean closed;
+    private volatile boolean suspended;
 
     LinkTable(LinkNode node) {
         this.node = node;
@@ -33,6 +34,7 @@ final class LinkTable {
         synchronized (table) {
             NettyLink standing = table.get(candidate.peer());
             if (closed
+                    || suspended
                     || (standing != null
                             && standing.isUp()
                             && !candidate.claim().replaces(standing.claim()))) {
@@ -119,6 +121,27 @@ final class LinkTable {
 
     boolean isClosed() {
         return closed;
+    }
+
+    boolean isSuspended() {
+        return suspended;
+    }
+
+    void suspend(boolean now) {
+        synchronized (table) {
+            suspended = now;
+        }
+        if (now) {
+            table.values().forEach(link -> link.close(LinkEnd.TRAFFIC_LIMIT));
+        }
+    }
+
+    /** Returns the code of the reason why no connection may be made at all, if there is such a reason. */
+    Optional<String> refusal() {
+        if (closed) {
+            return Optional.of(LinkEnd.SHUTTING_DOWN.code());
+        }
+        return suspended ? Optional.of(LinkEnd.TRAFFIC_LIMIT.code()) : Optional.empty();
     }
 
     /** Says goodbye on all links, and takes no more. */

@@ -242,6 +242,15 @@ public final class Links implements AutoCloseable {
         return node.sending().binds() || node.receiving().binds();
     }
 
+    public TrafficMeter meter() {
+        return sockets.meter();
+    }
+
+    /** Says goodbye on all links and makes no new ones, until the suspension is lifted. */
+    public void suspend(boolean suspended) {
+        table.suspend(suspended);
+    }
+
     public Admission admission() {
         return node.admission();
     }

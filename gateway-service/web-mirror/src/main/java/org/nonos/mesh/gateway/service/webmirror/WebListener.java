@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.zone.mirror.WebContent;
 import reactor.core.publisher.Mono;
@@ -46,7 +47,8 @@ final class WebListener implements AutoCloseable {
             ReaderFiles files,
             WebContent content,
             WebMetrics metrics,
-            LongSupplier steadyMillis) {
+            LongSupplier steadyMillis,
+            Consumer<Channel> trafficLimit) {
         this.files = files;
         this.content = content;
         this.metrics = metrics;
@@ -58,6 +60,7 @@ final class WebListener implements AutoCloseable {
                 .requestTimeout(IDLE_TIMEOUT)
                 .httpMessageLogFactory(new NoMessages())
                 .doOnChannelInit((_, channel, _) -> admit(channel, properties.maxConnections()))
+                .doOnChannelInit((_, channel, _) -> trafficLimit.accept(channel))
                 .handle(this::handle)
                 .bindNow();
     }

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.webmirror;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
+import org.nonos.mesh.gateway.service.traffic.MonthlyTraffic;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -13,7 +14,11 @@ import org.springframework.context.annotation.Bean;
 public class WebMirrorConfiguration {
     @Bean
     WebMirrorService gatewayWebMirror(
-            WebMirrorProperties properties, ZoneContext context, NodeRoles roles, MeterRegistry registry) {
-        return new WebMirrorService(properties, context, roles.webMirror(), registry);
+            WebMirrorProperties properties,
+            ZoneContext context,
+            NodeRoles roles,
+            MonthlyTraffic traffic,
+            MeterRegistry registry) {
+        return new WebMirrorService(properties, context, roles.webMirror(), traffic, registry);
     }
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.nonos.mesh.admin.node.CheckJson;
 import org.nonos.mesh.gateway.service.health.DoctorCheck;
 import org.nonos.mesh.gateway.service.health.FindingSource;
+import org.nonos.mesh.gateway.service.traffic.MonthlyTraffic;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.mirror.WebMirror;
 import org.nonos.mesh.kit.health.Finding;
@@ -19,10 +20,17 @@ final class WebMirrorService implements SmartLifecycle, FindingSource, DoctorChe
     private final WebMirrorProperties properties;
     private final ZoneContext context;
     private final WebMirror mirror;
+    private final MonthlyTraffic traffic;
     private final WebMetrics metrics;
     private volatile Optional<Started> started = Optional.empty();
 
-    WebMirrorService(WebMirrorProperties properties, ZoneContext context, WebMirror mirror, MeterRegistry registry) {
+    WebMirrorService(
+            WebMirrorProperties properties,
+            ZoneContext context,
+            WebMirror mirror,
+            MonthlyTraffic traffic,
+            MeterRegistry registry) {
+        this.traffic = traffic;
         this.properties = properties;
         this.context = context;
         this.mirror = mirror;
@@ -34,7 +42,8 @@ final class WebMirrorService implements SmartLifecycle, FindingSource, DoctorChe
         started = properties.publicAddress().map(address -> {
             ReaderFiles files =
                     ReaderFiles.load(properties.contact(), context.random().nextLong());
-            WebListener listener = new WebListener(properties, files, mirror, metrics, context.steadyClock());
+            WebListener listener =
+                    new WebListener(properties, files, mirror, metrics, context.steadyClock(), traffic::admit);
             mirror.offerAt(address);
             return new Started(listener, new AddressCheck(address.url(), listener.port(), files));
         });

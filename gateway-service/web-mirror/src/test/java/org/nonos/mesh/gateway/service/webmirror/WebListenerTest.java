@@ -50,7 +50,7 @@ class WebListenerTest {
     private final AtomicLong nowMillis = new AtomicLong();
     private final WebMetrics metrics = new WebMetrics(new SimpleMeterRegistry(), () -> 0);
     private final WebListener listener =
-            new WebListener(properties(0), files("page", "about"), letters, metrics, nowMillis::get);
+            new WebListener(properties(0), files("page", "about"), letters, metrics, nowMillis::get, _ -> {});
 
     private static WebMirrorProperties properties(long bytesPerSecond) {
         return new WebMirrorProperties("https://files.example", "me", "127.0.0.1", 0, 16, 2, bytesPerSecond);

@@ -15,7 +15,9 @@ import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.PinStore;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.traffic.MonthlyTraffic;
 import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
+import org.nonos.mesh.gateway.traffic.TrafficStage;
 import org.nonos.mesh.gateway.zone.ClockCheck;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
@@ -123,6 +125,7 @@ public class ZoneConfiguration {
             ZoneDisk disk,
             ZoneProperties properties,
             GatewayOutside outside,
+            MonthlyTraffic traffic,
             Environment environment) {
         NodeRoles roles = fromDisk(() -> NodeRoles.open(
                 context,
@@ -130,6 +133,7 @@ public class ZoneConfiguration {
                 new OnionHosting(hidden, network, links),
                 disk.storage(),
                 properties.limits(MeteredDefaults.isMetered(environment))));
+        traffic.subscribe(stage -> roles.mirrorUpkeep().saveTraffic(stage.isAtLeast(TrafficStage.SAVING)));
         network.connect(roles);
         outside.connect(network);
         return roles;

@@ -113,4 +113,24 @@ class RepairTest extends WithMesh {
         mesh.advance(72 * Intervals.HOUR);
         assertThat(holders()).containsExactly(0, 1, 2, 3, 4);
     }
+
+    @Test
+    void aMirrorThatSavesTrafficNeitherServesNorTakesTheZonesOfStrangers() {
+        VirtualNode last = open.getFirst();
+        open.forEach(it -> it.roles.mirrorUpkeep().saveTraffic(it != last));
+        List<Long> served = open.stream()
+                .skip(1)
+                .map(it -> it.count(ZoneEvent.CHUNK_SERVED))
+                .toList();
+
+        assertThat(upload(link, open.get(7))).isNotEqualTo(MirrorClient.Result.COMPLETE);
+        assertThat(mesh.add().get(link)).isEqualTo(FIRST);
+        mesh.advance(2, Intervals.DAY);
+        assertThat(open.stream().skip(1).map(it -> it.count(ZoneEvent.CHUNK_SERVED)))
+                .isEqualTo(served);
+
+        open.forEach(it -> it.roles.mirrorUpkeep().saveTraffic(false));
+        last.online = false;
+        assertThat(mesh.add().get(link)).isEqualTo(FIRST);
+    }
 }

@@ -70,6 +70,10 @@ final class ShowLink {
                 failed(
                         "The post-quantum keys were not proved as expected, so somebody may be posing as one of the two nodes.",
                         "Ask its operator for an invitation, which names the right key.");
+            case TRAFFIC_LIMIT ->
+                failed(
+                        "This node has reached its monthly traffic limit, so it dials nobody.",
+                        "Wait for the next period, or raise mesh.gateway.monthly-traffic-bytes and restart the node.");
             case OTHER_REALM -> failed("It is in another realm.", "Give both nodes the same mesh.realm.");
             case BANNED ->
                 failed(

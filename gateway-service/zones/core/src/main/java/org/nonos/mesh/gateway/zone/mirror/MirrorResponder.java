@@ -50,6 +50,10 @@ public final class MirrorResponder {
             return switch (request) {
                 case ZoneRequest.GetHead it -> head(it.zone().hash(), it.known());
                 case ZoneRequest.PutHead it -> putHead(it);
+                case ZoneRequest.Keep it
+                when upkeep.isPaused(it.head().zone().hash())
+                        && store.grants().ofTicket(it.ticket()).isEmpty() -> ZoneReply.Refusal.BUSY;
+                case ZoneRequest.GetChunk it when upkeep.isPaused(it.zone().hash()) -> ZoneReply.Refusal.BUSY;
                 case ZoneRequest.Keep it -> keep(it);
                 case ZoneRequest.Abandon it -> store.abandon(it);
                 case ZoneRequest.PutChunk it -> putChunk(it);

@@ -44,6 +44,7 @@ public final class MirrorUpkeep {
     private final Saturation saturation = new Saturation();
     private final Map<Bytes32, String> failures = new ConcurrentHashMap<>();
     private final Set<Bytes32> uploads = ConcurrentHashMap.newKeySet();
+    private volatile boolean savingTraffic;
 
     /** @param repairs whether it audits and recruits other mirrors */
     public MirrorUpkeep(ZoneContext context, ZoneNetwork network, MirrorStore store, Auditor auditor, boolean repairs) {
@@ -61,6 +62,19 @@ public final class MirrorUpkeep {
     public void tick() {
         schedule.runDue(this::visit);
         store.drafts.expire();
+    }
+
+    /** Stops or resumes all transfers of strangers' zones. Their copies are kept, and withdrawals still take effect. */
+    public void saveTraffic(boolean saving) {
+        savingTraffic = saving;
+    }
+
+    /** Returns whether the zone's chunks must not travel now. Zones that are seeded or stored under a ticket are never paused. */
+    boolean isPaused(Bytes32 zone) {
+        return savingTraffic
+                && store.find(zone)
+                        .filter(it -> !it.grant().equals(Grant.OPEN_ID))
+                        .isEmpty();
     }
 
     void wake(Bytes32 zone, long delayMillis) {
@@ -101,7 +115,7 @@ public final class MirrorUpkeep {
             return reviewed.isEmpty() ? Schedule.NEVER : Intervals.DAY;
         }
         MirroredZone mirrored = reviewed.get();
-        if (mirrored.serves(store.packs()) && context.clock().isConfirmed()) {
+        if (mirrored.serves(store.packs()) && context.clock().isConfirmed() && !isPaused(zone)) {
             attempt(zone, () -> maintain(mirrored, answers.get()));
         }
         boolean heard = answers.get().reached().stream().anyMatch(node -> !node.equals(context.self()));
@@ -128,7 +142,7 @@ public final class MirrorUpkeep {
         if (!uploads.contains(zone) || store.idleMillis(zone) >= Intervals.MINUTE) {
             uploads.remove(zone);
             store.find(zone)
-                    .filter(it -> it.isActive() && store.missingBytes(it) > 0)
+                    .filter(it -> it.isActive() && store.missingBytes(it) > 0 && !isPaused(zone))
                     .ifPresent(it -> fetchMissing(zone, it, answers));
         }
     }
