@@ -15,18 +15,19 @@ public record BeaconTiming(long minMillis, long maxMillis, long unsettledMaxMill
     public BeaconTiming {
         if (minMillis < 100 || minMillis > 60_000) {
             throw new IllegalArgumentException(
-                    "mesh.discovery.beacon.min-interval-millis must be 100 to 60000, is " + minMillis);
+                    "mesh.discovery.beacon.min-interval-millis must be 100 to 60000, but is " + minMillis);
         }
         if (maxMillis < minMillis || maxMillis > 3_600_000) {
             throw new IllegalArgumentException("mesh.discovery.beacon.max-interval-millis must be " + minMillis
-                    + " (the shortest interval) to 3600000, is " + maxMillis);
+                    + " (the shortest interval) to 3600000, but is " + maxMillis);
         }
         if (unsettledMaxMillis < minMillis || unsettledMaxMillis > maxMillis) {
             throw new IllegalArgumentException("mesh.discovery.beacon.unsettled-max-interval-millis must lie between "
-                    + minMillis + " and " + maxMillis + ", is " + unsettledMaxMillis);
+                    + minMillis + " and " + maxMillis + ", but is " + unsettledMaxMillis);
         }
         if (redundancy < 1 || redundancy > 64) {
-            throw new IllegalArgumentException("mesh.discovery.beacon.redundancy must be 1 to 64, is " + redundancy);
+            throw new IllegalArgumentException(
+                    "mesh.discovery.beacon.redundancy must be 1 to 64, but is " + redundancy);
         }
     }
 

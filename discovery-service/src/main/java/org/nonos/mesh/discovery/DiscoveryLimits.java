@@ -36,7 +36,7 @@ public record DiscoveryLimits(
     private static void within(String key, int value, int min, int max) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(
-                    "mesh.discovery.limits." + key + " must be " + min + " to " + max + ", is " + value);
+                    "mesh.discovery.limits." + key + " must be " + min + " to " + max + ", but is " + value);
         }
     }
 }

@@ -34,14 +34,14 @@ public record DiscoverySettings(
         unicastTargets = List.copyOf(unicastTargets);
         if (unicastTargets.size() > MAX_UNICAST_TARGETS) {
             throw new IllegalArgumentException("mesh.discovery.unicast-targets must have at most " + MAX_UNICAST_TARGETS
-                    + " entries, has " + unicastTargets.size());
+                    + " entries, but has " + unicastTargets.size());
         }
         if (advertisedEndpoints.size() > MAX_ADVERTISED_ENDPOINTS) {
             throw new IllegalArgumentException("mesh.discovery.advertised-endpoints must have at most "
-                    + MAX_ADVERTISED_ENDPOINTS + " entries, has " + advertisedEndpoints.size());
+                    + MAX_ADVERTISED_ENDPOINTS + " entries, but has " + advertisedEndpoints.size());
         }
         if (targetLinks < 1 || targetLinks > 128) {
-            throw new IllegalArgumentException("mesh.discovery.target-links must be 1 to 128, is " + targetLinks);
+            throw new IllegalArgumentException("mesh.discovery.target-links must be 1 to 128, but is " + targetLinks);
         }
     }
 }

@@ -64,13 +64,13 @@ final class InvitationChannel implements DiscoveryChannel {
         if (reachable == null) {
             out.add(new Invited(ask, gatewayAway()));
         } else if (reachable.endpoints().isEmpty()) {
-            out.add(
-                    new Invited(
-                            ask,
-                            Decoded.refused(
-                                    "no-address",
-                                    "This node does not know an address at which others reach it; set"
-                                            + " mesh.discovery.advertised-endpoints to host:port of its link listener. With an overlay, wait until mesh overlay says that it is reachable.")));
+            out.add(new Invited(
+                    ask,
+                    Decoded.refused(
+                            "no-address",
+                            "This node does not know an address at which others reach it; set"
+                                    + " mesh.discovery.advertised-endpoints to the host:port at which it accepts peers. With"
+                                    + " an overlay, wait until mesh overlay says that it is reachable.")));
         } else if (inTheWorks >= MAX_IN_THE_WORKS) {
             out.add(new Invited(ask, unsigned()));
         } else {
@@ -85,7 +85,7 @@ final class InvitationChannel implements DiscoveryChannel {
     }
 
     private static <T> Decoded<T> unsigned() {
-        return Decoded.refused("gateway-away", "The gateway does not sign; try again once it is up.");
+        return Decoded.refused("gateway-away", "The gateway could not sign the invitation; try again once it is up.");
     }
 
     private Decoded<NodeView> accept(String uri, Clocks now, Effects<DiscoveryEffect> out) {
@@ -109,13 +109,13 @@ final class InvitationChannel implements DiscoveryChannel {
                     "it is for another realm; mesh.realm must be the inviter's (if its mesh status shows quotes in the name, put straight quotes around them)");
         }
         if (invitation.expiresAtMillis() <= wallMillis) {
-            return Decoded.refused("expired", "its time is over; ask for a new one");
+            return Decoded.refused("expired", "it has expired; ask for a new one");
         }
         if (record.facts().endpoints().isEmpty()) {
             return Decoded.refused("bad-endpoint", "it names no address");
         }
         return self.isSelf(record.nodeId())
-                ? Decoded.refused("own-invitation", "it is this node's own")
+                ? Decoded.refused("own-invitation", "it is this node's own invitation; use it on the other node")
                 : Decoded.ok(invitation);
     }
 

@@ -157,7 +157,7 @@ public record GossipLimits(
     private static void between(String key, long value, long low, long high) {
         if (value < low || value > high) {
             throw new IllegalArgumentException(
-                    "mesh.gossip.limits." + key + " must be " + low + " to " + high + ", is " + value);
+                    "mesh.gossip.limits." + key + " must be " + low + " to " + high + ", but is " + value);
         }
     }
 }

@@ -49,7 +49,7 @@ public record VerificationLimits(
     private static void between(String key, long value, long low, long high) {
         if (value < low || value > high) {
             throw new IllegalArgumentException(
-                    "mesh.gossip.limits.verification." + key + " must be " + low + " to " + high + ", is " + value);
+                    "mesh.gossip.limits.verification." + key + " must be " + low + " to " + high + ", but is " + value);
         }
     }
 }

@@ -55,12 +55,11 @@ final class CircuitRefusals {
         String name = request.path.destination().shortName();
         String last = request.lastFailure();
         if (!lineUp) {
-            return Decoded.refused("gateway-away", "the gateway's forwarding plane is away");
+            return Decoded.refused("gateway-away", "routing is not connected to the gateway");
         }
         if (last.equals("no-path")) {
             return Decoded.refused(
-                    "no-path",
-                    "no path to " + name + ": no linked peer reaches it by the roll or over edges that both ends sign");
+                    "no-path", "no path to " + name + ": no known chain of relays leads there from a connected peer");
         }
         String why = last.isEmpty() ? "" : "; the last failed with " + last;
         return Decoded.refused("build-failed", "no circuit to " + name + " was ready in time" + why);

@@ -76,7 +76,7 @@ public record RoutingLimits(
     private static void require(String name, long value, long least, long most) {
         if (value < least || value > most) {
             throw new IllegalArgumentException(
-                    "mesh.routing.limits." + name + " must be " + least + " to " + most + ", is " + value);
+                    "mesh.routing.limits." + name + " must be " + least + " to " + most + ", but is " + value);
         }
     }
 }

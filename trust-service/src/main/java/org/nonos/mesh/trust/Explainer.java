@@ -43,7 +43,8 @@ final class Explainer {
         });
         if (issuers > 0) {
             reasons.add((issuers == 1 ? "1 other node" : issuers + " other nodes")
-                    + " observed it too; as far as trusted nodes lead to them, that adds " + number(added, 3) + ".");
+                    + " observed it too; weighted by how much trusted nodes vouch for them, that adds "
+                    + number(added, 3) + ".");
         }
         return new Explanation(score.plus(added), List.copyOf(parts), List.copyOf(reasons), issuers);
     }
@@ -65,18 +66,20 @@ final class Explainer {
 
     private static String verdict(TrustScore score, boolean nothingSeen) {
         if (nothingSeen) {
-            return "This node has seen nothing of it yet, so it begins at nothing known.";
+            return "This node has not observed it yet, so it has no reputation.";
         }
         return switch (score.verdict()) {
-            case TRUSTED -> "Trusted: what it did under our eyes gives it a score of " + number(score.score(), 2) + ".";
+            case TRUSTED ->
+                "Trusted: the behaviour that this node has observed gives it a score of " + number(score.score(), 2)
+                        + ".";
             case DISTRUSTED ->
-                "Distrusted: by what it did under our eyes, its next act is more likely bad than good with over 95 %"
-                        + " probability.";
+                "Distrusted: judging by the behaviour that this node has observed, it is over 95 %"
+                        + " certain to misbehave more often than not.";
             case UNSCORED ->
                 score.tier() > TrustScore.UNKNOWN_TIER
-                        ? "Not trusted: we saw more bad than good of it, but not enough to condemn it."
-                        : "Not trusted yet: what we saw of it gives " + number(score.score(), 3)
-                                + ", too little verified work.";
+                        ? "Not trusted: this node has observed more bad than good behaviour, but not enough to distrust it."
+                        : "Not trusted yet: its score is only " + number(score.score(), 3)
+                                + ", because this node has seen too little verified work from it.";
         };
     }
 
@@ -84,7 +87,7 @@ final class Explainer {
         ClassPolicy policy = ClassPolicy.of(evidenceClass);
         String what = switch (evidenceClass) {
             case PROOF -> "proofs verified: %d good, %d invalid";
-            case UPTIME -> "link uptime: %d probes stood, %d unexpected losses";
+            case UPTIME -> "link uptime: %d probes succeeded, %d unexpected losses";
             case RELAY -> "relayed: %d MiB or legs that held, %d failed";
             case GOSSIP -> "items and chunks: %d good first, %d invalid";
         };

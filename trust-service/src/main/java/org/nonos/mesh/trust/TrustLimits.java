@@ -47,7 +47,7 @@ public record TrustLimits(
     private static void range(String key, int value, int least, int most) {
         if (value < least || value > most) {
             throw new IllegalArgumentException(
-                    "mesh.trust.limits." + key + " must be " + least + " to " + most + ", is " + value);
+                    "mesh.trust.limits." + key + " must be " + least + " to " + most + ", but is " + value);
         }
     }
 }

@@ -96,7 +96,7 @@ public class DiscoveryAutoConfiguration {
                 throw new OperatorError(
                         "store-damaged",
                         disk.folder().path().resolve(STORE_FILE)
-                                + " is damaged; move it away, and discovery starts anew with the same identity");
+                                + " is damaged; move it away, and discovery starts with an empty table and with the same identity");
         };
     }
 }

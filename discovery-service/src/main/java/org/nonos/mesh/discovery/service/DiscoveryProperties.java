@@ -111,8 +111,9 @@ public record DiscoveryProperties(
         boolean good = text.length() <= 260 && text.matches("(\\[[0-9a-fA-F:.%a-z]+]|[A-Za-z0-9._-]+):[0-9]{1,5}");
         int port = good ? Integer.parseInt(text.substring(text.lastIndexOf(':') + 1)) : 0;
         if (port < 1 || port > 65_535) {
-            throw new IllegalArgumentException("mesh.discovery.unicast-targets must be host:port with a port of 1 to"
-                    + " 65535, is \"" + text + "\"");
+            throw new IllegalArgumentException(
+                    "mesh.discovery.unicast-targets must be host:port with a port of 1 to 65535, but is \"" + text
+                            + "\"");
         }
     }
 
@@ -137,7 +138,7 @@ public record DiscoveryProperties(
             capabilities.add(Stream.concat(Capability.all().stream(), Stream.of(Capability.GUEST))
                     .filter(c -> c.id().equals(id))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("mesh.discovery.capabilities must be of "
+                    .orElseThrow(() -> new IllegalArgumentException("mesh.discovery.capabilities must be chosen from "
                             + Capability.all().stream().map(Capability::id).collect(Collectors.joining(", "))
                             + "; got \"" + id + "\"")));
         }
@@ -147,7 +148,7 @@ public record DiscoveryProperties(
     private static void between(String key, int value, int low, int high) {
         if (value < low || value > high) {
             throw new IllegalArgumentException(
-                    "mesh.discovery." + key + " must be " + low + " to " + high + ", is " + value);
+                    "mesh.discovery." + key + " must be " + low + " to " + high + ", but is " + value);
         }
     }
 }

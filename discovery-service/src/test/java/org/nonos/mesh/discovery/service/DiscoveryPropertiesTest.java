@@ -33,7 +33,7 @@ class DiscoveryPropertiesTest {
                         + " \"192.0.2.7:99999\": the port must be 1 to 65535");
         assertThatThrownBy(() -> with("unicast-targets", "192.0.2.8:40512; 192.0.2.7:99999"))
                 .rootCause()
-                .hasMessage("mesh.discovery.unicast-targets must be host:port with a port of 1 to 65535, is"
+                .hasMessage("mesh.discovery.unicast-targets must be host:port with a port of 1 to 65535, but is"
                         + " \"192.0.2.7:99999\"");
     }
 }

@@ -247,10 +247,10 @@ class DiscoveryServiceTest {
     @Test
     void aWrongSettingIsOneSentenceThatNamesTheKey() {
         for (List<String> wrong : List.of(
-                List.of("mesh.discovery.target-links=0", "mesh.discovery.target-links must be 1 to 128, is 0"),
+                List.of("mesh.discovery.target-links=0", "mesh.discovery.target-links must be 1 to 128, but is 0"),
                 List.of("mesh.discovery.unicast-targets=nowhere", "mesh.discovery.unicast-targets must be host:port"),
                 List.of("mesh.discovery.advertised-endpoints=0.0.0.0:1", "must name a host that others reach"),
-                List.of("mesh.discovery.capabilities=fly", "mesh.discovery.capabilities must be of relay"),
+                List.of("mesh.discovery.capabilities=fly", "mesh.discovery.capabilities must be chosen from relay"),
                 List.of("mesh.discovery.beacon.redundancy=0", "mesh.discovery.beacon.redundancy must be 1 to 64"),
                 List.of("mesh.discovery.limits.max-records=1", "mesh.discovery.limits.max-records must be 16"))) {
             FakeGateway gateway = new FakeGateway(new FakeGateway.Network(), key(8), 41008);

@@ -110,11 +110,11 @@ public record GatewayLimits(
         below("max-streams-per-circuit", maxStreamsPerCircuit, "65536", 65_536);
         if (cellMemoryBytes < 4 * 1024 * 1024) {
             throw new IllegalArgumentException(
-                    "mesh.gateway.limits.cell-memory-bytes must be at least 4194304, is " + cellMemoryBytes);
+                    "mesh.gateway.limits.cell-memory-bytes must be at least 4194304, but is " + cellMemoryBytes);
         }
         if (outboundQueueBytes < 512 * 1024) {
             throw new IllegalArgumentException(
-                    "mesh.gateway.limits.outbound-queue-bytes must be at least 524288, is " + outboundQueueBytes);
+                    "mesh.gateway.limits.outbound-queue-bytes must be at least 524288, but is " + outboundQueueBytes);
         }
     }
 
@@ -130,14 +130,14 @@ public record GatewayLimits(
     private static void atMost(String key, int value, int most) {
         if (value > most) {
             throw new IllegalArgumentException(
-                    "mesh.gateway.limits." + key + " must be at most " + most + ", is " + value);
+                    "mesh.gateway.limits." + key + " must be at most " + most + ", but is " + value);
         }
     }
 
     private static void below(String key, int value, String otherKey, int other) {
         if (value >= other) {
             throw new IllegalArgumentException(
-                    "mesh.gateway.limits." + key + " must be below " + otherKey + " (" + other + "), is " + value);
+                    "mesh.gateway.limits." + key + " must be below " + otherKey + " (" + other + "), but is " + value);
         }
     }
 }

@@ -138,7 +138,8 @@ class LayerTroubleTest {
     void onlyALayerThatCannotBeReachedIsAway() throws Exception {
         HttpResponse<String> answer = send("GET", "circuits", "");
         assertThat(detail(answer, 503, "layer-unavailable"))
-                .isEqualTo("The routing layer does not answer; it is starting, or it has ended.");
+                .isEqualTo(
+                        "The routing layer does not answer; it is starting or has stopped. Try again, and check its log if this continues.");
     }
 
     @Test

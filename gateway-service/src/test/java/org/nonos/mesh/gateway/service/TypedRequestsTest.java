@@ -226,7 +226,7 @@ class TypedRequestsTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "{\"capsuleId\": \"00\", \"kind\": \"executed\",}; line 1, column 40; comma before } is one too many",
+                "{\"capsuleId\": \"00\", \"kind\": \"executed\",}; line 1, column 40; comma before } must be removed",
                 "{\"capsuleId\": \"00\"~ \"kind\": \"executed\"}; line 2, column 2; comma is missing",
                 "{'kind': 'executed'}; line 1, column 2; double quotes",
                 "{\"kind\": executed}; line 1, column; double quotes",

@@ -31,7 +31,7 @@ public record GossipProperties(
     private static void between(String key, long value, long low, long high) {
         if (value < low || value > high) {
             throw new IllegalArgumentException(
-                    "mesh.gossip." + key + " must be " + low + " to " + high + ", is " + value);
+                    "mesh.gossip." + key + " must be " + low + " to " + high + ", but is " + value);
         }
     }
 }

@@ -53,7 +53,8 @@ final class GossipRpc extends GossipGrpc.GossipImplBase {
                 : Optional.empty();
         if (fact.isEmpty()) {
             observer.onError(Status.NOT_FOUND
-                    .withDescription("Gossip remembers no verification of such a receipt here.")
+                    .withDescription(
+                            "This node has no record of verifying that receipt. It remembers only recent verifications.")
                     .asRuntimeException());
             return;
         }

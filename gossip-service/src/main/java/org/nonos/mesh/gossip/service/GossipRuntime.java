@@ -123,7 +123,7 @@ final class GossipRuntime implements AutoCloseable {
         }
         GossipItem item = new GossipItem(kind.get(), payload);
         return loop.<Decoded<Bytes32>>ask(ask -> new GossipInput.Publish(item, ask), publishPatienceMillis)
-                .exceptionally(tooMuch -> Decoded.refused("overloaded", "gossip has too much to do"));
+                .exceptionally(tooMuch -> Decoded.refused("overloaded", "gossip is overloaded"));
     }
 
     private void carryOut(GossipEffect effect) {

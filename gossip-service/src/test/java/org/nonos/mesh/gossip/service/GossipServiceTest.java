@@ -243,7 +243,7 @@ class GossipServiceTest {
     @Test
     void aBadLimitEndsTheStartWithASentenceThatNamesTheKey() {
         assertThatThrownBy(() -> run("--mesh.local.mode=in-process", "--mesh.gossip.limits.unknown-tier=9"))
-                .hasStackTraceContaining("mesh.gossip.limits.unknown-tier must be 0 to 7, is 9");
+                .hasStackTraceContaining("mesh.gossip.limits.unknown-tier must be 0 to 7, but is 9");
     }
 
     private static ConfigurableApplicationContext run(String... args) {

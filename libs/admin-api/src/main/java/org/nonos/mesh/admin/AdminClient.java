@@ -38,7 +38,8 @@ public final class AdminClient implements AutoCloseable {
         this.token = token.strip();
         // The HTTP client would refuse it too, but quotes it.
         if (!this.token.chars().allMatch(c -> c >= ' ' && c <= '~')) {
-            throw new IllegalArgumentException("a token is one line of ASCII; pass the text of gateway/admin-token");
+            throw new IllegalArgumentException(
+                    "a token must be one line of ASCII; pass the text of gateway/admin-token");
         }
         HttpClient.Builder client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);

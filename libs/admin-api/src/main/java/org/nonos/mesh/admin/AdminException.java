@@ -62,8 +62,8 @@ public abstract sealed class AdminException extends RuntimeException {
         private static String reason(IOException cause) {
             return switch (cause) {
                 case ConnectException _ -> "nothing listens there";
-                case HttpTimeoutException _ -> "nothing came in time";
-                default -> "the connection broke off";
+                case HttpTimeoutException _ -> "the request timed out";
+                default -> "the connection was lost";
             };
         }
     }
@@ -74,7 +74,10 @@ public abstract sealed class AdminException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         Malformed(URI node, JacksonException cause) {
-            super("what answers at " + node + " is no mesh node: it speaks no JSON", cause);
+            super(
+                    "the server at " + node
+                            + " is not a mesh node, because its response is not JSON; check the address",
+                    cause);
         }
     }
 

@@ -23,7 +23,7 @@ public enum RunProfile {
     static RunProfile read(ByteReader in) {
         int number = in.u8();
         if (number != V1.number && number != V2.number) {
-            in.fail("unknown-profile", "it is no run record of profile 1 or 2");
+            in.fail("unknown-profile", "it is not a run record of profile 1 or 2");
         }
         return number == V2.number ? V2 : V1;
     }

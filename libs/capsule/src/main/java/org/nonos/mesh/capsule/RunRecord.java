@@ -63,7 +63,7 @@ public record RunRecord(
         ByteReader in = new ByteReader(bytes);
         RunProfile profile = RunProfile.read(in);
         if (in.failed() || bytes.length > MOST_BYTES) {
-            return Decoded.refused("unknown-profile", "it is no run record of profile 1 or 2");
+            return Decoded.refused("unknown-profile", "it is not a run record of profile 1 or 2");
         }
         Supplier<Bytes32> sinceV2 = () -> profile == RunProfile.V1 ? Bytes32.ZERO : in.bytes32();
         RunRecord record = new RunRecord(

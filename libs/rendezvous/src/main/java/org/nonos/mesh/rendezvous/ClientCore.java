@@ -64,7 +64,8 @@ public final class ClientCore implements LayerCore<ClientInput, ClientEffect> {
                 out.add(new ClientEffect.Concluded(
                         wanted.ask(),
                         new RequestFailure(
-                                EndReason.RESOURCE_LIMIT, "this node is making as many connections as it may")));
+                                EndReason.RESOURCE_LIMIT,
+                                "this node has reached its limit of simultaneous connection attempts")));
             case ClientInput.Connect wanted ->
                 queues.computeIfAbsent(
                                 new Destination(

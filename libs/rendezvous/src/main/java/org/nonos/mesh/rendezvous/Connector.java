@@ -103,7 +103,8 @@ final class Connector implements RendezvousAttempt.Listener {
     private void found(DescriptorContent content, Clocks now, Effects<ClientEffect> out) {
         List<IntroductionPoint> points = new ArrayList<>(content.points());
         if (content.handshake() != Envelope.HYBRID || points.isEmpty()) {
-            search.ledNowhere(RequestFailure.of("the service speaks no handshake that this node knows"), now, out);
+            search.ledNowhere(
+                    RequestFailure.of("the service uses a handshake that this node does not support"), now, out);
         } else if (attempts.stream()
                 .noneMatch(attempt -> keys(attempt.approach().points()).equals(keys(points)))) {
             Collections.shuffle(points, random);

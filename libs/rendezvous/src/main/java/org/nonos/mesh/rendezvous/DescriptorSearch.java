@@ -155,7 +155,7 @@ final class DescriptorSearch {
             fetch(unasked.removeLast(), now, out);
         }
         if (late || fetches.isEmpty()) {
-            String sentence = "no node keeps a descriptor of that address: there is no such service, or it is away";
+            String sentence = "no node keeps a descriptor of that address: there is no such service, or it is offline";
             giveUp(new RequestFailure(late ? EndReason.TIMEOUT : EndReason.FAILED, sentence), now, out);
         }
     }
@@ -170,7 +170,7 @@ final class DescriptorSearch {
             }
             case Decoded.Refused<DescriptorContent>(String code, String ignored) -> {
                 String sentence = code.equals("not-authorised")
-                        ? "the service lets in only clients whose keys it knows"
+                        ? "the service accepts only clients whose keys it knows"
                         : "the service's descriptor cannot be read: " + code;
                 giveUp(RequestFailure.of(sentence), now, out);
             }

@@ -26,13 +26,13 @@ public record ExposedService(String id, boolean atNode, int port, int targetPort
     public static Decoded<ExposedService> of(
             String id, boolean atNode, int port, int targetPort, List<Bytes32> clients) {
         if (id.length() != ID_CHARS || !id.chars().allMatch(java.util.HexFormat::isHexDigit)) {
-            return Decoded.refused("bad-service-id", "The id of a service is 16 hexadecimal digits.");
+            return Decoded.refused("bad-service-id", "The id of a service must be 16 hexadecimal digits.");
         }
         if (!isPort(port) || !isPort(targetPort)) {
-            return Decoded.refused("bad-port", "A port is 1 to 65535.");
+            return Decoded.refused("bad-port", "A port must be 1 to 65535.");
         }
         if (clients.size() > MAX_CLIENTS) {
-            return Decoded.refused("too-many-clients", "A service names at most " + MAX_CLIENTS + " clients.");
+            return Decoded.refused("too-many-clients", "A service may have at most " + MAX_CLIENTS + " clients.");
         }
         if (atNode && !clients.isEmpty()) {
             return Decoded.refused("clients-of-public-service", "A public service cannot choose its clients.");

@@ -140,7 +140,7 @@ final class RendezvousAttempt {
         introduce(now, out);
         if (sent.stream().noneMatch(one -> one.request().isOpen())) {
             boolean late = now.steadyMicros() >= untilMicros || last.reason() == EndReason.TIMEOUT;
-            String sentence = "no introduction point passes on to the service: " + last.sentence();
+            String sentence = "no introduction point could reach the service: " + last.sentence();
             awaiting.fail(new RequestFailure(late ? EndReason.TIMEOUT : EndReason.FAILED, sentence), now, out);
         }
     }
@@ -197,7 +197,10 @@ final class RendezvousAttempt {
             }
         }
         awaiting.fail(
-                new RequestFailure(EndReason.PROTOCOL, "who came to the rendezvous was not the service"), now, out);
+                new RequestFailure(
+                        EndReason.PROTOCOL, "the node that answered at the rendezvous point was not the service"),
+                now,
+                out);
     }
 
     private void failed(RequestFailure failure, Clocks now, Effects<ClientEffect> out) {

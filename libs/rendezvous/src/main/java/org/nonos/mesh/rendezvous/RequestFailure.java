@@ -9,7 +9,7 @@ import org.nonos.mesh.onion.cell.EndReason;
  */
 public record RequestFailure(EndReason reason, String sentence) implements ConnectResult {
 
-    static final RequestFailure TIMEOUT = new RequestFailure(EndReason.TIMEOUT, "no answer in time");
+    static final RequestFailure TIMEOUT = new RequestFailure(EndReason.TIMEOUT, "no answer arrived in time");
 
     static RequestFailure of(String sentence) {
         return new RequestFailure(EndReason.FAILED, sentence);

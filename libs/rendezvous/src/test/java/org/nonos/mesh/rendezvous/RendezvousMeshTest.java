@@ -323,7 +323,7 @@ class RendezvousMeshTest {
             mesh.time.passMillis(MINUTE - millis);
             assertThat(mesh.sent).isEmpty();
         }
-        assertFails(EndReason.FAILED, "no introduction point passes on");
+        assertFails(EndReason.FAILED, "no introduction point could reach");
     }
 
     @Test
@@ -331,7 +331,7 @@ class RendezvousMeshTest {
         expose();
         for (Class<?> stage : List.of(Await.class, Introduce.class, Join.class)) {
             mesh.lost = sent -> stage.isInstance(sent.request());
-            assertFails(EndReason.TIMEOUT, "no answer in time");
+            assertFails(EndReason.TIMEOUT, "no answer arrived in time");
             assertThat(tookMillis).isGreaterThanOrEqualTo(PATIENCE_MILLIS);
             // The service was called again until the end.
             mesh.time.passMillis(PATIENCE_MILLIS);
@@ -351,7 +351,7 @@ class RendezvousMeshTest {
     void anOldIntroductionIsNotAnswered() {
         expose();
         caller.machine.moveClock(-7 * MINUTE);
-        assertFails(EndReason.TIMEOUT, "no answer in time");
+        assertFails(EndReason.TIMEOUT, "no answer arrived in time");
         assertThat(mesh.sent(Join.class)).isEmpty();
     }
 

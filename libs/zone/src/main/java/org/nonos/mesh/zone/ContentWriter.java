@@ -53,7 +53,7 @@ final class ContentWriter {
         if (extents.size() + pending.size() > IndexRoot.MAX_ROWS) {
             throw new ZoneException(
                     ZoneRefusal.TOO_FRAGMENTED.code(),
-                    "the update has too many separate changes; write the zone afresh");
+                    "the update has too many separate changes; share it again with --fresh");
         }
     }
 

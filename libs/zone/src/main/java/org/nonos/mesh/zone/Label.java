@@ -11,7 +11,8 @@ public record Label(String text) implements Comparable<Label> {
     static final int MAX_CHARS = 63;
 
     private static final Pattern FORM = Pattern.compile("(?!-)[a-z0-9-]{1," + MAX_CHARS + "}(?<!-)");
-    private static final String RULE = "a label has 1 to " + MAX_CHARS + " characters: a-z, 0-9 and inner hyphens";
+    private static final String RULE =
+            "a label must have 1 to " + MAX_CHARS + " characters: a-z, 0-9 and inner hyphens";
 
     public Label {
         if (!isValid(text)) {

@@ -11,8 +11,8 @@ public record Petname(String text) {
     /** Host names already end in {@code .capsule.mesh} and {@code .mesh}. */
     private static final Set<String> RESERVED = Set.of("capsule", "mesh");
 
-    private static final String RULE =
-            "a name has 1 to " + MAX_CHARS + " characters: a-z, 0-9 and inner hyphens; capsule and mesh are reserved";
+    private static final String RULE = "a name must have 1 to " + MAX_CHARS
+            + " characters: a-z, 0-9 and inner hyphens; capsule and mesh are reserved";
 
     public Petname {
         if (!isValid(text)) {

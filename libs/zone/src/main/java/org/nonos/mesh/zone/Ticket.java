@@ -48,7 +48,7 @@ public record Ticket(NodeId mirror, byte[] secret, Optional<Contact> contact) {
         if (start < 0) {
             return Decoded.refused(
                     "not-a-ticket",
-                    "this is no ticket; one begins with " + PREFIX
+                    "this is not a ticket; a ticket begins with " + PREFIX
                             + " and is the first line that mesh mirror invite prints");
         }
         String found = text.substring(start, Math.min(text.length(), start + PREFIX.length() + CHARS));

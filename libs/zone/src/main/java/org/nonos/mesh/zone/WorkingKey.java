@@ -81,7 +81,8 @@ public final class WorkingKey {
                     ZoneRefusal.WITHDRAWN.code(), "the zone is withdrawn; publish a new version to use it again");
         }
         if (latest.version().epoch() < epoch()) {
-            return Decoded.refused("earlier-epoch", "the head was signed by a replaced key; publish a new version");
+            return Decoded.refused(
+                    "earlier-epoch", "the current version was signed by a replaced key; publish a new version");
         }
         // A renewal must rank above the head that it renews, even after the clock was set back.
         long signedAtMillis = Math.max(nowMillis, latest.signedAtMillis() + 1);

@@ -12,8 +12,8 @@ import org.nonos.mesh.protocol.wire.Decoded;
 final class ZonePaths {
 
     static final int MAX_BYTES = 4_095;
-    static final String RULE = "a path is relative, has at most " + MAX_BYTES
-            + " bytes of UTF-8, no backslash or NUL, and no empty, . or .. part";
+    static final String RULE = "a path must be relative and have at most " + MAX_BYTES
+            + " bytes of UTF-8, with no backslash or NUL and no part that is empty, . or ..";
 
     private ZonePaths() {}
 

@@ -45,7 +45,7 @@ public record GuardPolicy(
     private static void require(String name, double value, double least, double most) {
         if (!(value >= least && value <= most)) {
             throw new IllegalArgumentException(
-                    "mesh.routing.guards." + name + " must be " + least + " to " + most + ", is " + value);
+                    "mesh.routing.guards." + name + " must be " + least + " to " + most + ", but is " + value);
         }
     }
 }

@@ -40,7 +40,7 @@ public record PathPolicy(
     private static void require(String name, double value, double least, double most) {
         if (!(value >= least && value <= most)) {
             throw new IllegalArgumentException(
-                    "mesh.routing.path." + name + " must be " + least + " to " + most + ", is " + value);
+                    "mesh.routing.path." + name + " must be " + least + " to " + most + ", but is " + value);
         }
     }
 }

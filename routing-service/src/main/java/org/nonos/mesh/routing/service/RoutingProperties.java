@@ -23,7 +23,7 @@ public record RoutingProperties(
 
     public RoutingProperties {
         if (inputQueue < 64 || inputQueue > 65_536) {
-            throw new IllegalArgumentException("mesh.routing.input-queue must be 64 to 65536, is " + inputQueue);
+            throw new IllegalArgumentException("mesh.routing.input-queue must be 64 to 65536, but is " + inputQueue);
         }
         limits.toLimits();
         path.toPolicy();

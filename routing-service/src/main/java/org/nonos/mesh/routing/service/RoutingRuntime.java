@@ -193,9 +193,9 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
         LayerLoop<RoutingInput, RoutingEffect> running = loop;
         return running == null
                 ? CompletableFuture.completedFuture(
-                        Decoded.refused("gateway-away", "the gateway is away; routing waits for it"))
+                        Decoded.refused("gateway-away", "the gateway is unavailable, and routing is waiting for it"))
                 : running.ask(question, patienceMillis)
-                        .exceptionally(failure -> Decoded.refused("busy", "routing has too much to do; try again"));
+                        .exceptionally(failure -> Decoded.refused("busy", "routing is overloaded; try again"));
     }
 
     // From the gateway

@@ -344,7 +344,7 @@ public class StateServiceTest {
                                 unknownCapsule.toBuilder().setKind("imagined").build()))
                 .hasMessageContaining("executed, published, relayed or seeded");
         assertThatThrownBy(() -> first.state().verifyReceipt(ReceiptBytes.getDefaultInstance()))
-                .hasMessageContaining("A receipt has 1 to");
+                .hasMessageContaining("A receipt must have 1 to");
         assertThatThrownBy(() -> first.state()
                         .importReceipt(ReceiptBytes.newBuilder()
                                 .setEncoded(ByteString.copyFrom(new byte[9_000]))

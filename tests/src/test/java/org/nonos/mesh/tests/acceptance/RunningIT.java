@@ -151,7 +151,8 @@ class RunningIT {
         byte[] withoutFiles = otherOutput.clone();
         otherOutput[otherOutput.length - 33] ^= 1;
         Arrays.fill(withoutFiles, withoutFiles.length - 32, withoutFiles.length, (byte) 0);
-        assertThat(check(publish(otherOutput, "run/output"))).startsWith("differs Not as recorded: output files.");
+        assertThat(check(publish(otherOutput, "run/output")))
+                .startsWith("differs These results differ from the record: output files.");
         assertThat(check(publish(withoutFiles, "run/input"))).startsWith("differs");
     }
 

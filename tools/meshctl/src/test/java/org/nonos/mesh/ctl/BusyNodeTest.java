@@ -23,7 +23,8 @@ class BusyNodeTest extends WithFakeNode {
 
         assertThat(ran.status()).as(ran.err()).isZero();
         assertThat(ran.out()).contains("\"root\" : \"ab\"");
-        assertThat(ran.err()).isEqualTo("The node is busy; trying again for up to 60 s, or while it works\n");
+        assertThat(ran.err())
+                .isEqualTo("The node is busy; trying again for up to 60 s, or for as long as it makes progress\n");
     }
 
     @Test

@@ -74,7 +74,7 @@ class CapsuleFetchTest extends WithFakeNode {
         assertThat(ran.status()).isEqualTo(69);
         assertThat(ran.err())
                 .endsWith("error: the node at " + node.url() + "/ stopped answering, after 21 of 100 bytes; " + target
-                        + " is as it was\n");
+                        + " is unchanged\n");
         assertThat(target).hasContent("from last time");
         assertThat(list(folder)).containsExactly("file");
     }
@@ -144,7 +144,7 @@ class CapsuleFetchTest extends WithFakeNode {
                         "error: cannot write " + nowhere + ": there is no folder " + nowhere.getParent() + "\n"));
         if (!Files.isWritable(sealed)) { // the superuser may write anywhere
             assertThat(fetch(CAPSULE, "-o", sealed.resolve("file").toString()).err())
-                    .endsWith(": this user may not write in the folder " + sealed + "\n");
+                    .endsWith(": you do not have permission to write in the folder " + sealed + "\n");
         }
         assertThat(node.calls()).isEmpty();
     }
@@ -158,7 +158,8 @@ class CapsuleFetchTest extends WithFakeNode {
 
         assertThat(ran.status()).isZero();
         assertThat(ran.err())
-                .startsWith("this node does not know the capsule yet; waiting up to 15 s for word of it to arrive\n");
+                .startsWith(
+                        "this node does not know the capsule yet; waiting up to 15 s for its announcement to arrive\n");
         assertThat(ran.err().split("does not know", -1)).hasSize(2);
     }
 

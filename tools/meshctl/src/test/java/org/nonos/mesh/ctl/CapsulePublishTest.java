@@ -99,7 +99,7 @@ class CapsulePublishTest extends WithFakeNode {
         assertThat(shortened.err()).contains("ü".repeat(60) + ".tar.gz").contains("--name");
         assertThat(refused.status()).isEqualTo(64);
         assertThat(refused.err())
-                .contains("at most 128 bytes, this one has 200")
+                .contains("at most 128 bytes, but this one has 200")
                 .contains("--name");
     }
 

@@ -121,7 +121,7 @@ class CommandOutputTest extends WithFakeNode {
         node.on("GET peers?limit=200", 200, "{\"items\":[]}");
 
         assertThat(Ran.of("peers", "--data", data.toString()).out())
-                .isEqualTo("no other node is known yet; start one in the same network, or: mesh join INVITATION\n");
+                .isEqualTo("no other node is known yet; start one in the same network, or run mesh join INVITATION\n");
     }
 
     @Test
@@ -235,7 +235,7 @@ class CommandOutputTest extends WithFakeNode {
             receipt   %s
             kind      executed, capsule c0c0c0c0, cycle 29 to 1469
             system    triptych-bls12381-v1
-            made by   one of a ring, who is not told
+            made by   an anonymous member of a ring
             proves    Somebody said so.
             not       That it is so.
             """.formatted(RECEIPT);

@@ -111,7 +111,8 @@ class ExitStatusTest extends WithFakeNode {
 
         refused(
                 69,
-                "error: the node of " + data + " has not said yet where it answers; it is starting, or mesh up --data "
+                "error: the node of " + data
+                        + " has not recorded its address yet; wait if it is still starting, otherwise mesh up --data "
                         + data + " starts it\n",
                 "status");
     }

@@ -53,9 +53,9 @@ class ExposeCommandTest extends WithFakeNode {
     @CsvSource(
             delimiter = '|',
             value = {
-                "127.0.0.1:40513 | Where a node's SOCKS port is not 40513, name its own.",
-                "127.0.0.1:42003 | Where a node's SOCKS port is not 40513, name its own; this node's is 42003.",
-                "'' | Where a node's SOCKS port is not 40513, name its own; this node has none."
+                "127.0.0.1:40513 | If that node's SOCKS port is not 40513, use its port instead.",
+                "127.0.0.1:42003 | If that node's SOCKS port is not 40513, use its port instead; this node's is 42003.",
+                "'' | If that node's SOCKS port is not 40513, use its port instead; this node has none."
             })
     void theCommandThatReachesAServiceIsTrueForOtherNodes(String socks, String ports) {
         answers(80, "[]");

@@ -91,7 +91,7 @@ class FeesCommandTest extends WithFakeNode {
                 FARE  RELAYS      WEIGHT  MEDIAN SPEED  ASK MORE  1 GB OVER THREE NODES
                 1     40 of 300   13 %    -             260       739,101 units, 705 sat at this node's price
                 2     300 of 300  100 %   2.50 MB/s     0         2,956,404 units
-                circuits at fare 1 go free now: fare 1 would leave you 40 relays of 300
+                circuits at fare 1 currently get no priority and pay nothing: fare 1 would leave you 40 relays of 300
                 """);
     }
 
@@ -135,7 +135,7 @@ class FeesCommandTest extends WithFakeNode {
 
         Ran ran = mesh("capsule", "fetch", CAPSULE, "--fare", "2");
 
-        assertThat(ran.err()).startsWith("warning: few others pay fare 2, so hops can tell");
+        assertThat(ran.err()).startsWith("warning: few others pay fare 2, so relays can tell");
         assertThat(ran.out()).endsWith("circuits: free: fare 2 would leave you 40 relays of 300\n");
         assertThat(mesh("capsule", "fetch", CAPSULE, "--fare", "4").status()).isEqualTo(ExitCode.USAGE);
     }

@@ -82,7 +82,8 @@ class FolderInUseTest {
                 .isEqualTo(new Ran(
                         77,
                         "",
-                        "error: the node of " + data + " does not run, and another node or program answers at "
-                                + node.url() + "/ where it did; mesh up --data " + data + " starts it\n"));
+                        "error: the node of " + data
+                                + " is not running, and another node or program now answers at its address "
+                                + node.url() + "/; mesh up --data " + data + " starts it\n"));
     }
 }

@@ -43,7 +43,7 @@ class InitCommandTest {
         Ran again = Ran.of("init", "--data", data.toString(), "--realm", "other");
 
         assertThat(again.status()).isEqualTo(78);
-        assertThat(again.err()).contains("is there already");
+        assertThat(again.err()).contains("already exists");
         assertThat(data.resolve("mesh.properties")).hasContent(before);
     }
 

@@ -124,7 +124,7 @@ class PastedInputTest extends WithFakeNode {
             assertThat(ran.status()).as(text).isEqualTo(1);
             assertThat(ran.err()).contains("note.txt holds no receipt: ").hasLineCount(1);
         }
-        assertThat(mesh("receipt", "show", "nothing").err()).contains("is no receipt's id");
+        assertThat(mesh("receipt", "show", "nothing").err()).contains("is neither a file nor a receipt's id");
         assertThat(node.calls()).isEmpty();
     }
 

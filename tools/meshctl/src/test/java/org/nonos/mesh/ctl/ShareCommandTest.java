@@ -99,7 +99,7 @@ class ShareCommandTest extends WithFakeZone {
                 .on("POST zones/z/rotate", 200, zone("local"));
         List<String> export = List.of("zone", "export", LINK, "--forget", "--root");
 
-        assertFails(mesh(export, Files.writeString(work.resolve("taken"), "x").toString()), 1, "there already");
+        assertFails(mesh(export, Files.writeString(work.resolve("taken"), "x").toString()), 1, "already exists");
         assertThat(node.calls()).noneMatch(call -> call.method().equals("DELETE"));
         done(mesh(export, out().toString()));
         assertThat(node.calls().getLast().method()).isEqualTo("DELETE");

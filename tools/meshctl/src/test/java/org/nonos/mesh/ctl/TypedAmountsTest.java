@@ -21,7 +21,7 @@ class TypedAmountsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "7", "1M", "0d", "-1d", "1d12", "1.500h", "1 year"})
     void unclearDurationsAreRefused(String typed) {
-        assertThatThrownBy(() -> new TypedDuration().convert(typed)).hasMessageContaining("no duration");
+        assertThatThrownBy(() -> new TypedDuration().convert(typed)).hasMessageContaining("not a duration");
     }
 
     @ParameterizedTest
@@ -33,6 +33,6 @@ class TypedAmountsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "5", "0G", "-5G", "1,500M", "99999999T"})
     void unclearSizesAreRefused(String typed) {
-        assertThatThrownBy(() -> new TypedSize().convert(typed)).hasMessageContaining("no size");
+        assertThatThrownBy(() -> new TypedSize().convert(typed)).hasMessageContaining("not a size");
     }
 }

@@ -64,7 +64,7 @@ final class Billing {
         if (terms.get().prices().stream()
                 .noneMatch(theirs -> theirs.isPaidAs(price) && theirs.amount() >= price.amount())) {
             return Decoded.refused(
-                    "no-common-price", "That node does not pay this node's price, by its method and in its currency.");
+                    "no-common-price", "That node has not agreed to this node's price, payment method and currency.");
         }
         long units = Credit.roundSum(ledger.of(peer).firmClaim());
         return price.of(units) > 0
@@ -84,7 +84,9 @@ final class Billing {
             }
             current.ifPresent(old -> errands.moveOn(old.in(Bill.State.LAPSED), step));
             if (!bills.makeRoom(step)) {
-                return Decoded.refused("bills-full", "1,024 bills are open; they lapse after a week.");
+                return Decoded.refused(
+                        "bills-full",
+                        "This node has reached its limit of 1,024 open bills. Unpaid bills expire after a week.");
             }
             BillId id = new BillId(random.nextLong(), random.nextLong());
             Bill drafted =

@@ -53,7 +53,8 @@ final class Bills {
     Decoded<Bill> find(BillId id) {
         return bills.find(id)
                 .map(Decoded::ok)
-                .orElseGet(() -> Decoded.refused("unknown-bill", "This node knows no such bill."));
+                .orElseGet(() -> Decoded.refused(
+                        "unknown-bill", "This node knows no such bill. Run mesh fees to list the bills."));
     }
 
     void tick(FeeStep step) {

@@ -85,7 +85,7 @@ final class Paying {
 
     Decoded<Bill> pay(Bill bill, FeeStep step) {
         if (!bill.incoming()) {
-            return Decoded.refused("own-bill", "That bill is this node's own; the peer is to pay it.");
+            return Decoded.refused("own-bill", "That bill is this node's own; the peer has to pay it.");
         }
         if (bill.isUnderWay() || bill.state() == Bill.State.PAID) {
             return Decoded.ok(bill);

@@ -37,7 +37,7 @@ public record TrustProperties(
 
     public TrustProperties {
         if (inputQueue < 64 || inputQueue > 65_536) {
-            throw new IllegalArgumentException("mesh.trust.input-queue must be 64 to 65536, is " + inputQueue);
+            throw new IllegalArgumentException("mesh.trust.input-queue must be 64 to 65536, but is " + inputQueue);
         }
         settings(
                 new ProofCycles(ProofCycles.DEFAULT_LENGTH_MILLIS),

@@ -316,7 +316,7 @@ class TrustServiceTest {
                 .withPropertyValues("mesh.trust.limits.max-issuers=0")
                 .run(context -> assertThat(context.getStartupFailure())
                         .rootCause()
-                        .hasMessage("mesh.trust.limits.max-issuers must be 2 to 65536, is 0"));
+                        .hasMessage("mesh.trust.limits.max-issuers must be 2 to 65536, but is 0"));
     }
 
     @Test

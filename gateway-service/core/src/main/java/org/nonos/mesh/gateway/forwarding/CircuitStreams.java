@@ -65,7 +65,7 @@ final class CircuitStreams {
         if (origin.streams.size() >= circuits.limits.maxStreamsPerCircuit()
                 || origin.lastStream >= RelayMessage.MAX_STREAM) {
             circuits.emit(new ForwardingEffect.StreamEnded(
-                    open.stream(), EndReason.RESOURCE_LIMIT, "the circuit carries as many streams as it may"));
+                    open.stream(), EndReason.RESOURCE_LIMIT, "the circuit has reached its limit of streams"));
             return;
         }
         CircuitStream stream = add(origin, open.stream(), origin.lastStream + 1);
@@ -189,7 +189,7 @@ final class CircuitStreams {
         circuits.emit(new ForwardingEffect.StreamEnded(
                 stream.ref,
                 ordinary ? EndReason.DONE : nonDone(end.reason()),
-                ordinary ? "" : "the far node ended the stream: " + Circuits.word(end.reason())));
+                ordinary ? "" : "the remote node ended the stream: " + Circuits.word(end.reason())));
         if (!ordinary || stream.isOver()) {
             circuits.forget(stream);
         }
@@ -318,7 +318,7 @@ final class CircuitStreams {
             if (!stream.connected && circuits.nowMillis - stream.openedAtMillis > patienceMillis) {
                 circuits.refused("stream-timeout");
                 circuits.emit(new ForwardingEffect.StreamEnded(
-                        stream.ref, EndReason.TIMEOUT, "the far node did not answer in time"));
+                        stream.ref, EndReason.TIMEOUT, "the remote node did not answer in time"));
                 end(stream, EndReason.TIMEOUT);
             } else if (!stream.connected) {
                 circuits.circuitAlarm.after(stream.openedAtMillis + patienceMillis);

@@ -95,7 +95,8 @@ public final class Passphrase implements AutoCloseable {
                 Arrays.fill(kept.array(), '\0');
                 return Decoded.refused(
                         "lost-letters",
-                        "holds U+FFFD, which stands for letters that another program could not read: write it anew");
+                        "contains U+FFFD, which replaces characters that another program could not read; write"
+                                + " the file again");
             }
             if (!ofLineEnd && !mark) {
                 kept.put(read[i]);

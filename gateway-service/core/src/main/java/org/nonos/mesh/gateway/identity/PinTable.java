@@ -120,7 +120,7 @@ public final class PinTable {
         for (String line : text.lines().filter(it -> !it.isBlank()).toList()) {
             Matcher row = ROW.matcher(line.strip());
             if (!row.matches()) {
-                return Decoded.refused("bad-pin", "entry " + (read.size() + 1) + " is no pin");
+                return Decoded.refused("bad-pin", "entry " + (read.size() + 1) + " is not a valid pinned key");
             }
             read.add(new Pin(
                     NodeId.of(HexFormat.of().parseHex(row.group(1))),

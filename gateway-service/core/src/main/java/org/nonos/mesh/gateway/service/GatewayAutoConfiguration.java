@@ -202,8 +202,9 @@ public class GatewayAutoConfiguration {
             Attachments gatewayAttachments,
             LocalChannels channels) {
         if (!RelayCryptography.isAccelerated()) {
-            LOG.warn("This Java gives no access to its GHASH, so every cell that is forwarded costs many times as much."
-                    + " Start it with --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED, or with java -jar.");
+            LOG.warn("This JVM does not allow access to its fast GHASH implementation, so relaying needs many"
+                    + " times more processor time. Start it with"
+                    + " --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED, or with java -jar.");
         }
         ForwardingCore core = new ForwardingCore(
                 gatewayIdentity.key().nodeId(),

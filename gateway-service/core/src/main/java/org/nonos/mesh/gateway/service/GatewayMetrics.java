@@ -19,7 +19,7 @@ final class GatewayMetrics {
         gauge(
                 registry,
                 "mesh.gateway.links",
-                "Links that stand",
+                "Established links",
                 links,
                 l -> l.all().size());
         gauge(
@@ -54,13 +54,13 @@ final class GatewayMetrics {
                 loop,
                 l -> l.counts().streams());
         FunctionCounter.builder("mesh.gateway.cells", loop, l -> l.counts().cells())
-                .description("Cells that arrived and were dealt with")
+                .description("Cells received and processed")
                 .register(registry);
         Gauge.builder(
                         "mesh.gateway.cell.memory",
                         loop,
                         l -> l.counts().figures().waitingBytes())
-                .description("Cells that wait in this node")
+                .description("Cells queued in this node")
                 .baseUnit("bytes")
                 .register(registry);
         counter(registry, loop, "mesh.gateway.padding.sent", "Padding cells sent", f -> f.paddingSent());
@@ -75,7 +75,7 @@ final class GatewayMetrics {
                 registry,
                 loop,
                 "mesh.gateway.cycles.unproven",
-                "Of them without a fresh proof at both ends",
+                "Changes of circuit ids without a fresh proof at both ends",
                 f -> f.unprovenCycles());
         counter(registry, loop, "mesh.gateway.cycles.hops", "Times that a hop's keys changed", f -> f.hopCycles());
         counter(registry, loop, "mesh.gateway.renewals", "Fresh key exchanges with hops", f -> f.hopRenewals());
@@ -86,7 +86,7 @@ final class GatewayMetrics {
                                 "mesh.gateway.circuit",
                                 loop,
                                 l -> value.applyAsDouble(l.counts().figures()))
-                        .description("Cells in and out, by whose circuit they are of")
+                        .description("Cells sent and received, by the owner of their circuit")
                         .baseUnit("bytes")
                         .tag("use", use)
                         .register(registry));

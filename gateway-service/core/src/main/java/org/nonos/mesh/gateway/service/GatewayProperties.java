@@ -92,7 +92,7 @@ public record GatewayProperties(
     public GatewayProperties {
         if (bandwidthCapBytes != 0 && bandwidthCapBytes < LEAST_CAP_BYTES) {
             throw new IllegalArgumentException("mesh.gateway.bandwidth-cap-bytes must be 0 or at least "
-                    + LEAST_CAP_BYTES + ", is " + bandwidthCapBytes);
+                    + LEAST_CAP_BYTES + ", but is " + bandwidthCapBytes);
         }
         TrafficPlan.check(monthlyTrafficBytes, monthlyTrafficResetDay);
         if (passphraseOptional && passphraseFile != null && Files.notExists(passphraseFile)) {
@@ -161,7 +161,7 @@ public record GatewayProperties(
         };
         if (endpoints.size() > Hello.MAX_ENDPOINTS) {
             throw new IllegalArgumentException("mesh.gateway.advertised-endpoints must be at most "
-                    + Hello.MAX_ENDPOINTS + ", are " + endpoints.size());
+                    + Hello.MAX_ENDPOINTS + " addresses, but " + endpoints.size() + " are given");
         }
         return endpoints.stream().map(Endpoint::text).toList();
     }
@@ -170,8 +170,8 @@ public record GatewayProperties(
         return Endpoint.parse(text)
                 .asOptional()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "mesh.gateway.dial-exceptions must be like 192.168.1.2:40511 or [fd00::2]:40511, is \"" + text
-                                + "\""));
+                        "mesh.gateway.dial-exceptions must be like 192.168.1.2:40511 or [fd00::2]:40511, but is \""
+                                + text + "\""));
     }
 
     private static void group(String key, String text) {
@@ -183,6 +183,6 @@ public record GatewayProperties(
             // Said below.
         }
         throw new IllegalArgumentException("mesh.gateway." + key
-                + " must be a multicast address like 239.255.77.78 or ff02::1, is \"" + text + "\"");
+                + " must be a multicast address like 239.255.77.78 or ff02::1, but is \"" + text + "\"");
     }
 }

@@ -49,15 +49,16 @@ final class GatewayStatus {
                 passphraseBesideKey,
                 Finding.info(
                         "GATEWAY-KEY-WITHOUT-PASSPHRASE",
-                        "The identity key's passphrase lies in the same folder as the key, so whoever copies the folder"
-                                + " can be this node.",
-                        "Move gateway/passphrase to a place of its own and let mesh.gateway.passphrase-file name it."));
+                        "The identity key's passphrase is stored in the same folder as the key, so anybody who"
+                                + " copies the folder can impersonate this node.",
+                        "Move the file gateway/passphrase out of the data folder, and set"
+                                + " mesh.gateway.passphrase-file to its new path."));
         findings.when(
                 !properties.requirePostQuantum(),
                 Finding.warning(
                         "GATEWAY-NOT-POST-QUANTUM",
-                        "Links without a post-quantum key exchange are allowed, so what is recorded today may be read"
-                                + " later.",
+                        "Connections without a post-quantum key exchange are allowed, so traffic that is"
+                                + " recorded today might be decrypted by a future quantum computer.",
                         "Set mesh.gateway.require-post-quantum to true."));
     }
 
@@ -66,7 +67,8 @@ final class GatewayStatus {
         return Finding.warning(
                 "GATEWAY-REALM-QUOTES",
                 "The quotes in " + realm
-                        + " are part of this node's realm, because it has run so before. A new node reads the same setting without them.",
+                        + " are part of this node's realm, because the node has already run with that name. A new"
+                        + " node reads the same setting without them.",
                 "To join the realm without quotes, remove them from mesh.realm. To stay, write mesh.realm=" + quote
                         + realm + quote + " here and on nodes that you invite.");
     }
@@ -78,14 +80,15 @@ final class GatewayStatus {
                 beacons != null && multicast.isEmpty(),
                 Finding.warning(
                         "GATEWAY-NO-MULTICAST",
-                        "No network interface can multicast, so nodes nearby are not found by themselves.",
+                        "No network interface supports multicast, so nodes on the local network cannot be"
+                                + " discovered automatically.",
                         "Set mesh.gateway.beacon-interfaces, or join a node with an invitation."));
         List<String> unresolved = beacons == null ? List.of() : beacons.unresolvedTargets();
         findings.when(
                 !unresolved.isEmpty(),
                 Finding.warning(
                         "GATEWAY-LOOKUP-FAILED",
-                        "Nodes behind these names are not found, because their DNS lookup fails: "
+                        "The nodes with these host names cannot be found, because their DNS lookup fails: "
                                 + String.join(", ", unresolved),
                         "Check the names in mesh.discovery.unicast-targets, and that this node reaches its name server on port 53."));
         findings.when(
@@ -105,8 +108,9 @@ final class GatewayStatus {
                 links.all().isEmpty(),
                 Finding.info(
                         "GATEWAY-NO-LINKS",
-                        "This node has no link to any other.",
-                        "Wait for beacons, or accept an invitation of a node that runs."));
+                        "This node is not connected to any other node.",
+                        "Wait for it to discover a node on the local network, or run mesh join with an"
+                                + " invitation from a running node."));
     }
 
     LayerStatus current() {

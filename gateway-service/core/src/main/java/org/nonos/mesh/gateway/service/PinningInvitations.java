@@ -39,8 +39,8 @@ record PinningInvitations(HybridIdentity identity, PinStore store, Links links, 
         if (!store.table().pin(inviter, invitation.keyHash().get(), PinTable.Source.INVITATION)) {
             throw CallFailure.conflict(
                     ErrorCodes.CONFLICT,
-                    "The invitation names another post-quantum key than the one pinned for its node, so one of them is forged."
-                            + " If you trust the invitation, run: mesh peers unpin "
+                    "The invitation contains a post-quantum key that differs from the one pinned for its"
+                            + " node, so one of them is forged. If you trust the invitation, run: mesh peers unpin "
                             + inviter.onionAddress().text());
         }
         try {

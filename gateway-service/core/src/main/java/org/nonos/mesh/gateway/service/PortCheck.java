@@ -97,8 +97,9 @@ final class PortCheck {
                 .collect(Collectors.joining(", "));
         return new Trouble(
                 (one ? "a port is taken" : "ports are taken") + ", perhaps by another node on this machine"
-                        + (low ? " (those below " + LEAST_FREE_FOR_ALL + " may also need a privilege)" : "")
-                        + (one ? ": end what holds it" : ": end what holds them") + ", or set " + settings
+                        + (low ? " (ports below " + LEAST_FREE_FOR_ALL + " may also need administrator rights)" : "")
+                        + (one ? ": stop the program that uses it" : ": stop the programs that use them") + ", or set "
+                        + settings
                         + (one ? " to a free one" : " to free ones"),
                 taken.stream().anyMatch(ListeningPort::needed));
     }

@@ -42,9 +42,11 @@ class PortCheckTest {
                             listener("socks", LOOPBACK, socks.getLocalPort(), false),
                             listener("admin", LOOPBACK, admin.getLocalPort(), true)))
                     .isInstanceOf(OperatorError.class)
-                    .hasMessage("ports are taken, perhaps by another node on this machine: end what holds them, or set"
-                            + " link-port (now " + link.getLocalPort() + "), socks-port (now " + socks.getLocalPort()
-                            + "), admin-port (now " + admin.getLocalPort() + ") to free ones");
+                    .hasMessage(
+                            "ports are taken, perhaps by another node on this machine: stop the programs that use them, or set"
+                                    + " link-port (now " + link.getLocalPort() + "), socks-port (now "
+                                    + socks.getLocalPort()
+                                    + "), admin-port (now " + admin.getLocalPort() + ") to free ones");
         }
     }
 

@@ -55,7 +55,7 @@ public final class FollowSyntax {
                 FollowSpec spec = read(words, files);
                 require(
                         specs.size() < FollowTable.MAX_FOLLOWS,
-                        "a node has at most " + FollowTable.MAX_FOLLOWS + " follows");
+                        "a node may have at most " + FollowTable.MAX_FOLLOWS + " follows");
                 require(
                         specs.stream().noneMatch(it -> it.name().equals(spec.name())),
                         "an earlier entry has the same name; remove one of the two");
@@ -105,7 +105,7 @@ public final class FollowSyntax {
     }
 
     private void add(String word) {
-        require(word.length() <= MAX_WORD_CHARS, "an option has at most " + MAX_WORD_CHARS + " characters");
+        require(word.length() <= MAX_WORD_CHARS, "an option may have at most " + MAX_WORD_CHARS + " characters");
         String[] parts = word.split("=", 2);
         String key = parts[0].toLowerCase(Locale.ROOT).replaceFirst("^--", "");
         String value = parts.length == 2 ? TypedText.line(parts[1]) : "";

@@ -109,7 +109,8 @@ public final class FollowTable {
         FollowLoops before = follows.get(spec.name());
         if (before == null && follows.size() >= MAX_FOLLOWS) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT, "This node has " + MAX_FOLLOWS + " follows already; stop one.");
+                    ZoneFailure.Reason.CONFLICT,
+                    "This node has reached its limit of " + MAX_FOLLOWS + " follows; stop one with mesh capsule stop.");
         }
         Rollout rollout;
         if (before == null) {

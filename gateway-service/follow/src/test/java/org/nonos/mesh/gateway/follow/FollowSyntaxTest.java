@@ -57,7 +57,7 @@ class FollowSyntaxTest {
         start a.b link=LINK link-file=x | either
         start a.b require=              | require is empty
         start a.b require=LINK          | (a.b)
-        start a.b delay=10              | a delay is
+        start a.b delay=10              | a delay must be
         start a.b delay=2m..1m          | shorter time first
         start a.b delay=1m delay=2m     | twice
         start a.b listed=false          | takes no value

@@ -46,8 +46,8 @@ final class ControlLogin {
         } else if (methods.contains("SAFECOOKIE")) {
             proof = challenge(port, cookie(info, wire, network), random);
         } else {
-            throw new IOException(
-                    "it wants a password; name its file in mesh.gateway.overlay.password-file, or set CookieAuthentication 1 there");
+            throw new IOException("it wants a password; name its file in mesh.gateway.overlay.password-file, or set"
+                    + " CookieAuthentication 1 in the daemon's configuration");
         }
         if (!port.ask(("AUTHENTICATE " + HEX.formatHex(proof)).strip()).isOk()) {
             throw new IOException("it refuses the password or cookie");
@@ -66,10 +66,11 @@ final class ControlLogin {
                 case TOR -> "debian-tor";
                 case ANYONE -> "debian-anon";
             };
-            throw new IOException("its cookie " + path + " cannot be read; on Debian, the group " + group + " may", e);
+            throw new IOException(
+                    "its cookie " + path + " cannot be read; on Debian, add this user to the group " + group, e);
         }
         if (cookie.length != COOKIE_BYTES) {
-            throw new IOException(path + " is no cookie");
+            throw new IOException(path + " is not a cookie file");
         }
         return cookie;
     }
@@ -95,7 +96,7 @@ final class ControlLogin {
                 .bytes(field(reply, "SERVERNONCE"))
                 .toArray();
         if (!MessageDigest.isEqual(hmac("server-to-controller", signed), field(reply, "SERVERHASH"))) {
-            throw new IOException("what answers there does not know the cookie that it names");
+            throw new IOException("the program at that port could not prove that it knows the cookie");
         }
         return hmac("controller-to-server", signed);
     }

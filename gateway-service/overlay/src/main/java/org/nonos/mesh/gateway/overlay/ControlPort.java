@@ -103,6 +103,6 @@ final class ControlPort {
     }
 
     static IOException noControlPort() {
-        return new IOException("what answers there is no control port; the SOCKS port is another one");
+        return new IOException("that is not a control port; check that you have not given the SOCKS port");
     }
 }

@@ -136,7 +136,8 @@ class DaemonSessionTest {
         Daemon impostor = new Daemon(List.of(
                 "250-AUTH METHODS=COOKIE,SAFECOOKIE COOKIEFILE=\"/cookie\"\r\n250 OK\r\n",
                 "250 AUTHCHALLENGE SERVERHASH=" + "0".repeat(64) + " SERVERNONCE=" + "0".repeat(64) + "\r\n"));
-        assertThatThrownBy(() -> session(impostor, TOR)).hasMessageContaining("does not know the cookie");
+        assertThatThrownBy(() -> session(impostor, TOR))
+                .hasMessageContaining("could not prove that it knows the cookie");
         assertThat(impostor.commands).hasSize(2);
     }
 

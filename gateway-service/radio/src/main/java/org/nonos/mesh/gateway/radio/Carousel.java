@@ -20,8 +20,9 @@ public final class Carousel {
         byte[] object = cargo.encode();
         int symbolBytes = frameBytes - AirSymbol.OVERHEAD_BYTES;
         if (object.length > ObjectHead.mostBytes(symbolBytes)) {
-            throw new IllegalArgumentException("With its records it has " + object.length + " bytes, and frames of "
-                    + frameBytes + " bytes carry " + ObjectHead.mostBytes(symbolBytes) + " at most.");
+            throw new IllegalArgumentException("The data and its records have " + object.length
+                    + " bytes, but frames of " + frameBytes + " bytes can carry at most "
+                    + ObjectHead.mostBytes(symbolBytes) + " bytes in total. Use larger frames, or send less.");
         }
         this.fountain = new Fountain(ObjectHead.of(realm, cargo.kind(), object, symbolBytes), object);
         this.firstSum = random.nextInt(AirSymbol.NUMBERS);

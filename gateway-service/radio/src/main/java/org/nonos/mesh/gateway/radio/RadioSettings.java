@@ -32,13 +32,13 @@ public record RadioSettings(
                 "region must name the band of an RNode, such as --region eu868 or us915");
         need(
                 !transmit || region.isPresent(),
-                "transmit needs the region whose rules hold here, such as --region eu868, us915 or amateur");
+                "transmit needs the region whose rules apply here, such as --region eu868, us915 or amateur");
         need(
                 !transmit || region.orElseThrow().airtimePermille > 0,
-                "transmit is not possible in this region, whose limits the node does not know; it can listen");
+                "transmit is not possible in this region, whose limits the node does not know; it can only listen");
         need(
                 !transmit || !amateur || !callSign.isEmpty(),
-                "call-sign is needed to transmit on an amateur band: --call-sign");
+                "call-sign is needed to transmit on an amateur band; give it with --call-sign");
         need(
                 callSign.isEmpty() || KissTnc.CALL_SIGN.matcher(callSign).matches(),
                 "call-sign must be like DL0ABC or DL0ABC-7");

@@ -86,7 +86,7 @@ class AirtimeTest {
                         Optional.<Region>empty(),
                         "needs the region",
                         Optional.of(Region.AS923),
-                        "it can listen",
+                        "it can only listen",
                         Optional.of(Region.AMATEUR),
                         "call-sign is needed")
                 .forEach((region, words) -> {

@@ -91,7 +91,7 @@ public final class BondedStream {
             case BondInput.LegRefused(boolean refused) -> {
                 succession.refused(nowMicros);
                 if (refused && legs.isEmpty()) {
-                    breakOff(EndReason.FAILED, "the far node does not know the stream any more");
+                    breakOff(EndReason.FAILED, "the remote node does not know the stream any more");
                 }
             }
             case BondInput.LegDown(int number) -> succession.down(legs.get(number), nowMicros);
@@ -138,7 +138,7 @@ public final class BondedStream {
             }
             case BondMessage.Received(long received, long limit) -> {
                 if (!sending.received(received, limit)) {
-                    protocol("the far node acknowledged what was never sent");
+                    protocol("the remote node acknowledged what was never sent");
                 }
                 overWhenDone();
             }
@@ -146,7 +146,7 @@ public final class BondedStream {
                 if (receiving.end(length)) {
                     deliverEnd();
                 } else {
-                    protocol("the far node contradicts itself about the stream's length");
+                    protocol("the remote node contradicts itself about the stream's length");
                 }
             }
             case BondMessage.Ping(long token) -> {
@@ -156,14 +156,14 @@ public final class BondedStream {
             }
             case BondMessage.Pong(long token) -> succession.pong(leg, token, nowMicros);
             case BondMessage.Drain() -> succession.drain(leg);
-            case BondMessage.Reset(EndReason reason) -> breakOff(reason, "the far end broke the stream off");
+            case BondMessage.Reset(EndReason reason) -> breakOff(reason, "the remote node aborted the stream");
         }
     }
 
     private void segment(long position, Slice bytes) {
         List<Slice> ready = receiving.segment(position, bytes);
         if (ready == null) {
-            protocol("the far node sent more than its window");
+            protocol("the remote node sent more than its window");
             return;
         }
         for (Slice slice : ready) {

@@ -102,7 +102,8 @@ public final class CapsuleApi {
      */
     public static Call<Content> range(String capsuleId, long offset, long length) {
         if (offset < 0 || length < 1) {
-            throw new IllegalArgumentException("no range: " + length + " bytes from " + offset);
+            throw new IllegalArgumentException(
+                    "the range of " + length + " bytes from offset " + offset + " is not valid");
         }
         long last = offset + Math.min(length - 1, Long.MAX_VALUE - offset);
         return content(capsuleId).query("fetch", true).header("Range", "bytes=" + offset + "-" + last);

@@ -89,7 +89,7 @@ record CapsulePackage(
                 if (name.startsWith("/")
                         || List.of(name.split("/")).contains("..")
                         || entries.put(name, content) != null) {
-                    throw new IOException("its file " + name + " is there twice, or lies outside it");
+                    throw new IOException("its file " + name + " appears twice, or has a path outside the archive");
                 }
             }
         }

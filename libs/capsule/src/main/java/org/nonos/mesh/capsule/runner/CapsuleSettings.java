@@ -47,7 +47,7 @@ public record CapsuleSettings(CapsuleKind kind, String run, String folder, List<
                 (name, otherwise) -> String.join(",", fields.getOrDefault(name, List.of(otherwise)));
         List<String> asks = fields.getOrDefault("ask", List.of());
         if (!text.apply("format", "1").equals("1")) {
-            throw wrong("has a format that this node does not know; it knows 1");
+            throw wrong("has a format that this node does not know; only format 1 is supported");
         }
         if (!Set.of("clock", "random").containsAll(asks)) {
             throw wrong("may ask for clock and random, not " + asks);
@@ -81,12 +81,13 @@ public record CapsuleSettings(CapsuleKind kind, String run, String folder, List<
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.getString();
                 if (!FIELDS.contains(name) || fields.containsKey(name)) {
-                    throw wrong("has " + name + "; it takes each of " + FIELDS + " once");
+                    throw wrong(
+                            "has the unknown or repeated field " + name + "; each of " + FIELDS + " may appear once");
                 }
                 fields.put(name, values(json, name));
             }
             if (json.nextToken() != null) {
-                throw wrong("goes on behind its object, in line "
+                throw wrong("has extra text after its JSON object, in line "
                         + json.currentLocation().getLineNr());
             }
         } catch (JacksonException e) {
@@ -112,7 +113,7 @@ public record CapsuleSettings(CapsuleKind kind, String run, String folder, List<
     private static String value(JsonParser json, String name) throws IOException {
         JsonToken token = json.currentToken();
         if (token != JsonToken.VALUE_STRING && !token.isNumeric()) {
-            throw wrong("needs a text or a number for \"" + name + "\", not " + json.getString()
+            throw wrong("needs a string or a number for \"" + name + "\", not " + json.getString()
                     + "; leave it out for its default");
         }
         return token == JsonToken.VALUE_NUMBER_FLOAT

@@ -95,7 +95,7 @@ public final class Sandbox implements AutoCloseable {
                 asked.complete(frame.message());
             }
         } catch (IOException e) {
-            kill("its process ended, most likely for want of memory");
+            kill("its process ended, most likely because it ran out of memory");
         }
     }
 

@@ -25,7 +25,7 @@ final class BinaryFormat {
                 return value;
             }
         }
-        refuse(in, "a number without an end");
+        refuse(in, "an unterminated number");
         return 0;
     }
 
@@ -49,7 +49,7 @@ final class BinaryFormat {
 
     static void valueType(ByteReader in, int type) {
         if ((type < F64 || type > I32) && type != FUNCREF && type != EXTERNREF) {
-            refuse(in, "a type of exceptions or garbage collection");
+            refuse(in, "a type for exceptions or garbage collection, which are not supported");
         }
     }
 

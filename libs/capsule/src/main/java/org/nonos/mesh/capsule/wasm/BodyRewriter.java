@@ -159,7 +159,7 @@ final class BodyRewriter {
             refuse(
                     in,
                     "instruction 0x" + Integer.toHexString(opcode)
-                            + ": threads, exceptions, tail calls and garbage collection are not run");
+                            + ": threads, exceptions, tail calls and garbage collection are not supported");
         }
     }
 

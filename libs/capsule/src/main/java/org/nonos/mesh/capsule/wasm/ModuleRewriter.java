@@ -100,7 +100,8 @@ public final class ModuleRewriter {
         ModuleLimits limits = ModuleLimits.of(profile);
         return isModule(module) && module.length <= limits.moduleMib() << 20
                 ? new ModuleRewriter(module, memoryMib, limits).all()
-                : Decoded.refused("no-module", "it is no WebAssembly module of at most " + limits.moduleMib() + " MiB");
+                : Decoded.refused(
+                        "no-module", "it is not a WebAssembly module of at most " + limits.moduleMib() + " MiB");
     }
 
     private Decoded<RewrittenModule> all() {
@@ -256,7 +257,7 @@ public final class ModuleRewriter {
 
     private void type() {
         if (in.u8() != 0x60) {
-            refuse(in, "a type of garbage collection");
+            refuse(in, "a type for garbage collection, which is not supported");
         }
         parametersOfType.add(valueTypes());
         valueTypes();
@@ -274,7 +275,7 @@ public final class ModuleRewriter {
         String from = name();
         String what = name();
         if (!from.equals(WASI) || in.u8() != 0) {
-            refuse(in, "an import that is no function of WASI preview 1: " + from + "." + what);
+            refuse(in, "an import that is not a function of WASI preview 1: " + from + "." + what);
         }
         number(in);
     }

@@ -117,7 +117,7 @@ public final class ZipIndex {
                 .mapToObj(i -> memberAt(start + (keys[i] & OFFSET_MASK)))
                 .filter(member -> !find(member.name()).equals(Optional.of(member)))
                 .findFirst()
-                .map(repeated -> ZipMember.<ZipIndex>refused(repeated.name(), "is there twice"))
+                .map(repeated -> ZipMember.<ZipIndex>refused(repeated.name(), "appears twice"))
                 .orElse(Decoded.ok(this));
     }
 

@@ -78,7 +78,7 @@ public record ZipMember(
             return refused(name, "is compressed and has more than 64 MiB; publish the unpacked folder");
         }
         if (name.startsWith("/") || ("/" + name + "/").contains("/../")) {
-            return refused(name, "lies outside it");
+            return refused(name, "has a path outside the archive");
         }
         return Decoded.ok(new ZipMember(
                 name,

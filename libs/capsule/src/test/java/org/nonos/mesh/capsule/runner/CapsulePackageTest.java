@@ -20,16 +20,16 @@ class CapsulePackageTest {
                 "capsule.json|{\"as\": \"site\",}|broken in line 1",
                 "capsule.json|{\"asks\": []}|has asks",
                 "capsule.json|{\"ask\": [\"network\"]}|clock and random",
-                "capsule.json|{\"format\": 2}|knows 1",
+                "capsule.json|{\"format\": 2}|only format 1",
                 "capsule.json|{\"memoryMiB\": 257}|1 to 256",
                 "capsule.json|{\"as\": \"web\", \"memoryMiB\": 65}|1 to 64",
                 "capsule.json|{\"folder\": null}|for \"folder\", not null",
                 "capsule.json|{\"folder\": {\"as\": \"site\"}}|for \"folder\", not {",
-                "capsule.json|{} {\"as\": \"site\"}|behind its object",
+                "capsule.json|{} {\"as\": \"site\"}|after its JSON object",
                 "capsule.json|{\"format\": 1.0, \"as\": \"Web\", \"memoryMiB\": 16.0}|no file main.wasm",
                 "capsule.json|{\"memoryMiB\": 1.5}|1 to 256",
                 "capsule.json|{}|no file main.wasm",
-                "../index.html|x|lies outside",
+                "../index.html|x|path outside the archive",
                 "site/index.html|x|at its top"
             })
     void whatIsWrongIsNamed(String name, String content, String said) throws IOException {

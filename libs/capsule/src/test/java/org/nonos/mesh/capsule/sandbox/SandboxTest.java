@@ -90,7 +90,7 @@ class SandboxTest {
                             .join())
                     .isInstanceOf(SandboxMessage.Opened.class);
             assertThat(Stream.generate(() -> greedy.ask(run, PATIENCE)).limit(4).toList())
-                    .allSatisfy(answer -> assertThat(answer.join()).asString().contains("want of memory"));
+                    .allSatisfy(answer -> assertThat(answer.join()).asString().contains("ran out of memory"));
             greets(modest);
         }
     }

@@ -54,8 +54,8 @@ public final class AttachedProof {
                                         "the public inputs " + positions
                                                 + " are not the halves of the content's SHA-256. "
                                                 + HashInputs.find(proof.inputs(), contentHash)
-                                                        .map(found ->
-                                                                "The inputs " + found + " are; positions count from 0")
+                                                        .map(found -> "The hash is in the inputs " + found
+                                                                + "; positions count from 0")
                                                         .orElse(
                                                                 "The proof is about other bytes, so prove again for this content")));
     }

@@ -77,7 +77,8 @@ public final class ProvedReceipt {
         return Receipt.decode(encoding).then(receipt -> {
             if (receipt.attestation().kind() != ReceiptKind.PROVED
                     || !receipt.system().equals(SYSTEM)) {
-                return Decoded.refused(InvalidReason.UNKNOWN_KIND.code(), "it is no attached proof of a known system");
+                return Decoded.refused(
+                        InvalidReason.UNKNOWN_KIND.code(), "it is not an attached proof of a known system");
             }
             ByteReader in = new ByteReader(receipt.proof().toArray());
             byte[] signature = in.bytes(Signatures.SIGNATURE_BYTES);

@@ -98,7 +98,7 @@ final class BlstGroup {
         try {
             MemorySegment affine = Blst.heap(new byte[affineBytes]);
             if ((int) read.invokeExact(affine, Blst.heap(encoding)) != Blst.SUCCESS) {
-                return Decoded.refused("bad-point", "the bytes are no canonical encoding of a point on the curve");
+                return Decoded.refused("bad-point", "the bytes are not a canonical encoding of a point on the curve");
             }
             if ((boolean) affineIsIdentity.invokeExact(affine)) {
                 return Decoded.refused("identity-point", "the point is the identity");

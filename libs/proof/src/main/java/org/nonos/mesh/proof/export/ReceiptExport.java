@@ -88,7 +88,7 @@ public record ReceiptExport(Receipt receipt, RingMembers ring, int depth, Public
     public static Decoded<ReceiptExport> decode(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         if (in.u32() != MAGIC) {
-            return Decoded.refused(NO_EXPORT, "it is no exported receipt");
+            return Decoded.refused(NO_EXPORT, "it is not an exported receipt");
         }
         byte[] receipt = in.var(Receipt.MAX_BYTES);
         int depth = in.u8();

@@ -41,7 +41,7 @@ public final class Decimals {
     public static Decoded<byte[]> g1Coordinates(JsonTree tree, int width) {
         List<JsonTree> parts = tree.items();
         if (parts.size() != 3 || !isOne(parts.get(2))) {
-            return Decoded.refused("bad-point", "a point of G1 is x, y and 1");
+            return Decoded.refused("bad-point", "a point of G1 must be x, y and 1");
         }
         return coordinates(parts.subList(0, 2), width);
     }
@@ -57,7 +57,7 @@ public final class Decimals {
                 || parts.stream().anyMatch(part -> part.items().size() != 2)
                 || !isOne(parts.get(2).items().get(0))
                 || !isZero(parts.get(2).items().get(1))) {
-            return Decoded.refused("bad-point", "a point of G2 is x, y and 1, each of two parts");
+            return Decoded.refused("bad-point", "a point of G2 must be x, y and 1, each of two parts");
         }
         return coordinates(
                 Stream.of(parts.get(0), parts.get(1))
@@ -124,7 +124,7 @@ public final class Decimals {
                     what
                             + (isFloating(tree)
                                     ? " has a point or an exponent, so it may have lost digits: write all of them, in quotes"
-                                    : " is a whole number of at most " + bytes * Byte.SIZE + " bits, in quotes"));
+                                    : " must be a whole number of at most " + bytes * Byte.SIZE + " bits, in quotes"));
         }
         byte[] out = new byte[bytes];
         byte[] signed = number.get().toByteArray();

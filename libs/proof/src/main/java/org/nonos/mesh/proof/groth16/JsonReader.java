@@ -32,7 +32,7 @@ final class JsonReader {
             Pattern.compile("true|false|null|-?(0|[1-9][0-9]*+)(\\.[0-9]++)?([eE][-+]?[0-9]++)?");
 
     private static final String CURLY_QUOTES = "“”„‟‘’'`«»";
-    private static final String STRAIGHT_QUOTES = "texts and names stand in straight double quotes";
+    private static final String STRAIGHT_QUOTES = "strings and names must be in straight double quotes";
     private static final String SPARE_COMMA = "nothing follows the last comma";
 
     private final String text;
@@ -70,7 +70,7 @@ final class JsonReader {
             reader.fail("something follows after its end");
         }
         return tree == null || !reader.failure.isEmpty()
-                ? Decoded.refused("bad-json", "it is no JSON, " + reader.place() + ": " + reader.failure)
+                ? Decoded.refused("bad-json", "it is not valid JSON, " + reader.place() + ": " + reader.failure)
                 : Decoded.ok(tree);
     }
 
@@ -134,7 +134,7 @@ final class JsonReader {
                 return null;
             }
             if (fields.putIfAbsent(name, value) != null) {
-                return noTree("a field stands twice in one table");
+                return noTree("a field appears twice in one object");
             }
         } while (takes(','));
         return takes('}') ? new JsonTree.Table(fields) : noTree("a comma or a closing brace is missing");
@@ -180,7 +180,10 @@ final class JsonReader {
         if (takesHere('"')) {
             return value.toString();
         }
-        fail(next() == '\\' ? "a backslash stands before what it does not go with" : "a text does not end on its line");
+        fail(
+                next() == '\\'
+                        ? "a backslash starts an invalid escape sequence"
+                        : "a string has no closing quote on its line");
         return null;
     }
 

@@ -62,7 +62,7 @@ public final class SnarkjsFiles {
                         ? each(items, Decimals::scalar)
                         : Decoded.refused(
                                 "bad-inputs",
-                                "it is no row of at most " + GeneralKey.MAX_PUBLIC_INPUTS + " public inputs"));
+                                "it is not a list of at most " + GeneralKey.MAX_PUBLIC_INPUTS + " public inputs"));
     }
 
     public static String write(GeneralKey key) {
@@ -106,18 +106,19 @@ public final class SnarkjsFiles {
     /** A file that does not say its protocol or curve is believed to have the right ones: its points show it. */
     private static Decoded<JsonTree> groth16(JsonTree tree) {
         if (!(tree instanceof JsonTree.Table)) {
-            return Decoded.refused("bad-protocol", "it is no table with the fields of a key or a proof");
+            return Decoded.refused("bad-protocol", "it is not a JSON object with the fields of a key or a proof");
         }
         String protocol = said(tree, "protocol", PROTOCOL);
         String curve = said(tree, "curve", CURVE);
         if (BN254.contains(curve)) {
             return Decoded.refused(
                     "bad-protocol",
-                    "it is on the curve bn128 (BN254), and only " + CURVE + " is read: compile the circuit with"
-                            + " circom --prime " + CURVE + ", and make key and proof anew");
+                    "it is on the curve bn128 (BN254), and only " + CURVE
+                            + " is read: compile the circuit with circom --prime " + CURVE
+                            + ", and create the key and the proof again");
         }
         if (OTHER_PROTOCOLS.contains(protocol)) {
-            return Decoded.refused("bad-protocol", "it is of " + protocol + ", and only " + PROTOCOL + " is read");
+            return Decoded.refused("bad-protocol", "it uses " + protocol + ", but only " + PROTOCOL + " is supported");
         }
         return protocol.equals(PROTOCOL) && curve.equals(CURVE)
                 ? Decoded.ok(tree)
@@ -135,7 +136,7 @@ public final class SnarkjsFiles {
         Matcher whole = WHOLE.matcher(tree.field(name).map(Decimals::literal).orElse(""));
         return whole.matches()
                 ? Decoded.ok(Integer.valueOf(whole.group(1)))
-                : Decoded.refused("missing-field", "no whole number " + name);
+                : Decoded.refused("missing-field", "the field " + name + " is missing or is not a whole number");
     }
 
     private static <T> Decoded<T> point(JsonTree tree, String name, Function<JsonTree, Decoded<T>> form) {
@@ -149,7 +150,8 @@ public final class SnarkjsFiles {
                 ? each(points, Decimals::g1)
                 : Decoded.refused(
                         "bad-inputs",
-                        "IC has a point more than nPublic says, which is at most " + GeneralKey.MAX_PUBLIC_INPUTS);
+                        "IC must have one point more than nPublic says, which is at most "
+                                + GeneralKey.MAX_PUBLIC_INPUTS);
     }
 
     private static <T> Decoded<List<T>> each(List<JsonTree> trees, Function<JsonTree, Decoded<T>> form) {

@@ -15,12 +15,13 @@ import org.nonos.mesh.proof.triptych.Triptych;
 public record Meaning(List<String> proves, List<String> doesNotProve) {
 
     private static final String ATTESTED =
-            "attested this capsule's id, the kind, the cycles and the realm, exactly as they stand here";
+            "attested this capsule's id, the kind, the cycles and the realm, exactly as they are shown here";
     private static final String ONE_SLOT =
-            "Whoever it was has so many slots in a cycle, and this statement takes one: a second, different statement in it"
-                    + " would give its maker away.";
+            "Each maker has a limited number of slots in a cycle, and this statement uses one. A"
+                    + " second, different statement in the same slot would reveal its maker.";
     private static final String NO_EXECUTION =
-            "That the capsule's code ran, ran correctly, or that bytes were relayed or seeded: it is somebody's word.";
+            "That the capsule's code ran, ran correctly, or that bytes were relayed or seeded. The"
+                    + " receipt is only its maker's claim.";
     private static final String NOT_WHO =
             "Who it was, or whether receipts of different slots and cycles come from one maker.";
     private static final String NOT_PEOPLE = "That different keys belong to different people.";
@@ -35,8 +36,7 @@ public record Meaning(List<String> proves, List<String> doesNotProve) {
         if (system.equals(ChaumPedersen.ID)) {
             return new Meaning(
                     List.of(
-                            "The holder of a secret number, which the named node signed to be its own, " + ATTESTED
-                                    + ".",
+                            "The holder of a secret key, which the named node has signed as its own, " + ATTESTED + ".",
                             "The proof could not be made without that secret, and tells nothing about it."),
                     List.of(NO_EXECUTION, "That the node has this one key only, or that its clock was right."));
         }
@@ -44,33 +44,32 @@ public record Meaning(List<String> proves, List<String> doesNotProve) {
             return new Meaning(
                     List.of(
                             "One of the operators whose proof keys form the named ring " + ATTESTED
-                                    + "; every node that"
-                                    + " took this receipt accepts that ring by its own view of trust.",
+                                    + "; every node that accepted this receipt has decided for itself to accept that ring.",
                             ONE_SLOT),
                     List.of(NO_EXECUTION, NOT_WHO, NOT_PEOPLE));
         }
         if (system.equals(Groth16.ID)) {
             return new Meaning(
                     List.of(
-                            "One of the members of the named tree " + ATTESTED + "; every node that took this receipt"
-                                    + " accepts the ring that the tree is over by its own view of trust.",
+                            "One of the members of the named tree " + ATTESTED
+                                    + "; every node that accepted this receipt has decided for itself to accept the ring from"
+                                    + " which the tree was built.",
                             ONE_SLOT,
-                            "All this under key " + keyOf(publicInputs) + ", which every node that took this receipt"
-                                    + " accepts because of who contributed to its ceremony."),
+                            "All of this holds under key " + keyOf(publicInputs)
+                                    + ", which every node that stored this receipt accepts because of who contributed to its ceremony."),
                     List.of(
                             NO_EXECUTION,
                             NOT_WHO,
                             NOT_PEOPLE,
-                            "Anything, to whoever does not believe that at least one contributor to the key's ceremony"
-                                    + " was honest."));
+                            "Anything at all, unless at least one contributor to the key's ceremony was honest."));
         }
-        return new Meaning(List.of(), List.of("Anything: this node does not know the proof system."));
+        return new Meaning(List.of(), List.of("Anything at all, because this node does not know the proof system."));
     }
 
     private static String keyOf(PublicBytes publicInputs) {
         return MemberInputs.decode(publicInputs)
                 .asOptional()
                 .map(inputs -> inputs.keyId().hex())
-                .orElse("that is not named in due form");
+                .orElse("(whose id is malformed)");
     }
 }

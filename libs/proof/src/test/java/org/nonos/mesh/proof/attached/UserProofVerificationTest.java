@@ -75,7 +75,7 @@ class UserProofVerificationTest {
                         .isOk())
                 .isTrue();
         assertThat(AttachedProof.ofCircuit(proof, new HashInputs(0, 2), CONTENT).toString())
-                .contains("The inputs 2,0 are");
+                .contains("The hash is in the inputs 2,0");
     }
 
     @Test

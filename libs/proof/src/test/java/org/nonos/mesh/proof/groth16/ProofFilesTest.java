@@ -112,7 +112,7 @@ class ProofFilesTest {
                     .isTrue();
         }
         assertThat(refusal(ProofFiles.readInputs(bytes("// mine\n[1,\n2,]"))))
-                .isEqualTo("bad-json: it is no JSON, line 3, character 3: nothing follows the last comma");
+                .isEqualTo("bad-json: it is not valid JSON, line 3, character 3: nothing follows the last comma");
         assertThat(refusal(ProofFiles.readInputs(bytes("[1]\n[2]")))).startsWith("bad-json");
     }
 

@@ -87,7 +87,7 @@ class SnarkjsFilesTest {
         assertThat(SnarkjsFiles.readProof(bytes(proof.replace("groth16", "plonk"))))
                 .isInstanceOfSatisfying(
                         Decoded.Refused.class,
-                        refused -> assertThat(refused.detail()).contains("it is of plonk"));
+                        refused -> assertThat(refused.detail()).contains("it uses plonk"));
         assertThat(proofCode(proof.replace("bls12381", "BLS12-381"))).isEmpty();
         assertThat(proofCode(proof.replace("\"curve\":\"bls12381\",", ""))).isEmpty();
     }
@@ -265,11 +265,12 @@ class SnarkjsFilesTest {
     void aMistakeIsFoundByItsLine() {
         assertThat(JsonReader.read(bytes("[\n \"104\",\n \"11\",\n]\n")))
                 .isEqualTo(Decoded.refused(
-                        "bad-json", "it is no JSON, line 4, character 1: nothing follows the last comma"));
+                        "bad-json", "it is not valid JSON, line 4, character 1: nothing follows the last comma"));
         assertThat(JsonReader.read(bytes("[“104”]")))
-                .isEqualTo(Decoded.refused(
-                        "bad-json",
-                        "it is no JSON, line 1, character 2: texts and names stand in straight double quotes"));
+                .isEqualTo(
+                        Decoded.refused(
+                                "bad-json",
+                                "it is not valid JSON, line 1, character 2: strings and names must be in straight double quotes"));
     }
 
     @Test

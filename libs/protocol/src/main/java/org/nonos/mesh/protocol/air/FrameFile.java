@@ -62,8 +62,8 @@ public final class FrameFile {
         return frames.isEmpty()
                 ? Decoded.refused(
                         "no-frames",
-                        "holds neither what mesh broadcast --to writes nor the texts of its QR codes, which begin with "
-                                + PREFIX)
+                        "holds neither frames written by mesh broadcast --to nor the texts of its QR codes,"
+                                + " which begin with " + PREFIX)
                 : Decoded.ok(frames);
     }
 

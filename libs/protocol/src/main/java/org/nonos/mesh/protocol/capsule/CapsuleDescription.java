@@ -62,16 +62,16 @@ public record CapsuleDescription(
             return Optional.of("A capsule needs a name.");
         }
         if (bytesOf(name) > MAX_NAME_BYTES) {
-            return Optional.of(
-                    "A capsule's name has at most " + MAX_NAME_BYTES + " bytes, this one has " + bytesOf(name) + ".");
+            return Optional.of("A capsule's name may have at most " + MAX_NAME_BYTES + " bytes, but this one has "
+                    + bytesOf(name) + ".");
         }
         if (bytesOf(version) > MAX_VERSION_BYTES) {
-            return Optional.of("A capsule's version has at most " + MAX_VERSION_BYTES + " bytes, this one has "
+            return Optional.of("A capsule's version may have at most " + MAX_VERSION_BYTES + " bytes, but this one has "
                     + bytesOf(version) + ".");
         }
         return printable(name) && printable(version)
                 ? Optional.empty()
-                : Optional.of("A capsule's name and version hold printable characters only.");
+                : Optional.of("A capsule's name and version may contain printable characters only.");
     }
 
     /**

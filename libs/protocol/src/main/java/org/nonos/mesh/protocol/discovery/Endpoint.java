@@ -44,7 +44,7 @@ public record Endpoint(String host, int port) {
     public static Decoded<Endpoint> parse(String text) {
         int colon = text.lastIndexOf(':');
         if (colon < 0) {
-            return Decoded.refused("bad-endpoint", "an endpoint is written host:port");
+            return Decoded.refused("bad-endpoint", "an endpoint must be written host:port");
         }
         String host = text.substring(0, colon);
         String port = text.substring(colon + 1);
@@ -187,11 +187,11 @@ public record Endpoint(String host, int port) {
         try {
             InetAddress address = InetAddress.getByAddress(bytes);
             if (address.isMulticastAddress() || address.getAddress().length != bytes.length) {
-                return Decoded.refused("bad-endpoint", "not an address that accepts links");
+                return Decoded.refused("bad-endpoint", "the address cannot accept connections");
             }
             return Decoded.ok(address.getHostAddress());
         } catch (UnknownHostException e) {
-            return Decoded.refused("bad-endpoint", "not an address");
+            return Decoded.refused("bad-endpoint", "the address is not valid");
         }
     }
 
@@ -204,7 +204,9 @@ public record Endpoint(String host, int port) {
                 && !name.startsWith(".")
                 && !name.startsWith("-")
                 && !name.contains("..");
-        return plain ? Decoded.ok(name) : Decoded.refused("bad-endpoint", "not a host name of up to 64 characters");
+        return plain
+                ? Decoded.ok(name)
+                : Decoded.refused("bad-endpoint", "the host name is not valid, or has more than 64 characters");
     }
 
     /** Bytes of a literal address, or none: a name is never looked up. */

@@ -75,7 +75,7 @@ public record Invitation(NodeRecord record, long expiresAtMillis, Optional<Bridg
                 .then(bytes -> TlvFrame.decode(bytes, FrameType.INVITATION, MAX_BYTES))
                 .then(Invitation::read);
         return read.refusalCode().equals("bad-signature")
-                ? Decoded.refused("bad-signature", "its signature does not hold: copy it again, or ask for a new one")
+                ? Decoded.refused("bad-signature", "its signature is not valid; copy it again, or ask for a new one")
                 : read;
     }
 
@@ -97,7 +97,7 @@ public record Invitation(NodeRecord record, long expiresAtMillis, Optional<Bridg
                 .then(NodeRecord::decode)
                 .then(record -> record.nodeId().equals(inviter)
                         ? Decoded.ok(new Invitation(record, expiresAtMillis, bridge, keyHash))
-                        : Decoded.refused("bad-node-id", "the record in it is another node's"))
+                        : Decoded.refused("bad-node-id", "it contains the record of a different node"))
                 .then(it -> new Unverified<>(it, inviter, SignatureDomain.INVITATION, frame).verify());
     }
 }

@@ -44,7 +44,7 @@ public final class InvitationText {
         }
         return cut(text, at)
                 .then(digits -> isAnother(text, digits, at + digits.length())
-                        ? Decoded.refused("several-invitations", "the text holds several; give one of them")
+                        ? Decoded.refused("several-invitations", "the text holds several invitations; give one of them")
                         : Decoded.ok(Invitation.PREFIX + digits));
     }
 
@@ -76,7 +76,8 @@ public final class InvitationText {
     private static Decoded<String> newer(String version) {
         return Decoded.refused(
                 "unknown-version",
-                "it is of version " + version + " and this program knows version " + TlvFrame.VERSION + "; update it");
+                "it has format version " + version + ", but this program only reads version " + TlvFrame.VERSION
+                        + "; update this program");
     }
 
     /** As many digits as the frame's head says. */
@@ -95,7 +96,7 @@ public final class InvitationText {
         if (head.u32() != TlvFrame.MAGIC) {
             return Decoded.refused(
                     digits > Invitation.MAX_CHARS ? "oversized" : "bad-magic",
-                    "what follows the prefix is no invitation");
+                    "the text after the prefix is not an invitation");
         }
         int version = head.u8();
         if (version != TlvFrame.VERSION) {

@@ -54,10 +54,10 @@ public record Stamp(long sequence, long issuedAtMillis, long lifetimeSeconds) {
     /** Refuses what has ended ("expired") and what comes from too far ahead ("from-the-future"). */
     public Decoded<Stamp> check(long nowMillis) {
         if (issuedAtMillis - nowMillis > MAX_CLOCK_SKEW_MILLIS) {
-            return Decoded.refused("from-the-future", "issued more than 10 minutes ahead of this node's clock");
+            return Decoded.refused("from-the-future", "it was issued more than 10 minutes ahead of this node's clock");
         }
         return expiresAtMillis(nowMillis) <= nowMillis
-                ? Decoded.refused("expired", "its lifetime is over by this node's clock")
+                ? Decoded.refused("expired", "it has expired according to this node's clock")
                 : Decoded.ok(this);
     }
 }

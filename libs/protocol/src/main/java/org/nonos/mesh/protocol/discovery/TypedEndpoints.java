@@ -87,8 +87,8 @@ public final class TypedEndpoints {
                 ? split
                 : Decoded.refused(
                         "bad-endpoint",
-                        "may end in a port or not; write " + endpoint.text() + " or [" + place + "]:"
-                                + (port == 0 ? "PORT" : port));
+                        "is ambiguous, because its last part could be a port; write " + endpoint.text() + " or ["
+                                + place + "]:" + (port == 0 ? "PORT" : port));
     }
 
     private static Decoded<Endpoint> withPort(String host, int port) {

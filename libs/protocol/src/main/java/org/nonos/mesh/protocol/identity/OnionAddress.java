@@ -50,7 +50,7 @@ public record OnionAddress(NodeId nodeId, String text) {
         String host = host(TypedText.word(typed).toLowerCase(Locale.ROOT));
         String body = host.endsWith(SUFFIX) ? host.substring(0, host.length() - SUFFIX.length()) : host;
         if (body.length() != BODY_CHARS) {
-            return Decoded.refused("bad-onion-address", "needs 56 characters before .mesh, got " + body.length());
+            return Decoded.refused("bad-onion-address", "needs 56 characters before .mesh, but has " + body.length());
         }
         return Base32.decode(body).then(bytes -> check(bytes, version));
     }
@@ -71,11 +71,14 @@ public record OnionAddress(NodeId nodeId, String text) {
     private static Decoded<byte[]> check(byte[] bytes, int version) {
         byte[] key = Arrays.copyOf(bytes, Bytes32.LENGTH);
         if (bytes[34] != version) {
-            return Decoded.refused("bad-onion-address", "version " + bytes[34] + ", looked for " + version);
+            return Decoded.refused(
+                    "bad-onion-address",
+                    "the address has version " + bytes[34] + ", but version " + version + " is expected");
         }
         byte[] checksum = checksum(key, version);
         if (checksum[0] != bytes[32] || checksum[1] != bytes[33]) {
-            return Decoded.refused("bad-onion-address", "checksum does not match: mistyped?");
+            return Decoded.refused(
+                    "bad-onion-address", "the checksum does not match, so the address is probably mistyped");
         }
         return Decoded.ok(key);
     }

@@ -21,7 +21,7 @@ public record Realm(String name) {
 
     public Realm {
         if (name.isBlank() || name.length() > MAX_NAME_CHARS) {
-            throw new IllegalArgumentException("mesh.realm must have 1 to 64 characters, has " + name.length());
+            throw new IllegalArgumentException("mesh.realm must have 1 to 64 characters, but has " + name.length());
         }
     }
 

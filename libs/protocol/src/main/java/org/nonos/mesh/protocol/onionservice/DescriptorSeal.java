@@ -98,7 +98,7 @@ final class DescriptorSeal {
         return switch (DescriptorKeys.open(innerKey(cookie, salt), inner)) {
             case Decoded.Ok<byte[]>(byte[] padded) -> unpadded(padded).then(DescriptorContent::decode);
             case Decoded.Refused<byte[]> ignored ->
-                Decoded.refused("not-authorised", "the service lets in only clients that it knows");
+                Decoded.refused("not-authorised", "the service accepts only authorised clients");
         };
     }
 

@@ -86,7 +86,7 @@ public final class SavedText {
                 return Decoded.refused(
                         "not-" + charset.name().toLowerCase(java.util.Locale.ROOT),
                         "is not " + charset.name() + " (line " + line(out)
-                                + "), perhaps a Windows code page: save it as UTF-8");
+                                + "), and may be in a Windows code page: save it as UTF-8");
             }
             decoder.flush(out);
             out.flip();
@@ -94,7 +94,8 @@ public final class SavedText {
                 if (isNoText(out.charAt(i))) {
                     out.position(i);
                     return Decoded.refused(
-                            "not-text", "holds control characters (line " + line(out) + "), so it is no text file");
+                            "not-text",
+                            "contains control characters (line " + line(out) + "), so it is not a text file");
                 }
             }
             return Decoded.ok(Arrays.copyOfRange(out.array(), 0, out.limit()));

@@ -10,7 +10,8 @@ public record ProofCycles(long lengthMillis) {
 
     public ProofCycles {
         if (lengthMillis < 1_000 || lengthMillis > 86_400_000) {
-            throw new IllegalArgumentException("mesh.cycle-seconds must be 1 to 86400, is " + lengthMillis / 1000.0);
+            throw new IllegalArgumentException(
+                    "mesh.cycle-seconds must be 1 to 86400, but is " + lengthMillis / 1000.0);
         }
     }
 

@@ -102,12 +102,14 @@ class InvitationTextTest {
     @Test
     void aNewerVersionIsNamed() {
         assertThat(refusal("nonos-mesh:2:" + URI.substring(Invitation.PREFIX.length())))
-                .isEqualTo("unknown-version: it is of version 2 and this program knows version 1; update it");
+                .isEqualTo(
+                        "unknown-version: it has format version 2, but this program only reads version 1; update this program");
         byte[] frame = Base32.decode(URI.substring(Invitation.PREFIX.length()))
                 .asOptional()
                 .orElseThrow();
         frame[4] = 3;
-        assertThat(refusal(Invitation.PREFIX + Base32.encode(frame))).startsWith("unknown-version: it is of version 3");
+        assertThat(refusal(Invitation.PREFIX + Base32.encode(frame)))
+                .startsWith("unknown-version: it has format version 3");
     }
 
     @Test

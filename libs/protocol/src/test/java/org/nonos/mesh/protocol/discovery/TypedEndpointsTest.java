@@ -68,8 +68,8 @@ class TypedEndpointsTest {
                 "192.0.2.7:         | the port must be 1 to 65535",
                 "192.0.2.7:http     | the port must be 1 to 65535",
                 "https://192.0.2.7/ | the port is missing; write 192.0.2.7:PORT",
-                "2001:db8::1:8      | may end in a port or not; write [2001:db8:0:0:0:0:0:1]:8 or [2001:db8::1:8]:40511",
-                "a_b:40511          | not a host name of up to 64 characters"
+                "2001:db8::1:8      | is ambiguous, because its last part could be a port; write [2001:db8:0:0:0:0:0:1]:8 or [2001:db8::1:8]:40511",
+                "a_b:40511          | the host name is not valid, or has more than 64 characters"
             })
     void whatIsNotUnderstoodIsNamed(String typed, String why) {
         assertThat(refusal("192.0.2.8:40511; " + typed, LINK_PORT)).isEqualTo("\"" + typed + "\": " + why);

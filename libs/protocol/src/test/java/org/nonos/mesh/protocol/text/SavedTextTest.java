@@ -59,7 +59,7 @@ class SavedTextTest {
     void aCodePageIsRefusedAndNotGuessed(Charset codePage, String text) {
         assertThat(SavedText.decode(("first\n" + text).getBytes(codePage)))
                 .isEqualTo(Decoded.refused(
-                        "not-utf-8", "is not UTF-8 (line 2), perhaps a Windows code page: save it as UTF-8"));
+                        "not-utf-8", "is not UTF-8 (line 2), and may be in a Windows code page: save it as UTF-8"));
     }
 
     @Test

@@ -24,7 +24,8 @@ final class CommandLineCheck {
             if (!argument.startsWith("--")) {
                 throw new OperatorError(
                         "no-option",
-                        "\"" + argument + "\" is no option; a setting is one word, as in --mesh.realm=home");
+                        "\"" + argument
+                                + "\" is not an option; write each setting as one argument, as in --mesh.realm=home");
             }
             String name = argument.substring(2).split("=", 2)[0].strip();
             Optional<Setting> single = keys.named(name).filter(setting -> setting.kind() != SettingValue.Kind.LIST);
@@ -49,7 +50,7 @@ final class CommandLineCheck {
             if (b < 0) {
                 throw new OperatorError(
                         "letters-lost",
-                        "the command line has letters beyond ASCII, which Java cannot read in this locale; start"
+                        "the command line has non-ASCII characters, which Java cannot read in this locale; start"
                                 + " the node with LC_ALL=C.UTF-8 in its environment");
             }
         }

@@ -82,7 +82,8 @@ public final class DataFolderSettings implements ConfigDataLocationResolver<Data
             Path file = MeshProperties.home(folder).resolve(NAME).toAbsolutePath();
             return Files.exists(file) ? List.of(new File(file)) : List.of();
         } catch (InvalidPathException e) {
-            throw new OperatorError("data-folder-unusable", "mesh.data-dir is no path here: " + e.getMessage(), e);
+            throw new OperatorError(
+                    "data-folder-unusable", "mesh.data-dir is not a valid path on this system: " + e.getMessage(), e);
         }
     }
 }

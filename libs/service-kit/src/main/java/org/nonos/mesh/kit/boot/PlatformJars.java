@@ -40,7 +40,8 @@ final class PlatformJars {
     static void trim(Path jar, String platform, boolean uncompressed) throws IOException {
         String paths = PATHS.get(platform);
         if (paths == null) {
-            throw new IllegalArgumentException("there is no platform " + platform + "; there are " + PATHS.keySet());
+            throw new IllegalArgumentException(
+                    "there is no platform " + platform + "; choose one of " + PATHS.keySet());
         }
         Pattern own = Pattern.compile(paths, Pattern.CASE_INSENSITIVE);
         Predicate<JarEntry> keep = entry -> !NATIVE.matcher(entry.getName()).find()

@@ -67,7 +67,7 @@ public final class QuotedRealm {
                 chosen,
                 kept
                         ? "this node keeps the quotes as part of the name"
-                        : "nodes of release 0.1.0 take its quotes for part of the name");
+                        : "nodes of release 0.1.0 treat its quotes as part of the name");
         environment
                 .getPropertySources()
                 .addFirst(new MapPropertySource("quoted-realm", Map.of(KEPT, kept, "mesh.realm", chosen)));
@@ -106,7 +106,8 @@ public final class QuotedRealm {
             }
             if (first) {
                 LOG.warn(
-                        "mesh.realm has typographic quotes, so this service waits for the gateway's reading in {}; start the gateway with the same setting, or write its realm in straight quotes",
+                        "mesh.realm has typographic quotes, so this service waits for the gateway to record the"
+                                + " realm in {}; start the gateway with the same setting, or write its realm in straight quotes",
                         sharedFile);
             }
             try {

@@ -88,8 +88,8 @@ final class SettingValue {
         return mayBelong
                 ? Decoded.refused(
                         "comment-after-value",
-                        "has a # behind its value: put a comment on a line of its own, or quotes around a value that"
-                                + " holds a #")
+                        "has a # after its value: put a comment on a line of its own, or quotes around a value"
+                                + " that contains a #")
                 : typed(key, kind, kind == Kind.PATH ? bare : TypedText.line(bare.substring(0, comment.start())));
     }
 
@@ -138,12 +138,12 @@ final class SettingValue {
     /** One spelling for letters with marks, which some systems write as two characters. */
     private static Decoded<String> name(String value) {
         if (value.isEmpty()) {
-            return Decoded.refused("empty", "is empty: write the name of the mesh behind it, or remove the setting");
+            return Decoded.refused("empty", "is empty: write the name of the mesh after it, or remove the setting");
         }
         return value.indexOf('\ufffd') >= 0
                 ? Decoded.refused(
                         "lost-letters",
-                        "holds letters that were lost on the way (\"" + value
+                        "contains characters that could not be decoded (\"" + value
                                 + "\"): save the file as UTF-8, or start the node with LC_ALL=C.UTF-8")
                 : Decoded.ok(Normalizer.normalize(value, Normalizer.Form.NFC));
     }
@@ -165,7 +165,7 @@ final class SettingValue {
     private static Decoded<String> flag(String value) {
         return value.isEmpty() || FLAGS.contains(value.toLowerCase(Locale.ROOT))
                 ? Decoded.ok(value)
-                : Decoded.refused("no-flag", "must be true or false, is \"" + value + "\"");
+                : Decoded.refused("no-flag", "must be true or false, but is \"" + value + "\"");
     }
 
     /** With a unit that the framework knows; it knows "s" and "m", no "sec" and "min", and no space before them. */
@@ -185,7 +185,7 @@ final class SettingValue {
                 .map(bytes -> Decoded.ok(bytes.toBigInteger().toString()))
                 .orElseGet(() -> Decoded.refused(
                         "no-whole-number",
-                        "must be a whole number of bytes, or a size like 500 kB or 20 GiB, is \"" + value + "\""));
+                        "must be a whole number of bytes, or a size like 500 kB or 20 GiB, but is \"" + value + "\""));
     }
 
     private static Decoded<String> wholeNumber(String key, String value) {
@@ -205,6 +205,6 @@ final class SettingValue {
             return Decoded.ok(String.valueOf(millis.get() / unitMillis));
         }
         String unit = unitMillis == 0 ? "" : " of " + key.substring(key.lastIndexOf('-') + 1);
-        return Decoded.refused("no-whole-number", "must be a whole number" + unit + ", is \"" + value + "\"");
+        return Decoded.refused("no-whole-number", "must be a whole number" + unit + ", but is \"" + value + "\"");
     }
 }

@@ -75,8 +75,9 @@ final class StartFailure {
                 return String.valueOf(cause.getMessage());
             }
             if (cause instanceof PortInUseException taken) {
-                return "port " + taken.getPort() + " is taken by another program; stop that, or set"
-                        + " mesh.gateway.admin-port (server.port for a service other than the gateway)";
+                return "port " + taken.getPort()
+                        + " is taken by another program; stop that program, or set mesh.gateway.admin-port"
+                        + " (server.port for a service other than the gateway)";
             }
         }
         String key = "";

@@ -104,7 +104,7 @@ public final class TypedSettings implements EnvironmentPostProcessor, Ordered {
                 : written;
         if (!meant.equals(before)) {
             log.info(name + SettingPlace.of(source, name) + " is \"" + meant + "\"; nodes of release 0.1.0 "
-                    + (before.isEmpty() ? "pass over it there" : "read \"" + before + "\" there"));
+                    + (before.isEmpty() ? "ignore it there" : "read \"" + before + "\" there"));
         }
     }
 

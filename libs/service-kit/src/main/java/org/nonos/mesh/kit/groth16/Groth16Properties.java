@@ -22,10 +22,10 @@ public record Groth16Properties(
 
     public Groth16Properties {
         if (depth < MIN_DEPTH || depth > MembershipTree.MAX_DEPTH) {
-            throw new IllegalArgumentException("mesh.proof.groth16.depth must be 2 to 20, is " + depth);
+            throw new IllegalArgumentException("mesh.proof.groth16.depth must be 2 to 20, but is " + depth);
         }
         if (threads < 1 || threads > 64) {
-            throw new IllegalArgumentException("mesh.proof.groth16.threads must be 1 to 64, is " + threads);
+            throw new IllegalArgumentException("mesh.proof.groth16.threads must be 1 to 64, but is " + threads);
         }
     }
 }

@@ -29,15 +29,15 @@ public record LocalProperties(
     public LocalProperties {
         if (!mode.equals("auto") && !mode.equals("in-process") && !mode.equals("network")) {
             throw new IllegalArgumentException(
-                    "mesh.local.mode must be auto, in-process or network, is \"" + mode + "\"");
+                    "mesh.local.mode must be auto, in-process or network, but is \"" + mode + "\"");
         }
         if (port < 0 || port > 65_535) {
-            throw new IllegalArgumentException("mesh.local.port must be 0 to 65535, is " + port);
+            throw new IllegalArgumentException("mesh.local.port must be 0 to 65535, but is " + port);
         }
         for (String layer : targets.keySet()) {
             if (Layer.ofId(layer).isEmpty()) {
                 throw new IllegalArgumentException("mesh.local.targets." + layer
-                        + " names no layer; layers are gateway, discovery, trust, routing, gossip, state");
+                        + " does not name a layer; the layers are gateway, discovery, trust, routing, gossip, state");
             }
         }
     }

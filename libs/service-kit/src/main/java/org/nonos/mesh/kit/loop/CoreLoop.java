@@ -147,7 +147,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
             LOG.error("{}: the core has ended", name, e);
             findings.raise(Finding.critical(
                     code("CORE-ENDED"),
-                    "The " + name + " layer has ended on a JVM error: " + e,
+                    "The " + name + " layer has stopped because of a JVM error: " + e,
                     "Restart the service, and please report this with the log lines around it."));
             throw new EndedError(name, e);
         }
@@ -185,11 +185,12 @@ public final class CoreLoop<I, E> implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException e) {
-                LOG.error("{}: what {} inputs came to is dropped", name, inputs.size(), e);
+                LOG.error("{}: the results of {} inputs were discarded", name, inputs.size(), e);
                 findings.raise(Finding.critical(
                         code("CORE-FAILED"),
-                        "The " + name + " layer failed to keep what it decided, and dropped it.",
-                        "Please report this with the log lines around it; the node goes on."));
+                        "The " + name
+                                + " layer could not save some changes because of an internal error, and discarded them.",
+                        "The node keeps running. Please report this error with the log lines around it."));
             }
         }
     }
@@ -204,8 +205,9 @@ public final class CoreLoop<I, E> implements AutoCloseable {
             LOG.error("{}: input {} failed in the core; it is dropped", name, kind, e);
             findings.raise(Finding.critical(
                     code("CORE-FAILED"),
-                    "The " + name + " layer failed on an input of kind " + kind + " and dropped it.",
-                    "Please report this with the log lines around it; the node goes on."));
+                    "The " + name + " layer had an internal error while processing an input of kind " + kind
+                            + ", and dropped that input.",
+                    "The node keeps running. Please report this error with the log lines around it."));
             effects.subList(before, effects.size()).clear();
         }
     }
@@ -270,7 +272,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
         try {
             durable.commit(writes);
             if (heldUp) {
-                LOG.info("{}: the store takes writes again; the layer goes on", name);
+                LOG.info("{}: the store can be written again, so the layer continues", name);
             }
             findings.clear(code);
             showDamage();
@@ -318,11 +320,12 @@ public final class CoreLoop<I, E> implements AutoCloseable {
                 Files.exists(found.setAside()),
                 Finding.warning(
                         code("STORE-MENDED"),
-                        "The " + name + " layer's store was damaged, found at "
+                        "The " + name + " layer's store was found damaged at "
                                 + Instant.ofEpochMilli(found.foundAtMillis())
-                                + "; what could be read of it was kept, and the damaged file is " + found.setAside()
-                                + ".",
-                        "Check the disk. Delete that file when you need it no more; this notice then goes.")));
+                                + ". The readable records were kept, and the damaged file was moved to "
+                                + found.setAside() + ".",
+                        "Check the disk. Delete the damaged file when you no longer need it, which also clears"
+                                + " this finding.")));
     }
 
     @Override

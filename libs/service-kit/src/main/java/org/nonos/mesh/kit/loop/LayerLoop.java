@@ -203,7 +203,7 @@ public final class LayerLoop<I, E> implements AutoCloseable {
         private static final long serialVersionUID = 1L;
 
         BusyException() {
-            super("the layer has too much to do; try again");
+            super("the layer is overloaded; try again");
         }
     }
 }

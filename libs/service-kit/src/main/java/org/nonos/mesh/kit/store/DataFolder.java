@@ -73,8 +73,8 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
                 switch (trouble) {
                     case FULL -> what + ": the disk is full; free some space and start again, or set mesh.data-dir";
                     case READ_ONLY ->
-                        what + ": this user may not read and write it, or its disk is mounted read-only; allow that, or"
-                                + " set mesh.data-dir";
+                        what + ": this user lacks permission to read and write it, or its disk is mounted read-only;"
+                                + " correct the permissions or the mount, or set mesh.data-dir";
                     default -> what + " (" + e.getClass().getSimpleName() + "); check the disk, or set mesh.data-dir";
                 },
                 e);

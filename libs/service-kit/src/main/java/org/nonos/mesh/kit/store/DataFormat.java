@@ -22,8 +22,8 @@ final class DataFormat {
         if (format > CURRENT) {
             throw new OperatorError(
                     "data-format-newer",
-                    folder + " has format " + format + " of a later release, and this one reads up to " + CURRENT
-                            + "; run that release, or restore a backup from before the upgrade");
+                    folder + " has format " + format + " of a later release, but this release reads only formats up to "
+                            + CURRENT + "; run that release, or restore a backup from before the upgrade");
         }
         if (format < CURRENT) {
             Files.deleteIfExists(file);

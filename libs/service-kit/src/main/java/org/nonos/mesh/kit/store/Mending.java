@@ -158,8 +158,8 @@ final class Mending {
             }
             if (count >= MOST_SET_ASIDE) {
                 throw new StoreException(
-                        file + " is damaged, as " + count
-                                + " before it that stand beside it; replace the disk, then move" + " those away",
+                        file + " is damaged, and " + count
+                                + " earlier damaged copies are already in its folder; replace the disk, then move those copies away",
                         StoreTrouble.DAMAGED,
                         null);
             }

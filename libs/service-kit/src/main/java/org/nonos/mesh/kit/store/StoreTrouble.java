@@ -14,26 +14,26 @@ public enum StoreTrouble {
     FULL(
             "the disk is full",
             "Free some space on it",
-            "; the node goes on by itself within seconds, and nothing stored before is lost."),
+            "; the node then continues automatically within seconds, and no stored data is lost."),
     DAMAGED(
             "the file is damaged; restore it from a backup or move it away",
             "Restore the file from a backup or move it away, and check the disk",
             "."),
     READ_ONLY(
             "its folder cannot be written",
-            "Make the folder and its files writable for the user that runs the node. A disk that was writable until now"
-                    + " has been mounted read-only, mostly because it fails: check it",
+            "Make the folder and its files writable for the user that runs the node. If the disk has"
+                    + " suddenly become read-only, it is probably failing, so check it",
             "."),
-    HELD("another process holds it", "Stop the other program that has the file open", "."),
+    HELD("another process has locked it", "Stop the other program that has the file open", "."),
     MISSING(
             "the file is no longer there",
             "Put the file back if it was moved",
-            ", and the node goes on; to begin without it, restart the node."),
+            ", and the node will continue. To start without the file, restart the node."),
     FAILING(
             "the disk fails to read or write",
             "Check the disk and its cable or network",
-            "; the node tries on by itself."),
-    OTHER("the store refuses", "Check the disk", "; the node tries on by itself.");
+            "; the node retries automatically."),
+    OTHER("the database reported an error", "Check the disk", "; the node retries automatically.");
 
     /** Below this a write that failed for no other given reason failed for want of room. */
     private static final long NO_ROOM_BYTES = 256 * 1024;

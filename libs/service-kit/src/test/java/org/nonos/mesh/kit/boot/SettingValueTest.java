@@ -78,8 +78,8 @@ class SettingValueTest {
                 "NAME, ``, is empty",
                 "NAME, k\ufffdche, letters that were lost",
                 "PATH, /nowhere/pass # the old one, has a # behind its value",
-                "FLAG, ja, `must be true or false, is \"ja\"`",
-                "WHOLE_NUMBER, half a minute, `must be a whole number of seconds, is \"half a minute\"`",
+                "FLAG, ja, `must be true or false, but is \"ja\"`",
+                "WHOLE_NUMBER, half a minute, `must be a whole number of seconds, but is \"half a minute\"`",
                 "WHOLE_NUMBER, 500ms, must be a whole number of seconds",
                 "WHOLE_NUMBER, `60.000`, must be a whole number of seconds",
             })

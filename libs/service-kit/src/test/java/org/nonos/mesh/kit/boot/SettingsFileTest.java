@@ -64,7 +64,7 @@ class SettingsFileTest {
                         read("mesh.cycle-seconds=60\nmesh.realm=€-club".getBytes(Charset.forName("windows-1252"))))
                 .isInstanceOf(OperatorError.class)
                 .hasMessage(folder.resolve("mesh.properties")
-                        + " is not UTF-8 (line 2), perhaps a Windows code page: save it as UTF-8");
+                        + " is not UTF-8 (line 2), and may be in a Windows code page: save it as UTF-8");
     }
 
     @ParameterizedTest

@@ -160,7 +160,7 @@ class SettingsOfANodeTest {
     @ParameterizedTest
     @ValueSource(strings = {"mesh.realm=orchard", "-mesh.realm=orchard", "MESH_REALM=orchard", "orchard", "40600"})
     void anArgumentThatWouldBePassedOverIsRefused(String argument) {
-        assertThatThrownBy(() -> start("", argument)).hasMessageStartingWith("\"" + argument + "\" is no option");
+        assertThatThrownBy(() -> start("", argument)).hasMessageStartingWith("\"" + argument + "\" is not an option");
     }
 
     @ParameterizedTest
@@ -169,7 +169,7 @@ class SettingsOfANodeTest {
             value = {
                 "mesh.realm=orchard # our mesh, mesh.realm (FILE) has a # behind its value",
                 "mesh.realm=, mesh.realm (FILE) is empty",
-                "mesh.cycle-seconds=soon, `mesh.cycle-seconds (FILE) must be a whole number of seconds, is \"soon\"`",
+                "mesh.cycle-seconds=soon, `mesh.cycle-seconds (FILE) must be a whole number of seconds, but is \"soon\"`",
                 "mesh.cycle-seconds=0, mesh.cycle-seconds (FILE) must be 1 to 86400",
                 "mesh.cycle-seconds=99999999999999999999, mesh.cycle-seconds (FILE) cannot be",
                 "mesh.local.port=99999, mesh.local.port (FILE) must be 0 to 65535",

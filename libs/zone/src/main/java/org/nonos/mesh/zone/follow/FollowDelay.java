@@ -15,7 +15,8 @@ public record FollowDelay(long minMillis, long maxMillis) {
     private static final long MAX_MILLIS = 30 * 86_400_000L;
     private static final int MAX_CHARS = 64;
     private static final String RULE =
-            "a delay is a time like 10m, or a range like 1m..10m with the shorter time first, and at most 30d";
+            "a delay must be a time like 10m, or a range like 1m..10m with the shorter time first,"
+                    + " and at most 30d";
 
     public FollowDelay {
         if (!isValid(minMillis, maxMillis)) {

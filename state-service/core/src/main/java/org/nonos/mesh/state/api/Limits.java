@@ -78,7 +78,7 @@ public record Limits(
     private static void check(String key, long value, long least, long most) {
         if (value < least || value > most) {
             throw new IllegalArgumentException(
-                    "mesh.state.limits." + key + " must be " + least + " to " + most + ", is " + value);
+                    "mesh.state.limits." + key + " must be " + least + " to " + most + ", but is " + value);
         }
     }
 }

@@ -51,7 +51,7 @@ public record Timing(
     private static void check(String key, long value, long least, long most) {
         if (value < least || value > most) {
             throw new IllegalArgumentException(
-                    "mesh.state.timing." + key + " must be " + least + " to " + most + ", is " + value);
+                    "mesh.state.timing." + key + " must be " + least + " to " + most + ", but is " + value);
         }
     }
 }

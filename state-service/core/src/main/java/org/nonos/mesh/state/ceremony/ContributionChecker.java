@@ -160,7 +160,8 @@ public final class ContributionChecker {
         return remembering(branch.stream().map(Offer::capsuleId).toList(), () -> {
             Offer last = branch.getLast();
             if (last.length() != contributionBytes(last.turn())) {
-                return Decoded.refused("wrong-length", "the capsule is as long as no contribution to this turn");
+                return Decoded.refused(
+                        "wrong-length", "the capsule has the wrong length for a contribution to this turn");
             }
             Optional<byte[]> content = contents.of(last.capsuleId());
             if (content.isEmpty()) {

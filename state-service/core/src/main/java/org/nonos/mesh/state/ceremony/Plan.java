@@ -43,12 +43,12 @@ public record Plan(Bytes32 circuitId, int logSize, int cyclesPerTurn, List<NodeI
                     "A circuit's domain has 2^" + Seat.MIN_LOG_SIZE + " to 2^" + Seat.MAX_LOG_SIZE + " rows.");
         }
         if (cyclesPerTurn < 1 || cyclesPerTurn > MAX_CYCLES_PER_TURN) {
-            return Optional.of("A turn lasts 1 to " + MAX_CYCLES_PER_TURN + " cycles.");
+            return Optional.of("A turn must last 1 to " + MAX_CYCLES_PER_TURN + " cycles.");
         }
         if (participants.isEmpty()
                 || participants.size() > MAX_PARTICIPANTS
                 || new HashSet<>(participants).size() != participants.size()) {
-            return Optional.of("A ceremony has 1 to " + MAX_PARTICIPANTS + " participants, each named once.");
+            return Optional.of("A ceremony must have 1 to " + MAX_PARTICIPANTS + " participants, each named once.");
         }
         return Optional.empty();
     }

@@ -31,7 +31,7 @@ final class LegPatience {
                 if (isSilentEverywhere(leg.holder(), nowMillis)) {
                     out.add(new Observe(leg.holder(), Behaviour.SILENT, "holder-silent"));
                 }
-                user.lost(leg, "a holder fell silent", nowMillis, out);
+                user.lost(leg, "a holder stopped responding", nowMillis, out);
             }
         }
     }

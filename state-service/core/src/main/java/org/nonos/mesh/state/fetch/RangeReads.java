@@ -13,7 +13,7 @@ import org.nonos.mesh.state.catalogue.Tables;
 public final class RangeReads {
     static final int MAX_READS = 8;
 
-    private static final String OVER = "The read is over.";
+    private static final String OVER = "This read has already ended. Start it again.";
 
     private final Transfer.Parts parts;
     private final Map<Long, RangeRead> reads = new LinkedHashMap<>();
@@ -46,7 +46,10 @@ public final class RangeReads {
     private Reply<Bytes32> open(StateInput.OpenRange open, long nowMillis, Effects<StateEffect> out) {
         Tables.StoredManifest stored = parts.catalogue().manifest(open.capsuleId());
         if (stored == null) {
-            return Reply.refused(Reply.Why.NOT_FOUND, "No manifest of this capsule is known here.");
+            return Reply.refused(
+                    Reply.Why.NOT_FOUND,
+                    "No manifest of this capsule is known here. Check the id, or try again after its"
+                            + " announcement has arrived.");
         }
         if (reads.size() >= MAX_READS) {
             return Reply.refused(Reply.Why.TOO_MANY, MAX_READS + " ranges are being fetched already; try again.");

@@ -209,7 +209,11 @@ public final class Transfer implements Leg.User {
         }
         // Until the disk is searched, it may turn out that no holder is needed.
         if (turn.mayOpenLegs() && !swarm.isActive() && !legs.maintain(nowMillis, out) && searched) {
-            fail(legs.failure(whole ? "What came is kept; fetch again to go on." : "Try again later."), nowMillis, out);
+            fail(
+                    legs.failure(
+                            whole ? "The data received so far is kept; fetch again to resume." : "Try again later."),
+                    nowMillis,
+                    out);
             return;
         }
         turn.follow(legs.live(), nowMillis, out);
@@ -429,7 +433,7 @@ public final class Transfer implements Leg.User {
             other.close(LegState.CLOSED, out);
             takeBackAll(other);
         }
-        legs.exclude(holder, "a holder sent false content (" + reason + ")", nowMillis);
+        legs.exclude(holder, "a holder sent corrupt content (" + reason + ")", nowMillis);
         goOn(nowMillis, out);
     }
 

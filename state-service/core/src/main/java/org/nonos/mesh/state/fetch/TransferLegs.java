@@ -124,8 +124,8 @@ final class TransferLegs {
         if (holders.isEmpty()) {
             emptyRounds++;
             trouble = denials.isEmpty()
-                    ? "every holder sent false content"
-                    : "holders sent false content or do not have it";
+                    ? "every holder sent corrupt content"
+                    : "holders sent corrupt content or do not have it";
         } else {
             open(missing, holders, nowMillis, out);
         }

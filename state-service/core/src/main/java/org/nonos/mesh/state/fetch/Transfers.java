@@ -62,7 +62,10 @@ public final class Transfers {
             Bytes32 capsuleId, FetchOptions options, long nowMillis, Effects<StateEffect> out) {
         StoredManifest stored = parts.catalogue().manifest(capsuleId);
         if (stored == null) {
-            return Reply.refused(Why.NOT_FOUND, "No manifest of this capsule is known here.");
+            return Reply.refused(
+                    Why.NOT_FOUND,
+                    "No manifest of this capsule is known here. Check the id, or try again after its"
+                            + " announcement has arrived.");
         }
         if (parts.catalogue().holds(capsuleId)) {
             parts.catalogue().leases().awaitPickup(capsuleId, 1, nowMillis);
@@ -72,7 +75,7 @@ public final class Transfers {
         if (manifest.description().length() > parts.limits().maxCapsuleBytes()) {
             return Reply.refused(
                     Why.BAD_REQUEST,
-                    "The capsule has " + manifest.description().length() + " bytes; this node takes at most "
+                    "The capsule has " + manifest.description().length() + " bytes; this node accepts at most "
                             + parts.limits().maxCapsuleBytes() + " (mesh.state.limits.max-capsule-bytes).");
         }
         Optional<Transfer> running = ofCapsule(capsuleId);
@@ -81,18 +84,19 @@ public final class Transfers {
             return Reply.given(running.get().info());
         }
         if (live.size() >= parts.limits().maxTransfers() + parts.limits().maxQueuedTransfers()) {
-            return Reply.refused(Why.TOO_MANY, live.size() + " fetches run or wait already; try again later.");
+            return Reply.refused(
+                    Why.TOO_MANY, live.size() + " fetches are already running or waiting; try again later.");
         }
         return Reply.given(begin(manifest, options, nowMillis, out));
     }
 
     public Reply<Bytes32> cancel(Bytes32 capsuleId, long nowMillis, Effects<StateEffect> out) {
         Optional<Transfer> running = ofCapsule(capsuleId);
-        running.ifPresent(
-                it -> it.fail("The fetch was cancelled. What came is kept; fetch again to go on.", nowMillis, out));
+        running.ifPresent(it -> it.fail(
+                "The fetch was cancelled. The data received so far is kept; fetch again to resume.", nowMillis, out));
         return running.isPresent()
                 ? Reply.given(capsuleId)
-                : Reply.refused(Why.NOT_FOUND, "No fetch of this capsule runs.");
+                : Reply.refused(Why.NOT_FOUND, "This capsule is not being fetched, so there is nothing to cancel.");
     }
 
     /** Fails the capsule's fetch, also one that is yet to resume. */
@@ -307,7 +311,8 @@ public final class Transfers {
     public Reply<TransferInfo> one(String transferId) {
         return history.find(transferId, this::liveInfo)
                 .map(Reply::given)
-                .orElseGet(() -> Reply.refused(Why.NOT_FOUND, "This node remembers no transfer of that id."));
+                .orElseGet(() -> Reply.refused(
+                        Why.NOT_FOUND, "This node has no transfer with that id. It remembers only recent transfers."));
     }
 
     public Optional<TransferInfo> ended(String transferId) {

@@ -34,8 +34,8 @@ public record Denials(Catalogue catalogue, Transfers transfers, RangeReads range
                     change.ask(),
                     Reply.refused(
                             Reply.Why.TOO_MANY,
-                            "The deny list takes at most " + DenyList.MAX_ENTRIES
-                                    + " capsules; take some off with mesh deny --undo.")));
+                            "The deny list holds at most " + DenyList.MAX_ENTRIES
+                                    + " capsules; remove some with mesh deny --undo.")));
             return;
         }
         out.add(new StateEffect.Persist(writes));

@@ -52,7 +52,8 @@ public final class Publications {
         if (!intake.mayPublish(publish.receipt())) {
             refuse(
                     publish,
-                    "This node has attested another thing in the receipt's slot; publish again in the next cycle.",
+                    "This node has already used the receipt's slot for another statement in this proof"
+                            + " cycle; publish again in the next cycle.",
                     out);
             return false;
         }

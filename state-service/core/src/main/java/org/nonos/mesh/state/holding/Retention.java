@@ -113,7 +113,10 @@ public final class Retention {
     }
 
     private static Reply<Bytes32> unknown() {
-        return Reply.refused(Reply.Why.NOT_FOUND, "No manifest of this capsule is known here.");
+        return Reply.refused(
+                Reply.Why.NOT_FOUND,
+                "No manifest of this capsule is known here. Check the id, or try again after its"
+                        + " announcement has arrived.");
     }
 
     private Eviction makeRoom(StateInput.MakeRoom wanted, long nowMillis, Effects<StateEffect> out) {

@@ -29,7 +29,9 @@ public final class RunningReports {
         if (!table.add(report.capsule(), writes)) {
             out.add(new Answer<>(
                     report.ask(),
-                    Reply.refused(Why.TOO_MANY, "As many running capsules as this node keeps are reported already.")));
+                    Reply.refused(
+                            Why.TOO_MANY,
+                            "The table of running capsules is full. Stop a capsule, or remove a report.")));
             return;
         }
         out.add(new Persist(writes));

@@ -96,7 +96,10 @@ public final class StateQuestions {
     Reply<CapsuleInfo> capsule(Bytes32 id) {
         StoredManifest stored = catalogue.manifest(id);
         return stored == null
-                ? Reply.refused(Why.NOT_FOUND, "No manifest of this capsule is known here.")
+                ? Reply.refused(
+                        Why.NOT_FOUND,
+                        "No manifest of this capsule is known here. Check the id, or try again after its"
+                                + " announcement has arrived.")
                 : Reply.given(info(stored));
     }
 
@@ -111,7 +114,10 @@ public final class StateQuestions {
     private Reply<ReceiptFacts> receipt(Bytes32 id) {
         ReceiptFacts receipt =
                 outbox.get(id).orElseGet(() -> catalogue.receipts().get(id));
-        return receipt == null ? Reply.refused(Why.NOT_FOUND, "No such receipt is known here.") : Reply.given(receipt);
+        return receipt == null
+                ? Reply.refused(
+                        Why.NOT_FOUND, "No such receipt is known here. Run mesh receipts to list the known ones.")
+                : Reply.given(receipt);
     }
 
     private RootsInfo roots() {

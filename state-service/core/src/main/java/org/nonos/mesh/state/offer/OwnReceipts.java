@@ -119,8 +119,8 @@ public final class OwnReceipts {
             case UNOFFERED, LEFT, FALSE ->
                 Reply.refused(
                         Why.TOO_MANY,
-                        "The receipt is valid and cannot be kept: its slot is taken by another statement, or this node"
-                                + " keeps as many receipts as it may.");
+                        "The receipt is valid, but it cannot be stored: its slot is taken by another statement,"
+                                + " or this node's table of receipts is full.");
         };
     }
 }

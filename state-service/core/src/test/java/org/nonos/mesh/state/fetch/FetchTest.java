@@ -154,7 +154,7 @@ class FetchTest {
         second.step(fetch(capsule));
         mesh.run(200_000);
         assertThat(second.transfer().state()).isEqualTo(TransferState.FAILED);
-        assertThat(second.transfer().failure()).contains("false content");
+        assertThat(second.transfer().failure()).contains("corrupt content");
         assertThat(second.transfer().progress().refusedShards()).isEqualTo(1);
         assertThat(second.observed("shard-mismatch")).isEqualTo(1);
         assertThat(second.disk).isEmpty();

@@ -68,8 +68,8 @@ public final class CoreCalls {
 
     private static Status status(ExecutionException failure) {
         return failure.getCause() instanceof BusyException
-                ? Status.RESOURCE_EXHAUSTED.withDescription("The state layer has too much to do; try again.")
+                ? Status.RESOURCE_EXHAUSTED.withDescription("The state layer is overloaded; try again.")
                 : Status.UNAVAILABLE.withDescription(
-                        "The state layer did not get to an answer in time; its disk may be full or slow.");
+                        "The state layer did not answer in time; its disk may be full or slow.");
     }
 }

@@ -127,7 +127,7 @@ public record CeremonyMesh(StateRuntime runtime, LocalChannels channels) {
                     .asRuntimeException();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw Status.CANCELLED.withDescription("The node stops.").asRuntimeException();
+            throw Status.CANCELLED.withDescription("The node is stopping.").asRuntimeException();
         }
     }
 

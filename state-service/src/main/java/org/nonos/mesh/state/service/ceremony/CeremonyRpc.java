@@ -80,7 +80,7 @@ public final class CeremonyRpc extends CeremonyGrpc.CeremonyImplBase {
         reply(answer, out -> {
             if (request.getEntropy().size() > MAX_ENTROPY_BYTES) {
                 throw Status.INVALID_ARGUMENT
-                        .withDescription("At most " + MAX_ENTROPY_BYTES + " bytes of entropy.")
+                        .withDescription("The entropy may have at most " + MAX_ENTROPY_BYTES + " bytes.")
                         .asRuntimeException();
             }
             Bytes32 id = id(request.getCeremonyId());
@@ -95,7 +95,8 @@ public final class CeremonyRpc extends CeremonyGrpc.CeremonyImplBase {
             byte[] key = ceremonies
                     .keyBytes(id(request.getCeremonyId()))
                     .orElseThrow(() -> Status.NOT_FOUND
-                            .withDescription("This node has accepted no key of that ceremony.")
+                            .withDescription(
+                                    "This node has accepted no key from that ceremony. Run mesh ceremony status to see its progress.")
                             .asRuntimeException());
             for (int at = 0; at < key.length; at += PART_BYTES) {
                 out.onNext(CeremonyKeyPart.newBuilder()
@@ -110,7 +111,8 @@ public final class CeremonyRpc extends CeremonyGrpc.CeremonyImplBase {
                 .filter(info -> info.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> Status.NOT_FOUND
-                        .withDescription("This node knows no ceremony of that id.")
+                        .withDescription(
+                                "This node knows no ceremony with that id. Run mesh ceremony status to list the known ones.")
                         .asRuntimeException());
     }
 
@@ -171,7 +173,7 @@ public final class CeremonyRpc extends CeremonyGrpc.CeremonyImplBase {
     private static Bytes32 id(ByteString bytes) {
         if (bytes.size() != Bytes32.LENGTH) {
             throw Status.INVALID_ARGUMENT
-                    .withDescription("An id has 32 bytes, got " + bytes.size() + ".")
+                    .withDescription("An id must have 32 bytes, but this one has " + bytes.size() + ".")
                     .asRuntimeException();
         }
         return Bytes32.of(bytes.toByteArray());

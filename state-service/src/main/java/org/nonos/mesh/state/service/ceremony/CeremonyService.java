@@ -39,7 +39,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class CeremonyService implements AutoCloseable {
 
-    static final String STARTED = "The plan spreads to the participants, who join; turns begin at once.";
+    static final String STARTED =
+            "The plan is being sent to the participants, who must join. The first turn begins immediately.";
 
     private static final Logger LOG = LoggerFactory.getLogger(CeremonyService.class);
     private static final long STEP_MILLIS = 500;
@@ -172,7 +173,8 @@ public final class CeremonyService implements AutoCloseable {
         requireEnabled();
         if (ceremonies().stream().noneMatch(info -> info.id().equals(ceremonyId))) {
             throw Status.NOT_FOUND
-                    .withDescription("This node knows no ceremony of that id.")
+                    .withDescription(
+                            "This node knows no ceremony with that id. Run mesh ceremony status to list the known ones.")
                     .asRuntimeException();
         }
         steps.add(ceremonyId, ownEntropy);
@@ -230,7 +232,7 @@ public final class CeremonyService implements AutoCloseable {
                 .filter(turn -> turn.participant().equals(self))
                 .isPresent();
         String next = key.isPresent()
-                ? "Nothing: this node accepted the key."
+                ? "Nothing more needs to be done, because this node accepted the key."
                 : ceremony.next(standing, self, store.contributes(id));
         return new CeremonyInfo(
                 id,

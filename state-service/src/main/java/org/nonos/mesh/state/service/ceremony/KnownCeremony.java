@@ -46,10 +46,11 @@ record KnownCeremony(
         String where = "turn " + (turn.number() + 1) + " of " + book.plan().turns() + ", phase " + turn.phase()
                 + ", until cycle " + turn.lastCycle();
         if (!turn.participant().equals(self)) {
-            return "Waits for the contribution of " + turn.participant() + " (" + where + "); nothing to do here.";
+            return "The ceremony is waiting for the contribution of " + turn.participant() + " (" + where
+                    + "). No action is needed on this node.";
         }
         return contributes
-                ? "This node makes its contribution (" + where + ")."
-                : "It is this node's turn (" + where + "): join the ceremony with contributing to take it.";
+                ? "This node is making its contribution (" + where + ")."
+                : "It is this node's turn (" + where + "). Run mesh ceremony join to contribute.";
     }
 }

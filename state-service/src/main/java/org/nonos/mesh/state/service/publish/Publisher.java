@@ -122,7 +122,8 @@ public final class Publisher implements AutoCloseable {
         refuseTooLong(length);
         if (!places.tryAcquire()) {
             throw Status.RESOURCE_EXHAUSTED
-                    .withDescription("As many capsules are being published as this node may publish at once.")
+                    .withDescription(
+                            "This node has reached its limit of simultaneous publications. Try again when one has finished.")
                     .asRuntimeException();
         }
         boolean begun = false;
@@ -165,7 +166,7 @@ public final class Publisher implements AutoCloseable {
             return acknowledge(name, version, publication, generations);
         } catch (Signer.SigningUnavailableException e) {
             throw Status.UNAVAILABLE
-                    .withDescription("The gateway, which signs, does not answer; publish again.")
+                    .withDescription("The gateway does not answer, so nothing can be signed; publish again.")
                     .withCause(e)
                     .asRuntimeException();
         }
@@ -196,7 +197,7 @@ public final class Publisher implements AutoCloseable {
         }
         ReceiptFacts receipt = receipts.issue(ReceiptKind.PUBLISHED, manifest.capsuleId(), cycle, roots.anchor())
                 .orElseThrow(() -> Status.FAILED_PRECONDITION
-                        .withDescription("This node cannot make receipts yet.")
+                        .withDescription("This node cannot make receipts yet. Try again when it has finished starting.")
                         .asRuntimeException());
         publication.become(manifest.capsuleId());
         Holder holder = Holder.sign(manifest.capsuleId(), cycle, cycle + timing.holderLeaseCycles(), signer);

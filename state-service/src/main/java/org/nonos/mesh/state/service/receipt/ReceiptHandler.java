@@ -41,7 +41,7 @@ public final class ReceiptHandler {
                 .filter(known -> known.name().toLowerCase(Locale.ROOT).equals(kindName))
                 .findFirst()
                 .orElseThrow(() -> Status.INVALID_ARGUMENT
-                        .withDescription("A receipt's kind is executed, published, relayed or seeded.")
+                        .withDescription("A receipt's kind must be executed, published, relayed or seeded.")
                         .asRuntimeException());
         CapsuleInfo capsule = core.request(ask -> new StateInput.AskCapsule(capsuleId, ask));
         RootsInfo roots = core.ask(StateInput.AskRoots::new);
@@ -68,7 +68,7 @@ public final class ReceiptHandler {
                             .asRuntimeException());
         } catch (Signer.SigningUnavailableException e) {
             throw Status.UNAVAILABLE
-                    .withDescription("The gateway, which signs, does not answer; try again.")
+                    .withDescription("The gateway does not answer, so nothing can be signed; try again.")
                     .withCause(e)
                     .asRuntimeException();
         }

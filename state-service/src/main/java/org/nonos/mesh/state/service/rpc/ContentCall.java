@@ -78,7 +78,7 @@ final class ContentCall implements Runnable {
             for (int index = (int) (offset / ShardLayout.CHUNK_BYTES); index <= last; index++) {
                 if (!waitUntilReady()) {
                     answer.onError(Status.DEADLINE_EXCEEDED
-                            .withDescription("The content was not read for a minute.")
+                            .withDescription("The download was cancelled because the client read nothing for a minute.")
                             .asRuntimeException());
                     return;
                 }

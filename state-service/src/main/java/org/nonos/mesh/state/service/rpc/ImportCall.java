@@ -59,7 +59,8 @@ final class ImportCall implements StreamObserver<ImportPart> {
                     .asRuntimeException());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            answer.onError(Status.UNAVAILABLE.withDescription("The node stops.").asRuntimeException());
+            answer.onError(
+                    Status.UNAVAILABLE.withDescription("The node is stopping.").asRuntimeException());
         }
     }
 

@@ -119,7 +119,7 @@ final class PublishCall implements StreamObserver<PublishPart> {
                     .asRuntimeException());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            fail(Status.CANCELLED.withDescription("The node stops.").asRuntimeException());
+            fail(Status.CANCELLED.withDescription("The node is stopping.").asRuntimeException());
         } catch (RuntimeException e) {
             LOG.error("a publication failed", e);
             fail(Status.INTERNAL
@@ -152,7 +152,7 @@ final class PublishCall implements StreamObserver<PublishPart> {
         int dataShards = header.getDataShards() == 0 ? Coding.FOUR_PLUS_TWO.dataShards() : header.getDataShards();
         return Coding.ofDataShards(dataShards)
                 .orElseThrow(() -> Status.INVALID_ARGUMENT
-                        .withDescription("A capsule is coded with 4 or 6 data shards, not " + dataShards + ".")
+                        .withDescription("A capsule must be encoded with 4 or 6 data shards, not " + dataShards + ".")
                         .asRuntimeException());
     }
 

@@ -305,7 +305,7 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     private static byte[] encoded(ReceiptBytes request) {
         if (request.getEncoded().isEmpty() || request.getEncoded().size() > Receipt.MAX_BYTES) {
             throw Status.INVALID_ARGUMENT
-                    .withDescription("A receipt has 1 to " + Receipt.MAX_BYTES + " bytes, got "
+                    .withDescription("A receipt must have 1 to " + Receipt.MAX_BYTES + " bytes, but this one has "
                             + request.getEncoded().size() + ".")
                     .asRuntimeException();
         }
@@ -384,7 +384,7 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     private static FetchOptions options(FetchRequest request) {
         if (request.getLegs() < 0 || request.getLegs() > FetchOptions.MAX_LEGS) {
             throw Status.INVALID_ARGUMENT
-                    .withDescription("A fetch goes over 1 to " + FetchOptions.MAX_LEGS + " legs.")
+                    .withDescription("A fetch must use 1 to " + FetchOptions.MAX_LEGS + " circuits (legs).")
                     .asRuntimeException();
         }
         boolean fast = request.getProfile() == FetchProfile.FAST;
@@ -403,7 +403,7 @@ public final class StateRpc extends StateGrpc.StateImplBase {
         Function<String, Optional<Bytes32>> parse = text -> Optional.of(Bytes32.parseHex(text)
                 .asOptional()
                 .orElseThrow(() -> Status.INVALID_ARGUMENT
-                        .withDescription("The cursor is not one that this node gave.")
+                        .withDescription("The cursor is not valid. Use the nextCursor of the previous page.")
                         .asRuntimeException()));
         return request.getCursor().isEmpty() ? Optional.empty() : parse.apply(request.getCursor());
     }
@@ -411,7 +411,7 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     private static Bytes32 id(ByteString bytes) {
         if (bytes.size() != Bytes32.LENGTH) {
             throw Status.INVALID_ARGUMENT
-                    .withDescription("An id or digest has 32 bytes, got " + bytes.size() + ".")
+                    .withDescription("An id or digest must have 32 bytes, but this one has " + bytes.size() + ".")
                     .asRuntimeException();
         }
         return Bytes32.of(bytes.toByteArray());

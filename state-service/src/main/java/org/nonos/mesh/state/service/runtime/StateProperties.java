@@ -140,7 +140,7 @@ public record StateProperties(
     private static void between(String key, long value, long low, long high) {
         if (value < low || value > high) {
             throw new IllegalArgumentException(
-                    "mesh.state." + key + " must be " + low + " to " + high + ", is " + value);
+                    "mesh.state." + key + " must be " + low + " to " + high + ", but is " + value);
         }
     }
 }

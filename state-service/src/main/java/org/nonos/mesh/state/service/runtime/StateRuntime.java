@@ -82,7 +82,7 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
         if (storage.recordsLost() || restored.exists()) {
             SlotLedger.forget(mesh.cycles().cycleAt(System.currentTimeMillis()), storage.records());
             if (restored.delete()) {
-                LOG.info("this node comes from a backup; it attests nothing anonymously in this cycle");
+                LOG.info("this node was restored from a backup; it attests nothing anonymously in this cycle");
             }
         }
         this.receipts = new ReceiptService(
@@ -225,7 +225,7 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
         StateEngine running = engine;
         if (running == null) {
             throw Status.UNAVAILABLE
-                    .withDescription("The state layer waits for this node's gateway; try again shortly.")
+                    .withDescription("The state layer is waiting for this node's gateway; try again shortly.")
                     .asRuntimeException();
         }
         return running;

@@ -63,8 +63,8 @@ public final class ContentRecovery implements AutoCloseable {
                 boolean lost = recordsLost && files > 0;
                 if (lost) {
                     LOG.warn(
-                            "the state layer's records are lost; capsules whose files lie in {}: {}. Each counts again once its"
-                                    + " manifest is known and its content checked",
+                            "the state layer's records are lost; capsules whose files remain in {}: {}. Each becomes"
+                                    + " available again once its manifest is known and its content checked",
                             storage.contentFolder(),
                             files);
                 }
@@ -72,8 +72,8 @@ public final class ContentRecovery implements AutoCloseable {
             } catch (IOException | DirectoryIteratorException | StoreException e) {
                 if (!thread.isShutdown()) {
                     LOG.warn(
-                            "content that the records do not know is not looked for: {} cannot be read ({}); check the disk and"
-                                    + " restart",
+                            "the node cannot look for capsules whose records were lost, because {} cannot be read"
+                                    + " ({}); check the disk and restart",
                             storage.contentFolder(),
                             e.getMessage());
                 }

@@ -234,7 +234,7 @@ public final class ContentRoom {
         long expected = expectedBytes();
         long missing = bytes - (free.getAsLong() - reserveBytes - expected);
         if (missing > 0) {
-            String others = expected == 0 ? "" : ", for capsules on their way: " + DiskRoom.text(expected);
+            String others = expected == 0 ? "" : ", for capsules being transferred: " + DiskRoom.text(expected);
             throw new NoRoomException("The disk is too full: this takes " + DiskRoom.text(bytes) + ", "
                     + DiskRoom.text(missing) + " more than there is room for (free: "
                     + DiskRoom.text(free.getAsLong()) + "; kept for the node's records: " + DiskRoom.text(reserveBytes)

@@ -176,7 +176,7 @@ public final class ContentWorker implements AutoCloseable {
         try {
             storage.content().delete(capsuleId);
         } catch (IOException e) {
-            LOG.warn("a capsule's file stays: {}", DiskTrouble.sentence(e));
+            LOG.warn("a capsule's file could not be deleted: {}", DiskTrouble.sentence(e));
         }
     }
 

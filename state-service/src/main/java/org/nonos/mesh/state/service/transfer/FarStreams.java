@@ -276,7 +276,7 @@ public final class FarStreams {
                     .orElseGet(() -> List.of(new byte[0]))
                     .forEach(message -> inbox.accept(new StateInput.SessionReply(session, message)));
             if (piece.getLast()) {
-                end("the far node closed the stream");
+                end("the remote node closed the stream");
             }
         }
 

@@ -57,7 +57,7 @@ public final class ServedStreams {
         if (!places.tryAcquire()) {
             refusals.count("too-many-streams");
             responses.onError(Status.RESOURCE_EXHAUSTED
-                    .withDescription("As many streams are served as this node may serve.")
+                    .withDescription("This node has reached its limit of streams that it serves.")
                     .asRuntimeException());
             return new Deaf();
         }

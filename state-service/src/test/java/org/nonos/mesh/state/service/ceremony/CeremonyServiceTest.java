@@ -217,7 +217,7 @@ class CeremonyServiceTest {
         CeremonyView waiting = view(second, id).orElseThrow();
         assertThat(waiting.getTurn().getOwn()).isTrue();
         assertThat(waiting.getNext()).contains("this node's turn").contains("join");
-        await(() -> view(first, id).map(CeremonyView::getNext).orElse("").contains("nothing to do here"));
+        await(() -> view(first, id).map(CeremonyView::getNext).orElse("").contains("No action is needed on this node"));
         assertThat(waiting.getContributionsCount()).isZero();
     }
 

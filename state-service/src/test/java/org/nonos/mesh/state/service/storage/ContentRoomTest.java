@@ -31,7 +31,7 @@ class ContentRoomTest {
     @Test
     void whatIsPromisedToOneIsNotGivenToAnother() throws IOException {
         room.promise(20 * MB);
-        assertThatThrownBy(() -> room.require(9 * MB)).hasMessageContaining("for capsules on their way: 20 MB");
+        assertThatThrownBy(() -> room.require(9 * MB)).hasMessageContaining("for capsules being transferred: 20 MB");
         room.release(20 * MB);
         room.require(28 * MB);
     }

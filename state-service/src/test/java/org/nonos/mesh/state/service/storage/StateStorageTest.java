@@ -119,7 +119,7 @@ class StateStorageTest {
     void wrongSettingsAreNamedWithTheRightOnes() {
         assertThatThrownBy(() -> Settings.bind(Map.of("mesh.state.limits.leg-window", "0")))
                 .rootCause()
-                .hasMessage("mesh.state.limits.leg-window must be 1 to 64, is 0");
+                .hasMessage("mesh.state.limits.leg-window must be 1 to 64, but is 0");
         assertThatThrownBy(() -> Settings.bind(Map.of("mesh.state.receipt-lifetime-cycles", "0")))
                 .rootCause()
                 .hasMessageContaining("mesh.state.receipt-lifetime-cycles must be 1 to 43200");

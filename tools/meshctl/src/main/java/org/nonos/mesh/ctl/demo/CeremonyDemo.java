@@ -92,7 +92,8 @@ public final class CeremonyDemo {
     }
 
     private String ceremony() throws InterruptedException {
-        title("The ceremony: two phases, in each every node multiplies its own secret numbers in, and forgets them");
+        title("The ceremony has two phases; in each, every node mixes in its own secret numbers and"
+                + " then forgets them");
         long begun = System.nanoTime();
         String id = started(mesh.node(1));
         out.println("  ceremony " + id);

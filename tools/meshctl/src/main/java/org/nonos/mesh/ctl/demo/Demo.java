@@ -226,7 +226,7 @@ public final class Demo {
                 + String.join(" > ", path) + ": " + leg.shards() + " shards"
                 + (leg.knownState() == LegJson.State.LOST ? ", lost" : ""));
         require(path.size() == 3, "the circuit had " + path.size() + " hops instead of 3");
-        require(new HashSet<>(path).size() == 3, "a relay stands twice on the circuit");
+        require(new HashSet<>(path).size() == 3, "a relay appears twice on the circuit");
     }
 
     /** Kills a relay of a leg in the middle of a fetch, once, and starts it again afterwards. */
@@ -257,7 +257,7 @@ public final class Demo {
             return mesh.nodes().stream()
                     .filter(node -> name.equals("node " + node.number()))
                     .findFirst()
-                    .orElseThrow(() -> new CtlFailure(1, "a relay is none of the five nodes"));
+                    .orElseThrow(() -> new CtlFailure(1, "a relay is not one of the five nodes"));
         }
 
         private void kill(DemoNode relay) {

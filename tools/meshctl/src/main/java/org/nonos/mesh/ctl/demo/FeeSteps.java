@@ -60,7 +60,7 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
         require(
                 2 * paid.millis() <= free.millis(),
                 "paying did not halve the time; on a machine too busy to fill the link, priority buys nothing");
-        require(paid.freeShare() >= LEAST_FREE_SHARE, "free traffic did not keep its quarter");
+        require(paid.freeShare() >= LEAST_FREE_SHARE, "free traffic did not keep its quarter of the link");
         out.println(String.format(
                 Locale.ROOT,
                 "  paying made it %.1f times as fast, and free traffic kept its quarter",

@@ -169,7 +169,8 @@ public final class NarrowLink {
 
     private static double freeShare(@Nullable Progress first, @Nullable Progress last) {
         if (first == null || last == null || last.linkBytes() == first.linkBytes()) {
-            throw new CtlFailure(ExitCode.FAILED, "the fetch was over before it could be watched: no link was narrow");
+            throw new CtlFailure(
+                    ExitCode.FAILED, "the fetch was over before it could be watched: the link was never congested");
         }
         return 1 - (double) (last.paidBytes() - first.paidBytes()) / (double) (last.linkBytes() - first.linkBytes());
     }

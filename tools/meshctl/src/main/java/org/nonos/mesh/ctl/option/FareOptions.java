@@ -30,11 +30,11 @@ public final class FareOptions {
     /** Refuses what is no fare, and warns of one that stands out. */
     public void check(PrintStream err) {
         if (fare != null && (fare < 0 || fare > Fares.HIGHEST)) {
-            throw new CtlFailure(ExitCode.USAGE, "--fare is 0 (free) to " + Fares.HIGHEST + ", not " + fare);
+            throw new CtlFailure(ExitCode.USAGE, "--fare must be 0 (free) to " + Fares.HIGHEST + ", not " + fare);
         }
         if (fare != null && fare > 1) {
             err.println(
-                    "warning: few others pay fare " + fare + ", so hops can tell these circuits from ordinary ones");
+                    "warning: few others pay fare " + fare + ", so relays can tell these circuits from ordinary ones");
         }
     }
 

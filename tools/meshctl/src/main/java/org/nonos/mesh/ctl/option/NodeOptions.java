@@ -130,7 +130,8 @@ public final class NodeOptions {
                     .map(TypedText::word)
                     .filter(it -> it.matches("[!-~]+"))
                     .orElseThrow(() -> new CtlFailure(
-                            ExitCode.DENIED, file + " holds no token; copy gateway/admin-token of the node into it"));
+                            ExitCode.DENIED,
+                            file + " holds no token; copy the node's gateway/admin-token file into it"));
         } catch (IOException e) {
             throw FileTrouble.reading(file, e);
         }

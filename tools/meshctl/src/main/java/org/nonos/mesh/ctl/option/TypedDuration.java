@@ -14,7 +14,7 @@ public final class TypedDuration implements ITypeConverter<Duration> {
         return Durations.parse(TypedText.line(typed))
                 .map(exact -> Duration.ofSeconds(exact.plusMillis(500).toSeconds()))
                 .filter(Duration::isPositive)
-                .orElseThrow(() ->
-                        new TypeConversionException("\"" + typed + "\" is no duration like 30min, 12h, 7d or 2w"));
+                .orElseThrow(() -> new TypeConversionException(
+                        "\"" + typed + "\" is not a duration; write it like 30min, 12h, 7d or 2w"));
     }
 }

@@ -16,7 +16,7 @@ public final class TypedSize implements ITypeConverter<Long> {
         return ByteSizes.parse(TypedText.line(typed).replace("_", ""))
                 .map(exact -> Math.round(exact.doubleValue()))
                 .filter(bytes -> bytes >= MIN_BYTES && bytes < Long.MAX_VALUE)
-                .orElseThrow(
-                        () -> new TypeConversionException("\"" + typed + "\" is no size like 5G, 1.5 TB or 500MiB"));
+                .orElseThrow(() -> new TypeConversionException(
+                        "\"" + typed + "\" is not a size; write it like 5G, 1.5 TB or 500MiB"));
     }
 }

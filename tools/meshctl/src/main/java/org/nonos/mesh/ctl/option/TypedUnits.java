@@ -31,8 +31,9 @@ final class TypedUnits implements ITypeConverter<Long> {
                         .longValueExact();
             }
         } catch (ArithmeticException e) {
-            throw new TypeConversionException("\"" + typed + "\" is too large, or no whole number of units");
+            throw new TypeConversionException("\"" + typed + "\" is too large, or is not a whole number of units");
         }
-        throw new TypeConversionException("\"" + typed + "\" is no number of units like 2000000, 2,000,000 or 2M");
+        throw new TypeConversionException(
+                "\"" + typed + "\" is not a number of units; write it like 2000000, 2,000,000 or 2M");
     }
 }

@@ -46,7 +46,7 @@ record SiteNames(ZoneSites zones) {
         String host = url.group(1).toLowerCase(Locale.ROOT);
         int port = url.group(2) == null ? SiteTarget.Service.HTTP_PORT : Integer.parseInt(url.group(2));
         if (port < 1 || port > MAX_PORT) {
-            throw CallFailure.badRequest(ErrorCodes.BAD_LINK, "A port is a number from 1 to " + MAX_PORT + ".");
+            throw CallFailure.badRequest(ErrorCodes.BAD_LINK, "A port must be a number from 1 to " + MAX_PORT + ".");
         }
         String path = Objects.requireNonNullElse(url.group(3), "");
         return capsule(host)
@@ -63,7 +63,8 @@ record SiteNames(ZoneSites zones) {
         return Optional.of(new SiteTarget.Capsule(Bytes32.parseHex(host.replaceAll("^www\\.|\\.capsule$|\\.", ""))
                 .asOptional()
                 .orElseThrow(() -> CallFailure.notFound(
-                        ErrorCodes.BAD_ID, "Before .capsule.mesh stands a capsule's id: 64 hexadecimal digits."))));
+                        ErrorCodes.BAD_ID,
+                        "The part before .capsule.mesh must be a capsule's id, which has 64 hexadecimal digits."))));
     }
 
     private static Optional<SiteTarget> service(String host, int port) {

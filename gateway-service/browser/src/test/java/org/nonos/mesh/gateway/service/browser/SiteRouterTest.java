@@ -67,7 +67,7 @@ class SiteRouterTest extends WithWebServer {
                 .isEqualTo(new SiteNames.Located(new SiteTarget.Capsule(Bytes32.ZERO), "/a%20b"));
         String address = new IdentityKey(new byte[32]).nodeId().onionAddress().text();
         assertThat(names.locate(address + ":8080").target()).isEqualTo(new SiteTarget.Service(address, 8080));
-        assertThatThrownBy(() -> names.locate("blog:65536")).hasMessageContaining("A port is");
+        assertThatThrownBy(() -> names.locate("blog:65536")).hasMessageContaining("A port must be");
         assertThatThrownBy(() -> names.locate("abc.capsule.mesh")).hasMessageContaining("64 hexadecimal");
     }
 }

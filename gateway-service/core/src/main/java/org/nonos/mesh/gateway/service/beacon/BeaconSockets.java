@@ -99,9 +99,9 @@ public final class BeaconSockets implements AutoCloseable {
 
     /** What to say of a port that cannot be had. It is never what to change: nodes find each other by it. */
     public static String portTaken(int port) {
-        return "UDP port " + port + " for beacons is held by a program that does not share it, as nodes do: end that"
-                + " program, or set mesh.gateway.beacon-enabled to false and join by invitation; all nodes of a local"
-                + " network use this one port";
+        return "UDP port " + port + " for beacons is used exclusively by another program; stop that program, or set"
+                + " mesh.gateway.beacon-enabled to false and join by invitation (all nodes of a local"
+                + " network must use the same beacon port)";
     }
 
     private void received(InetSocketAddress source, byte[] payload) {

@@ -16,8 +16,10 @@ public final class CallFailure extends RuntimeException {
     private static final Logger LOG = LoggerFactory.getLogger(CallFailure.class);
 
     /** For whatever is asked of a capsule that this node has not heard of. */
-    public static final Function<Throwable, Throwable> UNKNOWN_CAPSULE =
-            unknown(ErrorCodes.NO_SUCH_CAPSULE, "This node knows no capsule of that id.");
+    public static final Function<Throwable, Throwable> UNKNOWN_CAPSULE = unknown(
+            ErrorCodes.NO_SUCH_CAPSULE,
+            "This node knows no capsule with that id. Check the id, or try again after its"
+                    + " announcement has arrived.");
 
     /** What a caller can tell without knowing the code. */
     public enum Kind {
@@ -94,7 +96,9 @@ public final class CallFailure extends RuntimeException {
             default -> {
                 LOG.error("an admin call failed", failure);
                 yield new CallFailure(
-                        Kind.INTERNAL, ErrorCodes.INTERNAL, "The node failed on this call; its log says more.");
+                        Kind.INTERNAL,
+                        ErrorCodes.INTERNAL,
+                        "The request failed because of an internal error. See the node's log for details.");
             }
         };
     }
@@ -111,7 +115,8 @@ public final class CallFailure extends RuntimeException {
             case FAILED_PRECONDITION, ALREADY_EXISTS, ABORTED -> conflict(ErrorCodes.CONFLICT, detail);
             case RESOURCE_EXHAUSTED -> new CallFailure(Kind.NO_ROOM, ErrorCodes.RESOURCE_EXHAUSTED, detail);
             case DEADLINE_EXCEEDED -> busy("The layer that this call needs is busy; try again.");
-            case UNAVAILABLE, UNIMPLEMENTED, CANCELLED -> away("The layer that this call needs does not answer.");
+            case UNAVAILABLE, UNIMPLEMENTED, CANCELLED ->
+                away("The layer that this call needs does not answer. Run mesh status to see which layer is down.");
             default ->
                 new CallFailure(
                         Kind.UPSTREAM_FAILED, ErrorCodes.LAYER_FAILED, "A layer failed on this call: " + detail);

@@ -84,7 +84,9 @@ final class LayerReach implements ClientInterceptor {
     }
 
     private CallFailure away() {
-        return CallFailure.away("The " + layer.id() + " layer does not answer; it is starting, or it has ended.");
+        return CallFailure.away("The " + layer.id()
+                + " layer does not answer; it is starting or has stopped. Try again, and check its log if"
+                + " this continues.");
     }
 
     /** How far a call has come. */

@@ -29,7 +29,7 @@ public final class Params {
                 .asOptional()
                 .map(bytes -> ByteString.copyFrom(bytes.toArray()))
                 .orElseThrow(() -> CallFailure.badRequest(
-                        ErrorCodes.BAD_ID, "The id of a " + what + " is 64 hexadecimal digits."));
+                        ErrorCodes.BAD_ID, "The id of a " + what + " must be 64 hexadecimal digits."));
     }
 
     /** As {@link #id}. */
@@ -47,7 +47,7 @@ public final class Params {
         return NodeId.parse(Objects.requireNonNullElse(text, ""))
                 .asOptional()
                 .orElseThrow(() -> CallFailure.badRequest(
-                        ErrorCodes.BAD_NODE, "A node is named by its onion address, or by 64 hexadecimal digits."));
+                        ErrorCodes.BAD_NODE, "Give the node as its onion address, or as 64 hexadecimal digits."));
     }
 
     /** One that the admin API allows. */
@@ -90,7 +90,7 @@ public final class Params {
                 ? ""
                 : read.apply(cursor)
                         .orElseThrow(() -> CallFailure.badRequest(
-                                ErrorCodes.BAD_CURSOR, "cursor must be the nextCursor of the page before."));
+                                ErrorCodes.BAD_CURSOR, "cursor must be the nextCursor of the previous page."));
     }
 
     /** Lower-case digits. */

@@ -10,7 +10,8 @@ public final class SettingChecks {
     /** @param least 0 where a free port may be taken */
     public static void port(String key, int value, int least) {
         if (value < least || value > 65_535) {
-            throw new IllegalArgumentException("mesh.gateway." + key + " must be " + least + " to 65535, is " + value);
+            throw new IllegalArgumentException(
+                    "mesh.gateway." + key + " must be " + least + " to 65535, but is " + value);
         }
     }
 
@@ -20,7 +21,7 @@ public final class SettingChecks {
             return InetAddress.ofLiteral(text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "mesh.gateway." + key + " must be an IP address, is \"" + text + "\"", e);
+                    "mesh.gateway." + key + " must be an IP address, but is \"" + text + "\"", e);
         }
     }
 }

@@ -45,7 +45,7 @@ public final class FramedStream implements ByteStream {
             throw e;
         }
         if (ahead.length == 0) {
-            throw new StreamFailure(EndReason.PROTOCOL, "the far end stopped in the middle of a message");
+            throw new StreamFailure(EndReason.PROTOCOL, "the remote node stopped in the middle of a message");
         }
     }
 
@@ -60,7 +60,7 @@ public final class FramedStream implements ByteStream {
         int count = (length[skipped] & 0xff) << 8 | (length[skipped + 1] & 0xff);
         skipped = 0;
         if (count > maxBytes) {
-            throw new StreamFailure(EndReason.PROTOCOL, "the far end sent a message that is too long");
+            throw new StreamFailure(EndReason.PROTOCOL, "the remote node sent a message that is too long");
         }
         return exactly(count, deadlineNanos);
     }

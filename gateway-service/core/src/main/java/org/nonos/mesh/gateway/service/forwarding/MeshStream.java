@@ -281,7 +281,7 @@ public final class MeshStream implements StreamSide, ByteStream {
     private void refuseWhenBroken() throws StreamFailure {
         EndReason reason = heardEnd;
         if (reason != null && reason != EndReason.DONE) {
-            throw new StreamFailure(reason, heardDetail.isEmpty() ? "the stream was broken off" : heardDetail);
+            throw new StreamFailure(reason, heardDetail.isEmpty() ? "the stream was aborted" : heardDetail);
         }
     }
 
@@ -296,7 +296,7 @@ public final class MeshStream implements StreamSide, ByteStream {
             }
             long left = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
             if (left <= 0) {
-                throw new StreamFailure(EndReason.TIMEOUT, "the far node did not answer in time");
+                throw new StreamFailure(EndReason.TIMEOUT, "the remote node did not answer in time");
             }
             wait(left);
         } catch (InterruptedException e) {

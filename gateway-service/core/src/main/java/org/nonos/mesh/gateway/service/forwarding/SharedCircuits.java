@@ -195,7 +195,7 @@ public final class SharedCircuits {
                 .orElse(null);
         if (share == null) {
             if (all.size() >= limits.maxSharedCircuits() && !evictIdle()) {
-                throw new StreamFailure(EndReason.RESOURCE_LIMIT, "this node holds as many circuits as it may");
+                throw new StreamFailure(EndReason.RESOURCE_LIMIT, "this node has reached its limit of circuits");
             }
             share = new Share(key, ++lastShare);
             all.add(share);

@@ -136,8 +136,8 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
     private static void tell(Unsealed opened, Path file, Path passphraseFile, Passphrase passphrase) {
         if (opened.outdated()) {
             LOG.warn(
-                    "{} is sealed anew, for the passphrase in {} alone: other passphrases may open its older copies, so"
-                            + " delete those",
+                    "{} has been encrypted again, so that only the passphrase in {} opens it; delete its"
+                            + " older copies, because other passphrases may open them",
                     file,
                     passphraseFile);
         }
@@ -169,7 +169,7 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
                 ? new OperatorError(
                         why.code(),
                         "the passphrase does not open " + file
-                                + "; let mesh.gateway.passphrase-file name the passphrase that it was made with")
+                                + "; set mesh.gateway.passphrase-file to a file with the passphrase that the key was created with")
                 : new OperatorError("passphrase-no-text", "the passphrase file " + passphraseFile + " " + why.detail());
     }
 
@@ -179,8 +179,7 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
             if (Files.exists(folder.resolve(KEY_FILE))) {
                 throw new OperatorError(
                         "passphrase-missing",
-                        "the identity key needs its passphrase; let mesh.gateway.passphrase-file name a file that"
-                                + " holds it");
+                        "the identity key needs its passphrase; set mesh.gateway.passphrase-file to a file that holds it");
             }
             String text = SecretText.generate(random);
             DataFolder.replacePrivateFile(file, text.getBytes(StandardCharsets.US_ASCII));

@@ -20,7 +20,8 @@ final class PassphraseFile {
     static Passphrase read(Path file) {
         Passphrase passphrase = Passphrase.of(bytes(file));
         if (passphrase.text().asOptional().filter(text -> text.length == 0).isPresent()) {
-            throw new OperatorError("passphrase-empty", "the passphrase file " + file + " is empty; write one into it");
+            throw new OperatorError(
+                    "passphrase-empty", "the passphrase file " + file + " is empty; write a passphrase into it");
         }
         return passphrase;
     }

@@ -42,7 +42,7 @@ public final class PinStore implements AutoCloseable {
                     throw new OperatorError(
                             "pins-damaged",
                             file + " is damaged: " + refused.detail()
-                                    + "; restore it from a backup, or delete it to pin all keys anew");
+                                    + "; restore it from a backup, or delete it so that the node learns its peers' keys again");
             };
         } catch (IOException e) {
             throw DataFolder.unusable(file + " cannot be read", e, file);

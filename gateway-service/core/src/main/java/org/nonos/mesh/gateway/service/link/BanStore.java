@@ -42,7 +42,7 @@ public final class BanStore {
     }
 
     private OperatorError damaged() {
-        return new OperatorError("bans-damaged", file + " must hold one onion address a line; fix or delete it");
+        return new OperatorError("bans-damaged", file + " must hold one onion address per line; fix or delete it");
     }
 
     /** In the order of their ids. */

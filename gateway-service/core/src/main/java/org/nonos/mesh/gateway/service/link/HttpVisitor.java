@@ -12,8 +12,8 @@ import java.net.InetSocketAddress;
  */
 final class HttpVisitor extends ChannelInboundHandlerAdapter {
 
-    private static final byte[] ANSWER =
-            HttpHint.answer("400 Other nodes link to this port; mesh up prints where this node's page is");
+    private static final byte[] ANSWER = HttpHint.answer(
+            "400 This port is for other nodes; run mesh page to get the address of this node's web page");
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {

@@ -40,8 +40,9 @@ final class LinkAcceptor {
         } catch (Exception e) {
             throw new OperatorError(
                     "link-port-taken",
-                    "links cannot listen on " + Endpoints.format(node.settings().bind()) + " (" + e.getMessage()
-                            + "); end what holds the port, or set mesh.gateway.link-port to a free one",
+                    "the node cannot listen for peers on "
+                            + Endpoints.format(node.settings().bind()) + " (" + e.getMessage()
+                            + "); stop the program that uses the port, or set mesh.gateway.link-port to a free one",
                     e);
         }
         refresh(Optional.empty());

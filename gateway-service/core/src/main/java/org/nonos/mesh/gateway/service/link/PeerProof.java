@@ -22,11 +22,12 @@ final class PeerProof {
             return Decoded.refused("no-certificate", "the peer showed no certificate");
         }
         if (chain.length != 1 || !(chain[0] instanceof X509Certificate certificate)) {
-            return Decoded.refused("certificate-chain", "a link certificate stands alone");
+            return Decoded.refused(
+                    "certificate-chain", "the peer sent a certificate chain instead of a single certificate");
         }
         if (!(certificate.getPublicKey() instanceof ECPublicKey key)
                 || key.getParams().getOrder().bitLength() != 256) {
-            return Decoded.refused("certificate-key", "a link certificate has a P-256 key");
+            return Decoded.refused("certificate-key", "the certificate does not have a P-256 key");
         }
         if (!isCurrent(certificate, now)) {
             return Decoded.refused("certificate-expired", "the certificate is not valid at this time");
@@ -59,7 +60,8 @@ final class PeerProof {
                 .getEpochSecond();
         if (binding.notAfterSeconds() < now.minus(LinkCertificate.CLOCK_SKEW).getEpochSecond()
                 || binding.notAfterSeconds() > latest) {
-            return Decoded.refused("identity-expired", "the node's word for its certificate is not valid at this time");
+            return Decoded.refused(
+                    "identity-expired", "the node's signature on its certificate is not valid at this time");
         }
         return binding.verifies(subjectPublicKeyInfo)
                 ? Decoded.ok(binding.nodeId())

@@ -79,7 +79,7 @@ public final class ClockService {
                         + (one ? "that of its only peer" : "those of its peers")
                         + (correctionMillis == 0 ? "." : "; the node corrects for that."),
                 one
-                        ? "One of the two is wrong: check both with timedatectl."
+                        ? "One of the two clocks is wrong. Check both with timedatectl."
                         : "Set the clock and the time zone; timedatectl shows both."));
     }
 

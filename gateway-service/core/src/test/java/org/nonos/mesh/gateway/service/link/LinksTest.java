@@ -245,7 +245,7 @@ class LinksTest {
             socket.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             socket.setSoTimeout(10_000);
             String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-            assertThat(answer).startsWith("HTTP/1.1 400 ").contains("Other nodes link to this port");
+            assertThat(answer).startsWith("HTTP/1.1 400 ").contains("This port is for other nodes");
             await("counted", () -> a.refusals.containsKey("tls-handshake"));
         }
     }

@@ -140,7 +140,7 @@ public final class BridgeService implements SmartLifecycle, Detour.Source, Findi
         if (!bridge.transport().equals(OBFS4)) {
             throw CallFailure.conflict(
                     ErrorCodes.NO_TRANSPORT,
-                    "The invitation is for a bridge of a kind that this node does not know; it knows obfs4.");
+                    "The invitation is for a bridge of a kind that this node does not know; only obfs4 is supported.");
         }
         if (client().method().isEmpty()) {
             throw CallFailure.conflict(
@@ -188,7 +188,8 @@ public final class BridgeService implements SmartLifecycle, Detour.Source, Findi
                 Finding.warning(
                         "GATEWAY-BRIDGE-AWAY",
                         "Links over obfs4 cannot be made: " + trouble.orElse("") + ".",
-                        "Check mesh.gateway.overlay.bridge-program, and that the bridge's port is free. The node tries again by itself."));
+                        "Check mesh.gateway.overlay.bridge-program, and that the bridge's port is free. The node"
+                                + " retries automatically."));
     }
 
     @Override

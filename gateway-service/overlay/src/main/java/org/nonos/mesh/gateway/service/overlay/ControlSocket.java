@@ -47,7 +47,7 @@ final class ControlSocket implements ControlWire, Closeable {
     @Override
     public void write(byte[] bytes) throws IOException {
         if (channel.write(ByteBuffer.wrap(bytes)) < bytes.length) {
-            throw new IOException("it takes no commands");
+            throw new IOException("it does not accept commands");
         }
     }
 

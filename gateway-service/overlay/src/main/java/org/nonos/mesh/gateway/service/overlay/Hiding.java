@@ -48,8 +48,9 @@ final class Hiding implements HiddenMode {
         if (!only && Files.exists(mark)) {
             throw new OperatorError(
                     "identity-is-hidden",
-                    "this identity has run with --overlay-only, and a start without it would show peers its address; give --overlay-only again, or delete "
-                            + mark + " to end the hiding for good");
+                    "this identity has run with --overlay-only, and a start without it would show peers its"
+                            + " address; give --overlay-only again, or delete " + mark
+                            + " to stop hiding the address permanently");
         }
         if (only && !Files.exists(mark) && IdentityCustody.existsIn(gatewayFolder)) {
             throw new OperatorError(
@@ -63,7 +64,7 @@ final class Hiding implements HiddenMode {
                     .isEmpty()) {
                 throw new OperatorError(
                         "setting-shows-place",
-                        key + " would tell where the node is, which --overlay-only hides; leave one of them out");
+                        key + " would reveal where the node is, which --overlay-only hides; leave one of them out");
             }
         }
     }

@@ -47,12 +47,14 @@ public record OverlayProperties(
         network = word(network).replaceFirst("^anon$", "anyone");
 
         control = TypedText.line(control).replaceFirst("^unix:", "");
-        need(List.of("", "tor", "anyone").contains(network), "network must be tor or anyone, is \"" + network + "\"");
-        need(!only || !network.isEmpty(), "only needs the network that is meant: --overlay tor or --overlay anyone");
+        need(
+                List.of("", "tor", "anyone").contains(network),
+                "network must be tor or anyone, but is \"" + network + "\"");
+        need(!only || !network.isEmpty(), "only needs a network; add --overlay tor or --overlay anyone");
 
         need(
                 control.startsWith("/") || local(control).isPresent(),
-                "control must be a port of this machine like 127.0.0.1:9051, or a socket's whole path");
+                "control must be a port of this machine like 127.0.0.1:9051, or a socket's absolute path");
         need(socks.isEmpty() || local(socks).isPresent(), "socks must be a port of this machine like 127.0.0.1:9050");
         need(
                 bridge.isEmpty() || address(bridge).isPresent(),

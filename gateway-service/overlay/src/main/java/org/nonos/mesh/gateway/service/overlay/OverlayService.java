@@ -252,22 +252,29 @@ public final class OverlayService implements SmartLifecycle, Detour.Source, Find
                 Finding.warning(
                         "GATEWAY-OVERLAY-AWAY",
                         "The " + properties.network() + " daemon at " + properties.control() + " cannot be used: "
-                                + trouble + "." + (properties.only() ? " Until it can, the node makes no link." : ""),
-                        "Start it with ControlPort and CookieAuthentication 1, or set mesh.gateway.overlay.control. The node tries again by itself."));
+                                + trouble + "."
+                                + (properties.only()
+                                        ? " Until it can be used, the node cannot connect to any peer."
+                                        : ""),
+                        "Start it with ControlPort and CookieAuthentication 1, or set"
+                                + " mesh.gateway.overlay.control. The node retries automatically."));
         findings.when(
                 connected.filter(it -> it.session.daemon().open()).isPresent(),
                 Finding.warning(
                         "GATEWAY-OVERLAY-OPEN-CONTROL",
-                        "The daemon's control port asks for no authentication, so every program of this machine can steer it.",
+                        "The daemon's control port asks for no authentication, so every program on this machine"
+                                + " can control the daemon.",
                         "Set CookieAuthentication 1 in its configuration."));
         findings.when(
                 connected.isPresent() && (checkFails || reachableSinceMillis == 0),
                 Finding.info(
                         "GATEWAY-OVERLAY-UNREACHABLE",
                         checkFails
-                                ? "The node did not reach its own onion address twice in a row, and has added it anew."
+                                ? "The node failed twice in a row to reach its own onion address, so it has registered the"
+                                        + " address again."
                                 : "The daemon has not published the node's onion address yet.",
-                        "If that lasts for minutes, see in the daemon's log whether it reaches its network, and check the clock."));
+                        "If this continues for several minutes, check the daemon's log to see whether it can"
+                                + " reach its network, and check the clock."));
     }
 
     @Override

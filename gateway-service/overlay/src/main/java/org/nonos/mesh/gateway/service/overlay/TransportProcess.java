@@ -62,7 +62,7 @@ final class TransportProcess implements AutoCloseable {
                 process = Optional.of(child);
                 trouble = program + " has ended" + follow(child);
             } catch (IOException e) {
-                trouble = program + " cannot be run; on Debian, apt-get install obfs4proxy brings it";
+                trouble = program + " cannot be run; on Debian, install it with apt-get install obfs4proxy";
             }
             method = Optional.empty();
             process.ifPresent(Processes::terminate);

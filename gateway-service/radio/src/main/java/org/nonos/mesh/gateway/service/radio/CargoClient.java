@@ -65,7 +65,8 @@ public final class CargoClient {
                 .map(Bytes32::hex)
                 .orElseThrow(() -> CallFailure.badRequest(
                         ErrorCodes.BAD_ID,
-                        "Name a capsule by its id of 64 hexadecimal digits, or say records or invitation."));
+                        "Name a capsule by its id of 64 hexadecimal digits, or use the word \"records\" or"
+                                + " \"invitation\"."));
     }
 
     /** @param what a {@link #name} */
@@ -159,7 +160,7 @@ public final class CargoClient {
                 yield new Delivered(
                         "records of nodes: " + usable + " of " + records.size() + " taken"
                                 + (usable < records.size()
-                                        ? "; the others are this node's own, or not valid by its clock"
+                                        ? "; the others are this node's own, or are not valid according to its clock"
                                         : ""),
                         "");
             }

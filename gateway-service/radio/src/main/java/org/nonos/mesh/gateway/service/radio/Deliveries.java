@@ -66,7 +66,7 @@ final class Deliveries {
             });
         } catch (RejectedExecutionException e) {
             if (!thread.isShutdown()) {
-                end(whole.head(), "refused", "Too many others wait to be stored.", "");
+                end(whole.head(), "refused", "Too many other received objects are waiting to be stored.", "");
                 lost.accept(whole.head());
             }
         }

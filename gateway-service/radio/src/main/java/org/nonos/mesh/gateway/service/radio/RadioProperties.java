@@ -78,8 +78,8 @@ public record RadioProperties(
                 .filter(region -> region.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("mesh.gateway.radio.region must be one of "
-                        + Arrays.stream(Region.values()).map(Region::id).collect(Collectors.joining(", ")) + ", is \""
-                        + typed + "\""));
+                        + Arrays.stream(Region.values()).map(Region::id).collect(Collectors.joining(", "))
+                        + ", but is \"" + typed + "\""));
     }
 
     private static <T> T read(String key, Decoded<T> value) {

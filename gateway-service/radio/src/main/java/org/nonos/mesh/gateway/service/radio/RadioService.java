@@ -131,11 +131,11 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         if (links.isHidden()) {
             throw CallFailure.conflict(
                     ErrorCodes.NODE_IS_HIDDEN,
-                    "With --overlay-only the node opens no radio port; mesh receive FILE works.");
+                    "With --overlay-only the node opens no radio port; use mesh receive FILE instead.");
         }
         if (ports.size() >= RadioSettings.MAX_PORTS) {
             throw CallFailure.conflict(
-                    ErrorCodes.TOO_MANY_PORTS, "The node has " + ports.size() + " radio ports, the most that it may.");
+                    ErrorCodes.TOO_MANY_PORTS, "The node has reached its limit of " + ports.size() + " radio ports.");
         }
         try {
             Device.open(address, serialSpeed).close();
@@ -283,13 +283,13 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
 
     private static String whyNone(Set<String> refused, boolean onlyBeacons) {
         if (refused.contains("wrong-realm")) {
-            return "The frames are of another realm; mesh.realm must be the sender's.";
+            return "The frames come from another realm; set mesh.realm to the sender's realm.";
         }
         if (refused.contains("bad-signature") || refused.contains("false-symbols")) {
-            return "The frames are damaged or false; ask for them again.";
+            return "The frames are damaged or forged; ask for them again.";
         }
         return onlyBeacons
-                ? "There is only the sender's key among the frames; add the other codes."
+                ? "The frames contain only the sender's key; scan the other QR codes too."
                 : "The sender's key is not among the frames; on a sheet it is the first code of each page.";
     }
 
@@ -310,7 +310,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         if ((long) carousel.head().symbols() * frameBytes * (104 + extraPercent) / 100 > FrameFile.MAX_BYTES) {
             throw CallFailure.badRequest(
                     ErrorCodes.TOO_LONG_FOR_FRAMES,
-                    "The file would be longer than a node reads; ask for fewer extra symbols.");
+                    "The file would be too large for a node to read; ask for fewer extra symbols.");
         }
         synchronized (this) {
             Stream<byte[]> frames = own.file(carousel, extraPercent, wallMillis.getAsLong());
@@ -333,7 +333,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         if (what.equals(CargoClient.INVITATION)) {
             throw CallFailure.badRequest(
                     ErrorCodes.NOT_FOR_THE_AIR,
-                    "Nodes take no invitation from the air; write it to a file, or broadcast records.");
+                    "Nodes do not accept invitations by radio; write it to a file, or broadcast records.");
         }
         RadioPort port = ports.stream()
                 .filter(it -> it.name.equalsIgnoreCase(portName))
@@ -344,7 +344,9 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
                                 "The node has no radio port of that name; mesh radio lists them, and mesh up --radio adds one."));
         Transmitter transmitter = port.transmitter.orElseThrow(() -> CallFailure.conflict(
                 ErrorCodes.ONLY_LISTENS,
-                "Port " + port.name + " only listens; a modem transmits with mesh up --region REGION --transmit."));
+                "Port " + port.name
+                        + " only listens; to transmit through a modem, start the node with mesh up --region REGION"
+                        + " --transmit."));
         Carousel carousel = carousel(what, transmitter.modem().frameBytes());
         synchronized (this) {
             long nowMillis = now().steadyMillis();
@@ -352,8 +354,8 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
             if (!transmitter.broadcast(broadcast)) {
                 throw CallFailure.conflict(
                         ErrorCodes.TOO_MANY_BROADCASTS,
-                        "Port " + port.name + " sends " + Transmitter.MAX_BROADCASTS
-                                + " things already; end one with mesh broadcast --stop.");
+                        "Port " + port.name + " is already sending " + Transmitter.MAX_BROADCASTS
+                                + " broadcasts; end one with mesh broadcast --stop.");
             }
             return RadioView.toBroadcast(port.name, transmitter, broadcast, nowMillis);
         }
@@ -402,19 +404,20 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
                 airtimeWaitMillis > 0,
                 Finding.info(
                         "GATEWAY-RADIO-AIRTIME",
-                        "The hour's airtime is used up; the radio speaks again in "
+                        "The hour's airtime is used up; the radio can transmit again in "
                                 + Math.ceilDiv(airtimeWaitMillis, 60_000) + " min.",
-                        "Nothing; it listens meanwhile."));
+                        "No action is needed. The radio keeps listening in the meantime."));
         long aheadMinutes = clockAheadMillis.orElse(0) / 60_000;
         long minutes = Math.abs(aheadMinutes);
         findings.when(
                 aheadMinutes != 0,
                 Finding.warning(
                         "GATEWAY-RADIO-CLOCK",
-                        "By the stations that it hears, this node's clock is "
+                        "Compared with the stations that it hears, this node's clock is "
                                 + (minutes > 2_880 ? minutes / 1_440 + " days " : minutes + " minutes ")
                                 + (aheadMinutes > 0 ? "behind." : "ahead."),
-                        "Set the machine's clock; the node takes no time from the air. Capsules arrive meanwhile, records do not."));
+                        "Correct this machine's clock, because the node never sets it from radio signals. Until"
+                                + " then, it can receive capsules but not node records."));
     }
 
     @Override

@@ -17,7 +17,8 @@ record SerialDevice(SerialPort line) implements Device {
             throw new IOException("there is no such device");
         }
         if (name.startsWith("/") && !Files.isWritable(Path.of(name))) {
-            throw new IOException("this user may not use the device; on Debian, the group dialout may");
+            throw new IOException(
+                    "this user lacks permission to use the device; on Debian, add the user to the group dialout");
         }
         try {
             SerialLibrary.load();
@@ -28,8 +29,8 @@ record SerialDevice(SerialPort line) implements Device {
                     2 * WAIT_MILLIS,
                     WRITE_MILLIS);
             if (!line.openPort()) {
-                throw new IOException(
-                        "it is no serial line, or another program has it (error " + line.getLastErrorCode() + ")");
+                throw new IOException("it is not a serial port, or another program is using it (error "
+                        + line.getLastErrorCode() + ")");
             }
             return new SerialDevice(line);
         } catch (SerialPortInvalidPortException | LinkageError e) {
@@ -42,7 +43,7 @@ record SerialDevice(SerialPort line) implements Device {
         byte[] buffer = new byte[1_024];
         int count = line.readBytes(buffer, buffer.length);
         if (count < 0 || (count == 0 && line.bytesAvailable() < 0)) {
-            throw new IOException("the device has gone");
+            throw new IOException("the device has been disconnected");
         }
         return Arrays.copyOf(buffer, count);
     }
@@ -50,7 +51,7 @@ record SerialDevice(SerialPort line) implements Device {
     @Override
     public void write(byte[] bytes) throws IOException {
         if (line.writeBytes(bytes, bytes.length) != bytes.length) {
-            throw new IOException("the device takes no bytes");
+            throw new IOException("the device does not accept data");
         }
     }
 

@@ -59,7 +59,7 @@ final class SerialLibrary {
 
     private static String cannotLoad(Path parent) {
         return "the library for serial lines cannot be loaded from " + parent
-                + "; let -Dmesh.native-dir name a folder that allows writing and execution";
+                + "; set -Dmesh.native-dir to a folder that allows writing and execution";
     }
 
     /** The builds in the jar that may fit a platform. */

@@ -71,7 +71,7 @@ public class AdminConfiguration {
                 properties.adminBeyondLoopback(),
                 Finding.warning(
                         "GATEWAY-ADMIN-BEYOND-LOOPBACK",
-                        "The admin API listens beyond this machine, without TLS of its own.",
+                        "The admin API can be reached from other machines, and it does not use TLS.",
                         "Let only a trusted network reach it. In a container, publish its port on 127.0.0.1 alone, as docker-compose.yml does; elsewhere set mesh.gateway.admin-address to 127.0.0.1."));
     }
 }

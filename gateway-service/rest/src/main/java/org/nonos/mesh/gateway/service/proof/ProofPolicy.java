@@ -25,7 +25,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 /** Judges a capsule's proof by this node's table of zkVM releases and by the names that somebody trusts. */
 public final class ProofPolicy {
 
-    private static final String OTHER_BYTES = "the proof is about other bytes than the capsule's";
+    private static final String OTHER_BYTES = "the proof is about other bytes than this capsule's content";
 
     private final ProofRequirement forRunning;
     private final ZkvmReleases releases;
@@ -73,7 +73,7 @@ public final class ProofPolicy {
 
     /** @throws CallFailure unless the held capsule meets the requirement that this node has for everything that it runs */
     public void checkRunnable(CapsuleView capsule) {
-        check(capsule, forRunning, "This node runs only what meets mesh.gateway.required-proofs: ");
+        check(capsule, forRunning, "This node runs only capsules that meet mesh.gateway.required-proofs: ");
     }
 
     /** A capsule that is not held may pass before its binding is checked, because the state layer releases no byte until then. */

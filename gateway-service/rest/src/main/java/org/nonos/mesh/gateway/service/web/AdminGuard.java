@@ -98,8 +98,8 @@ public final class AdminGuard implements WebFilter, Ordered {
             return new CallFailure(
                     CallFailure.Kind.FORBIDDEN,
                     ErrorCodes.UNKNOWN_HOST,
-                    "This node does not answer to that host name; use 127.0.0.1, or list the name in"
-                            + " mesh.gateway.admin-hosts.");
+                    "This node does not accept requests for that host name; use 127.0.0.1, or list the name"
+                            + " in mesh.gateway.admin-hosts.");
         }
         if (!needsToken(path)) {
             return null;
@@ -121,13 +121,14 @@ public final class AdminGuard implements WebFilter, Ordered {
             return new CallFailure(
                     CallFailure.Kind.FORBIDDEN,
                     ErrorCodes.READ_ONLY_TOKEN,
-                    "This token may only look; a change takes the one in admin-token.");
+                    "This token is read-only. To make changes, use the token in the file admin-token.");
         }
         return bearer == null && isForeign(request)
                 ? new CallFailure(
                         CallFailure.Kind.FORBIDDEN,
                         ErrorCodes.OTHER_ORIGIN,
-                        "Another web site may not change this node.")
+                        "Requests from other web sites may not change this node. Use the node's own page or the"
+                                + " mesh command.")
                 : null;
     }
 
@@ -141,7 +142,8 @@ public final class AdminGuard implements WebFilter, Ordered {
         return new CallFailure(
                 CallFailure.Kind.UNAUTHENTICATED,
                 ErrorCodes.TOKEN_MISSING_OR_WRONG,
-                "Show the token of the file admin-token in the node's data folder: Authorization: Bearer TOKEN.");
+                "This request needs a valid token. Send the content of gateway/admin-token in the node's"
+                        + " data folder as the header Authorization: Bearer TOKEN.");
     }
 
     /** A read with {@code fetch} builds circuits and may pay fares. */

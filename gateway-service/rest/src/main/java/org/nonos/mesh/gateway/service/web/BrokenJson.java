@@ -37,15 +37,15 @@ final class BrokenJson {
             return "a field is given twice";
         }
         if (said.startsWith("Illegal unquoted")) {
-            return "line breaks and tabs inside a text are written \\n and \\t";
+            return "line breaks and tabs inside a string must be written \\n and \\t";
         }
         if (said.contains("escape")) {
-            return "a backslash inside a text is written \\\\";
+            return "a backslash inside a string must be written \\\\";
         }
         char found = at < text.length() ? text.charAt(at) : ' ';
         String before = text.substring(0, at).stripTrailing();
         if ((found == '}' || found == ']') && before.endsWith(",")) {
-            return "the comma before " + found + " is one too many";
+            return "the comma before " + found + " must be removed";
         }
         if (said.contains("expecting comma")) {
             return "a comma is missing before " + found;
@@ -54,10 +54,10 @@ final class BrokenJson {
             return "a colon is missing before " + found;
         }
         if (said.startsWith("Unexpected close marker")) {
-            return found + " closes what was not opened so";
+            return found + " has no matching opening bracket";
         }
         return said.contains("property name")
                 ? "the name of a field in double quotes is expected"
-                : "a value is expected; a text stands in double quotes";
+                : "a value is expected; strings must be in double quotes";
     }
 }

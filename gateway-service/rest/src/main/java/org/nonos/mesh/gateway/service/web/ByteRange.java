@@ -35,7 +35,7 @@ public record ByteRange(long offset, long length) {
             throw new CallFailure(
                     CallFailure.Kind.OUT_OF_RANGE,
                     ErrorCodes.BAD_RANGE,
-                    "The range lies beyond the end: there are " + totalBytes + " bytes.");
+                    "The requested range starts beyond the end of the content, which has " + totalBytes + " bytes.");
         }
         response.setStatusCode(HttpStatus.PARTIAL_CONTENT);
         headers.set(HttpHeaders.CONTENT_RANGE, "bytes " + first + "-" + last + "/" + totalBytes);

@@ -36,11 +36,10 @@ public final class EndMarkerFilter implements WebFilter {
         Matcher fields = FIELDS.matcher(header);
         if (!fields.matches()
                 || Long.parseLong(fields.group(1)) + fields.group(3).length() > Long.parseLong(fields.group(2))) {
-            return Mono.error(
-                    CallFailure.badRequest(
-                            ErrorCodes.BAD_REQUEST,
-                            HEADER
-                                    + " takes the lengths of the content and of the whole body, and the 32 hexadecimal digits in which that ends."));
+            return Mono.error(CallFailure.badRequest(
+                    ErrorCodes.BAD_REQUEST,
+                    HEADER + " must contain the length of the content, the length of the whole body, and the 32"
+                            + " hexadecimal digits that end the body."));
         }
         // After a body that fell short, Firefox would send its next request in place of the missing bytes.
         exchange.getResponse().getHeaders().setConnection("close");

@@ -33,7 +33,7 @@ final class EndpointCalls extends RequestMappingHandlerAdapter {
             throw new CallFailure(
                     CallFailure.Kind.FORBIDDEN,
                     ErrorCodes.READ_ONLY_TOKEN,
-                    "This answer holds secrets; it takes the token in admin-token.");
+                    "The response contains secrets, so this request needs the token in the file admin-token.");
         }
         ServerHttpRequest request = exchange.getRequest();
         EndpointSignature endpoint = EndpointSignature.of(method);
@@ -57,7 +57,7 @@ final class EndpointCalls extends RequestMappingHandlerAdapter {
                     ErrorCodes.BAD_REQUEST,
                     endpoint.parameters().isEmpty()
                             ? "This request takes no body."
-                            : "This request takes no body, but parameters: ?"
+                            : "This request takes no body. Use query parameters instead: ?"
                                     + String.join("=…&", endpoint.parameters()) + "=…");
         }
     }

@@ -58,7 +58,8 @@ record EndpointSignature(List<String> parameters, List<String> lists, boolean re
             }
             if (value.indexOf('\uFFFD') >= 0) {
                 throw CallFailure.badRequest(
-                        ErrorCodes.BAD_REQUEST, name + " is not UTF-8, perhaps of a Windows code page.");
+                        ErrorCodes.BAD_REQUEST,
+                        name + " is not UTF-8. It may be in a Windows code page; encode it as UTF-8.");
             }
         }
     }

@@ -69,7 +69,7 @@ public final class JsonBodies implements HttpMessageReader<Object> {
 
     /** Empty when there is no body. */
     static Mono<byte[]> bytes(ReactiveHttpInputMessage message) {
-        return bytes(message, MAX_BYTES, "A request's JSON has at most 256 KiB.");
+        return bytes(message, MAX_BYTES, "The JSON of a request may be at most 256 KiB.");
     }
 
     /** Likewise, of any body. */
@@ -120,8 +120,10 @@ public final class JsonBodies implements HttpMessageReader<Object> {
                     .filter(component -> component.getName().equals(name))
                     .findFirst()
                     .map(JsonBodies::mistyped)
-                    .orElseGet(() -> CallFailure.badRequest(
-                            ErrorCodes.BAD_REQUEST, "The JSON of this request has another shape."));
+                    .orElseGet(
+                            () -> CallFailure.badRequest(
+                                    ErrorCodes.BAD_REQUEST,
+                                    "The JSON of this request does not have the expected structure. GET /v3/api-docs describes it."));
         }
     }
 

@@ -34,7 +34,7 @@ public class LoginController {
             throw new CallFailure(
                     CallFailure.Kind.UNAUTHENTICATED,
                     ErrorCodes.TOKEN_MISSING_OR_WRONG,
-                    "That is not this node's admin token.");
+                    "That is not this node's admin token. Run mesh page to get an address that signs you in.");
         }
         // No path, and a relative location: behind a proxy the page may be in a sub-path.
         ResponseCookie cookie = ResponseCookie.from(AdminGuard.cookieName(request), plain)

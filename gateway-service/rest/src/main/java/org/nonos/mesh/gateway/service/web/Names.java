@@ -29,8 +29,8 @@ final class Names {
                 + switch (type.getSimpleName()) {
                     case "int", "Integer", "long", "Long" -> "a whole number.";
                     case "boolean", "Boolean" -> "true or false.";
-                    case "List" -> "a list of texts: [\"…\"].";
-                    default -> "a text.";
+                    case "List" -> "a list of strings: [\"…\"].";
+                    default -> "a string.";
                 };
     }
 

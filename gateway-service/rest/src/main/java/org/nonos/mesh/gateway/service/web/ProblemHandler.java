@@ -97,12 +97,12 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
             case MethodNotAllowedException method ->
                 "This path takes " + words(method.getSupportedMethods()) + ", not " + method.getHttpMethod() + ".";
             case NotAcceptableStatusException accept ->
-                "This path does not answer in the type that the header Accept names; leave the header out.";
+                "This path cannot respond with the media type in the Accept header; leave the header out.";
             case MissingRequestValueException missing ->
                 "This request needs " + missing.getName() + ": ?" + missing.getName() + "=…";
             case UnsupportedMediaTypeStatusException media
             when !media.getSupportedMediaTypes().isEmpty() ->
-                "The body of this request is sent with the header Content-Type: "
+                "The body of this request must be sent with the header Content-Type: "
                         + media.getSupportedMediaTypes().getFirst() + ".";
             case ServerWebInputException input -> mistyped(input);
             default -> web.getReason();

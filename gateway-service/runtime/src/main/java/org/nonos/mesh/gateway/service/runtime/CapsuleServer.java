@@ -68,7 +68,8 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
         SandboxMessage.Opened opened = sites.describe(id);
         if (opened.kind() == CapsuleKind.PROGRAM) {
             throw SandboxPool.notRunnable(
-                    "it is a program, for mesh capsule run; one that answers requests says \"as\": \"web\" in capsule.json");
+                    "it is a command-line program, so use mesh capsule run; a capsule that answers requests"
+                            + " needs \"as\": \"web\" in capsule.json");
         }
         Permissions.require(opened, allowed);
         return opened;
@@ -76,7 +77,7 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
 
     private static String explain(CallFailure failure, CapsuleLog log) {
         if (failure.kind() == CallFailure.Kind.NOT_FOUND) {
-            return "This site has no such page; check the path, where capitals matter.";
+            return "This site has no such page; check the path, which is case-sensitive.";
         }
         log.add(("mesh: " + failure.getMessage() + "\n").getBytes(UTF_8));
         return "The site could not answer this request; its host's log says why.";

@@ -72,11 +72,11 @@ public final class CapsuleSites {
 
     /** For a browser on this machine. */
     public Site view(Bytes32 id) {
-        return find(id).orElseThrow(
-                        () -> new CallFailure(
-                                CallFailure.Kind.UNPROCESSABLE,
-                                ErrorCodes.NOT_RUNNABLE,
-                                "This capsule is no site. mesh get saves it; if it holds a program, mesh capsule run or start begins that."));
+        return find(id).orElseThrow(() -> new CallFailure(
+                CallFailure.Kind.UNPROCESSABLE,
+                ErrorCodes.NOT_RUNNABLE,
+                "This capsule is not a site. Save it with mesh get or, if it contains a program, use"
+                        + " mesh capsule run or mesh capsule start."));
     }
 
     /** Empty for a capsule of another kind. */
@@ -103,7 +103,7 @@ public final class CapsuleSites {
             throw CallFailure.conflict(
                     ErrorCodes.CAPSULE_NOT_HELD,
                     "This capsule has " + DiskRoom.text(known.getLength())
-                            + ", which is not fetched unasked; run mesh open " + id.hex());
+                            + ", which is too large to fetch automatically; run mesh open " + id.hex());
         }
         return capsules.hold(id, Long.MAX_VALUE).getLength();
     }

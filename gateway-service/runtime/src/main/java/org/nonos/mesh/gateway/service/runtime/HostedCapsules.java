@@ -131,7 +131,9 @@ public final class HostedCapsules implements AutoCloseable {
                     ErrorCodes.TOO_MANY_SERVICES, "This node serves " + MOST + " capsules already; stop one.");
         }
         if (next.atNode() && exposed.isTaken(PORT, next.serviceId())) {
-            throw CallFailure.badRequest(ErrorCodes.PORT_IN_USE, "Port 80 of this node's address is taken already.");
+            throw CallFailure.badRequest(
+                    ErrorCodes.PORT_IN_USE,
+                    "Port 80 of this node's address is taken already. Stop the other service, or leave out --public.");
         }
         capsules.pin(next.capsule(), true);
         keep(next.serviceId(), Stream.of(next));

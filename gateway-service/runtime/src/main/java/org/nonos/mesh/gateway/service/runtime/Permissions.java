@@ -22,8 +22,9 @@ final class Permissions {
             String asks = String.join(",", capsule.asks());
             throw CallFailure.conflict(
                     ErrorCodes.NEEDS_PERMISSION,
-                    "The capsule asks for: " + asks + ". It gets no receipt then. Agree with --allow " + asks
-                            + " (?allow=" + asks + ").");
+                    "The capsule asks for: " + asks
+                            + ". A run with that access cannot get a receipt. To allow it, add --allow " + asks
+                            + " (in the REST API, ?allow=" + asks + ").");
         }
     }
 

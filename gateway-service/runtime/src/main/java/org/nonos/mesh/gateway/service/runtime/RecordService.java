@@ -124,15 +124,18 @@ public final class RecordService implements ReceiptCheck {
                 .receipt(ReceiptRequest.newBuilder().setReceiptId(receiptId).build());
         Bytes32 id = CapsuleClient.id(receipt.getCapsuleId());
         if (!receipt.getKind().equals(EXECUTED)) {
-            return cannotTell(id, "The receipt says " + receipt.getKind() + ", not executed.");
+            return cannotTell(
+                    id,
+                    "The receipt is of the kind " + receipt.getKind()
+                            + ", and only receipts of the kind executed can be checked.");
         }
         try {
             return record(id)
                     .map(record -> compare(id, record))
-                    .orElseGet(
-                            () -> cannotTell(
-                                    id,
-                                    "The receipt names no run record that this release reads; those of earlier releases name a capsule alone."));
+                    .orElseGet(() -> cannotTell(
+                            id,
+                            "The receipt does not name a run record that this release can read. Receipts from"
+                                    + " earlier releases name only a capsule."));
         } catch (CallFailure | StatusRuntimeException e) {
             return cannotTell(id, CallFailure.of(e).detail());
         }
@@ -155,14 +158,17 @@ public final class RecordService implements ReceiptCheck {
         ProgramRun run = runs.repeat(
                 record.program(), new SandboxMessage.Run(record.invocation(), input, Engine.QUICKEST, files));
         if (unfit(run).isPresent()) {
-            return cannotTell(id, "The run here does not count: " + unfit(run).get() + ".");
+            return cannotTell(
+                    id,
+                    "The run on this node cannot be used for the comparison: "
+                            + unfit(run).get() + ".");
         }
         RunDigest own = run.ended().orElseThrow().digest();
         if (own.equals(record.digest())) {
             ranHere.add(id);
             return new RerunJson(
                     "same",
-                    "Program " + record.program().hex() + " came to the recorded output, exit code " + own.exitCode()
+                    "Program " + record.program().hex() + " reproduced the recorded output, exit code " + own.exitCode()
                             + " and memory in " + own.steps() + " steps.",
                     id.hex());
         }
@@ -170,13 +176,14 @@ public final class RecordService implements ReceiptCheck {
         ProgramRun second =
                 runs.repeat(record.program(), new SandboxMessage.Run(record.invocation(), input, other, files));
         String opinion = unfit(second)
-                .map(why -> "There is no second opinion: " + why + ".")
+                .map(why -> "The interpreter could not double-check the result: " + why + ".")
                 .orElseGet(() -> second.ended().orElseThrow().digest().equals(own)
                         ? "The interpreter agrees with the compiled run here."
                         : "The interpreter disagrees with the compiled run here, so this node's engine is at fault.");
         return new RerunJson(
                 "differs",
-                "Not as recorded: " + String.join(", ", own.differences(record.digest())) + ". " + opinion,
+                "These results differ from the record: " + String.join(", ", own.differences(record.digest())) + ". "
+                        + opinion,
                 id.hex());
     }
 
@@ -186,7 +193,7 @@ public final class RecordService implements ReceiptCheck {
         }
         return RunFiles.decode(capsules.read(record.filesCapsule(), maxBytes))
                 .asOptional()
-                .orElseThrow(() -> SandboxPool.notRunnable("what the record names as input files is no list of files"));
+                .orElseThrow(() -> SandboxPool.notRunnable("the record's input files are not a valid list of files"));
     }
 
     private static RerunJson cannotTell(Bytes32 id, String why) {

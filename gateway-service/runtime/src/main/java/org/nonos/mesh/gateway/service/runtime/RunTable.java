@@ -74,10 +74,10 @@ public final class RunTable {
     private synchronized ProgramRun begin(
             Bytes32 program, SandboxMessage.Opened opened, SandboxMessage.Run asked, Duration patience) {
         if (opened.kind() != CapsuleKind.PROGRAM) {
-            throw SandboxPool.notRunnable("it is for browsers; mesh capsule start serves it");
+            throw SandboxPool.notRunnable("it is made for browsers, so serve it with mesh capsule start");
         }
         if (running().size() >= MOST_AT_ONCE) {
-            throw CallFailure.busy(MOST_AT_ONCE + " programs run already; try again.");
+            throw CallFailure.busy(MOST_AT_ONCE + " programs are already running; try again when one has finished.");
         }
         forgetOldest();
         CompletableFuture<SandboxMessage> result = new CompletableFuture<>();
@@ -115,15 +115,15 @@ public final class RunTable {
         return all().stream()
                 .filter(run -> run.id().equals(Params.word(id)))
                 .findFirst()
-                .orElseThrow(
-                        () -> CallFailure.notFound(ErrorCodes.NO_SUCH_RUN, "This node remembers no run of that id."));
+                .orElseThrow(() -> CallFailure.notFound(
+                        ErrorCodes.NO_SUCH_RUN, "This node has no run with that id. It remembers only recent runs."));
     }
 
     /** @throws CallFailure where there is none, or it is still running */
     public ProgramRun findFinished(String id) {
         ProgramRun run = find(id);
         if (!run.result().isDone()) {
-            throw CallFailure.conflict(ErrorCodes.CONFLICT, "The run has not ended.");
+            throw CallFailure.conflict(ErrorCodes.CONFLICT, "The run has not ended. Wait for it, and try again.");
         }
         return run;
     }

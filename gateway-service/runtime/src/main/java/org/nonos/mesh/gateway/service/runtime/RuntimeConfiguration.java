@@ -46,7 +46,7 @@ public class RuntimeConfiguration {
                 : Optional.of(new CheckJson(
                         "system",
                         "There is no seccomp filter for this system, and so no V8: only small programs run, and only the WebAssembly engine confines them.",
-                        "Run capsules of strangers on Linux on x86-64."));
+                        "Run untrusted capsules only on Linux on x86-64."));
     }
 
     @Bean

@@ -33,11 +33,13 @@ public final class SandboxPool implements AutoCloseable {
     private static final Finding UNAVAILABLE = Finding.warning(
             "GATEWAY-RUNTIME-UNAVAILABLE",
             "No process could be started to run a capsule in.",
-            "In containers, see whether the one called runtime is up; elsewhere, see the log.");
+            "If you use containers, check that the runtime container is running. Otherwise, check"
+                    + " the node's log.");
     private static final Finding UNCONFINED = Finding.info(
             "GATEWAY-RUNTIME-UNCONFINED",
-            "On this system only the WebAssembly engine stands between a capsule and what its process may read.",
-            "Run capsules of strangers on Linux on x86-64, or in containers.");
+            "On this system, only the WebAssembly engine prevents a capsule from reading the files"
+                    + " that its process can read.",
+            "Run untrusted capsules only on Linux on x86-64, or in containers.");
 
     private record Ready(Sandbox sandbox, SandboxMessage.Opened opened) {}
 
@@ -111,7 +113,7 @@ public final class SandboxPool implements AutoCloseable {
         slots.values().removeIf(Slot::isOver);
         if (!slots.containsKey(id) && slots.size() >= MOST) {
             kill(idle().min(Comparator.comparingLong(it -> it.getValue().usedAtNanos))
-                    .orElseThrow(() -> CallFailure.busy(MOST + " capsules are at work already; try again."))
+                    .orElseThrow(() -> CallFailure.busy(MOST + " capsules are already running; try again later."))
                     .getKey());
         }
         Slot slot = slots.computeIfAbsent(id, _ -> new Slot(progress -> capsules.leased(id, () -> open(id, progress))));
@@ -149,7 +151,7 @@ public final class SandboxPool implements AutoCloseable {
         return switch (answer) {
             case SandboxMessage.Ended ended -> ended.trap();
             case SandboxMessage.Failed(String reason) when !reason.isEmpty() -> reason;
-            default -> "its process answered something else";
+            default -> "its process gave an unexpected answer";
         };
     }
 
@@ -159,7 +161,8 @@ public final class SandboxPool implements AutoCloseable {
             findings.clear(UNAVAILABLE.code());
             return pipe;
         } catch (IOException e) {
-            LoggerFactory.getLogger(SandboxPool.class).warn("no runner starts: {}", e.getMessage());
+            LoggerFactory.getLogger(SandboxPool.class)
+                    .warn("no process could be started to run capsules: {}", e.getMessage());
             findings.raise(UNAVAILABLE);
             throw CallFailure.away(UNAVAILABLE.sentence() + " " + UNAVAILABLE.remedy());
         }

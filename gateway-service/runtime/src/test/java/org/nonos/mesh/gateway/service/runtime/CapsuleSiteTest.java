@@ -73,7 +73,7 @@ class CapsuleSiteTest {
     void whatIsWrongIsNamed() throws IOException {
         byte[] two = zip(Map.of("index.html", "1", "indey.html", "2"));
         Map.of(
-                        "index.html is there twice",
+                        "index.html appears twice",
                         new String(two, ISO_8859_1).replace("indey", "index").getBytes(ISO_8859_1),
                         "damaged",
                         Arrays.copyOf(two, two.length - 30),

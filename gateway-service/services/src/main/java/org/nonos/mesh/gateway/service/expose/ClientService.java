@@ -59,9 +59,9 @@ final class ClientService implements EffectHandler<ClientEffect>, AutoCloseable 
         } catch (ExecutionException e) {
             throw switch (e.getCause()) {
                 case StreamFailure failure -> failure;
-                case TimeoutException ignored -> new StreamFailure(EndReason.TIMEOUT, "no answer in time");
+                case TimeoutException ignored -> new StreamFailure(EndReason.TIMEOUT, "no answer arrived in time");
                 case LayerLoop.BusyException ignored ->
-                    new StreamFailure(EndReason.RESOURCE_LIMIT, "this node has too much to do");
+                    new StreamFailure(EndReason.RESOURCE_LIMIT, "this node is overloaded");
                 case null, default -> throw new IllegalStateException("a connection to an onion service failed", e);
             };
         }

@@ -24,8 +24,9 @@ public record CoreRunner(Refusals refusals, Findings findings, LongSupplier cloc
 
     private static final Finding OVERLOADED = Finding.warning(
             "GATEWAY-OVERLOADED",
-            "Requests for onion services came faster than the gateway could take them, and some were refused.",
-            "If it lasts, give the node more processor time or lower mesh.gateway.service-limits.");
+            "Requests for onion services arrived faster than the gateway could process them, and"
+                    + " some were refused.",
+            "If this continues, give the node more processor time or lower mesh.gateway.service-limits.");
 
     /** @param tick told to the core a few times a second */
     <I, E> LayerLoop<I, E> start(LayerCore<I, E> core, EffectHandler<E> handler, I tick) {

@@ -65,7 +65,7 @@ final class CoreStream {
             throw new CompletionException(e);
         } catch (RuntimeException e) {
             LOG.error("a stream of an onion service failed", e);
-            fail(new StreamFailure(EndReason.FAILED, "this node failed on the stream"));
+            fail(new StreamFailure(EndReason.FAILED, "this node had an internal error on the stream"));
             throw e;
         }
     }
@@ -73,7 +73,7 @@ final class CoreStream {
     private void opened(Opener opener) throws StreamFailure {
         synchronized (this) {
             if (over) {
-                throw new StreamFailure(EndReason.FAILED, "given up before it was opened");
+                throw new StreamFailure(EndReason.FAILED, "the stream was cancelled before it was opened");
             }
             opening = Thread.currentThread();
         }

@@ -73,10 +73,16 @@ public final class ExposeHandler implements StreamServices {
     public synchronized Decoded<View> add(boolean atNode, int port, int targetPort, List<Bytes32> clients) {
         List<ExposedService> known = served();
         if (known.size() >= limits.maxServices()) {
-            return Decoded.refused("too-many-services", "This node exposes as many services as it may.");
+            return Decoded.refused(
+                    "too-many-services",
+                    "This node has reached its limit of exposed services. Remove one with mesh expose --remove.");
         }
         if (atNode && known.stream().anyMatch(other -> other.atNode() && other.port() == port)) {
-            return Decoded.refused("port-in-use", "Port " + port + " of this node's address is taken already.");
+            return Decoded.refused(
+                    "port-in-use",
+                    "Port " + port
+                            + " of this node's address is taken already. Remove the other service, or choose another"
+                            + " port with --as.");
         }
         byte[] id = new byte[ID_BYTES];
         random.nextBytes(id);
@@ -94,7 +100,9 @@ public final class ExposeHandler implements StreamServices {
                 .filter(service -> service.id().equals(id))
                 .findFirst()
                 .map(old -> ExposedService.of(id, old.atNode(), old.port(), old.targetPort(), clients))
-                .orElse(Decoded.refused("no-such-service", "This node exposes no service of that id."))
+                .orElse(Decoded.refused(
+                        "no-such-service",
+                        "This node exposes no service with that id. Run mesh expose to list the services."))
                 .then(service -> {
                     store.add(service);
                     hidden.remove(id);

@@ -52,7 +52,9 @@ final class ExposedServiceStore {
     private void read(JsonNode entry) {
         List<Bytes32> clients = new ArrayList<>();
         for (JsonNode client : entry.path("clients")) {
-            clients.add(Bytes32.parseHex(client.asString("")).asOptional().orElseThrow(() -> damaged("a client key")));
+            clients.add(Bytes32.parseHex(client.asString(""))
+                    .asOptional()
+                    .orElseThrow(() -> damaged("a client key is damaged")));
         }
         Decoded<ExposedService> service = ExposedService.of(
                 entry.path("id").asString(""),

@@ -39,7 +39,7 @@ final class LoopStream implements ByteStream {
         synchronized (lock) {
             while (arrived.isEmpty()) {
                 if (broken) {
-                    throw new StreamFailure(EndReason.FAILED, "the stream was broken off");
+                    throw new StreamFailure(EndReason.FAILED, "the stream was aborted");
                 }
                 if (ended) {
                     return new byte[0];
@@ -61,7 +61,7 @@ final class LoopStream implements ByteStream {
                 await(Long.MAX_VALUE);
             }
             if (to == null || broken) {
-                throw new StreamFailure(EndReason.FAILED, "the stream was broken off");
+                throw new StreamFailure(EndReason.FAILED, "the stream was aborted");
             }
             if (length > 0) {
                 to.arrived.add(Arrays.copyOfRange(bytes, offset, offset + length));
@@ -102,7 +102,7 @@ final class LoopStream implements ByteStream {
                     ? 0
                     : TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
             if (deadlineNanos != Long.MAX_VALUE && left <= 0) {
-                throw new StreamFailure(EndReason.TIMEOUT, "no answer in time");
+                throw new StreamFailure(EndReason.TIMEOUT, "no answer arrived in time");
             }
             lock.wait(left);
         } catch (InterruptedException e) {

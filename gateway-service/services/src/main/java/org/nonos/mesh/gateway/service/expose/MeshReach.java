@@ -52,7 +52,7 @@ public final class MeshReach implements SocksServer.Reach {
         if (ServiceAddress.parse(host) instanceof Decoded.Ok<ServiceAddress>(ServiceAddress address)) {
             return streams.open(new ToHidden(address, port, isolation), deadlineNanos);
         }
-        throw new StreamFailure(EndReason.FAILED, "the name is no onion address of this mesh");
+        throw new StreamFailure(EndReason.FAILED, "the name is not an onion address of this mesh");
     }
 
     /** Legs are circuits whose last hop is the node. */

@@ -88,7 +88,7 @@ final class RendezvousPool {
         try {
             return entry.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            throw new StreamFailure(EndReason.TIMEOUT, "no answer in time");
+            throw new StreamFailure(EndReason.TIMEOUT, "no answer arrived in time");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StreamFailure(EndReason.FAILED, "this node is stopping");

@@ -41,7 +41,7 @@ final class SealedStream implements ByteStream {
         byte[] sealed = records.frame(SealedRecords.MAX_TEXT_BYTES + SealedRecords.TAG_BYTES, deadlineNanos);
         if (!(in.open(sealed) instanceof Decoded.Ok<byte[]>(byte[] text))) {
             records.fail(EndReason.PROTOCOL);
-            throw new StreamFailure(EndReason.PROTOCOL, "what came was altered on its way");
+            throw new StreamFailure(EndReason.PROTOCOL, "the data was altered in transit");
         }
         ended = text.length == 0;
         return text;

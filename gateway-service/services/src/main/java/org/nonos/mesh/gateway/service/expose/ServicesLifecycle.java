@@ -58,21 +58,23 @@ final class ServicesLifecycle implements SmartLifecycle {
                         "GATEWAY-SOCKS-OUTSIDE",
                         "A program asked the SOCKS proxy for a name outside the mesh or for a bare IP address within the"
                                 + " last ten minutes, and was refused.",
-                        "Let only names that end in .mesh go through the proxy, and let the proxy look them up"
-                                + " (socks5h://). The log names what was asked for."));
+                        "Configure the program to send only names that end in .mesh through the proxy, and to"
+                                + " let the proxy resolve them (socks5h://). The node's log shows what was requested."));
         services.maintain();
         findings.when(
                 services.hasRefusedDescriptors(),
                 Finding.warning(
                         "GATEWAY-DESCRIPTORS-FULL",
-                        "This node has refused a descriptor for lack of room within the last hour, so new hidden services may be out of reach.",
+                        "The table of other nodes' hidden service records (descriptors) is full. This node has"
+                                + " refused one within the last hour, so new hidden services may be unreachable.",
                         "Raise mesh.gateway.service-limits.max-descriptors. During a flood, share through an invited mirror, which needs no descriptor."));
         findings.when(
                 services.needsIntroductionPoints(),
                 Finding.warning(
                         "GATEWAY-SERVICE-INTRODUCTIONS",
-                        "An exposed service has fewer than three introduction points, so it may be out of reach.",
-                        "Wait until this node knows more nodes, or see with mesh peers whether it has links."));
+                        "An exposed service has fewer than three introduction points (the relays through which"
+                                + " clients contact it), so it may be unreachable.",
+                        "Wait until this node knows more nodes. Run mesh peers to check that it is connected."));
     }
 
     private void listen() {
@@ -80,8 +82,9 @@ final class ServicesLifecycle implements SmartLifecycle {
                 "GATEWAY-SOCKS-UNAVAILABLE",
                 "The SOCKS port " + properties.socksPort() + " is taken, so no program reaches services in the mesh"
                         + " through this node.",
-                "End what holds it, and this node takes it within seconds; or set mesh.gateway.socks-port to a free port,"
-                        + " or mesh.gateway.socks-enabled to false.");
+                "Stop the program that uses the port, and this node will open it within seconds."
+                        + " Alternatively, set mesh.gateway.socks-port to a free port, or"
+                        + " mesh.gateway.socks-enabled to false.");
         try {
             socks.start();
             LOG.info("SOCKS5 for programs of this machine on {}", socks.address());

@@ -215,7 +215,7 @@ final class SharedRendezvous implements Multiplexer.Listener {
                     if (channel.isBroken()) {
                         throw new StreamFailure(
                                 channel.isDeclined() ? EndReason.RESOURCE_LIMIT : EndReason.FAILED,
-                                "the stream was broken off");
+                                "the stream was aborted");
                     }
                     if (deadlineNanos == Long.MAX_VALUE) {
                         changed.await();

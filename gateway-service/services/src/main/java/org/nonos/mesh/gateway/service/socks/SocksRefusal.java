@@ -5,9 +5,12 @@ enum SocksRefusal {
     TRUNCATED("socks-truncated", ""),
     TOO_LONG("socks-too-long", ""),
     NOT_SOCKS("socks-version", ""),
-    HTTP("socks-version", "a program takes this port for an HTTP proxy; give it socks5h://%1$s"),
-    TLS("socks-version", "a program takes this port for an HTTPS proxy; give it socks5h://%1$s"),
-    METHOD("socks-method", "a program wants to log in as this proxy cannot; it takes any user name, or none"),
+    HTTP("socks-version", "a program is using this port as an HTTP proxy; give it socks5h://%1$s"),
+    TLS("socks-version", "a program is using this port as an HTTPS proxy; give it socks5h://%1$s"),
+    METHOD(
+            "socks-method",
+            "a program wants to log in with a method that this proxy does not support; use any user"
+                    + " name, or none"),
     COMMAND("socks-command", "a program asks for more than a TCP connection, such as UDP; switch that off in it"),
     ADDRESS_TYPE("socks-address-type", ""),
     BARE_ADDRESS(
@@ -16,8 +19,8 @@ enum SocksRefusal {
                     + " socks5h://%1$s or the program's setting for DNS over the proxy"),
     OUTSIDE(
             "socks-host",
-            "a program asks for \"%2$s\", and no way leads out of the mesh; let only names that end in .mesh go to this"
-                    + " proxy"),
+            "a program asks for \"%2$s\", but this proxy cannot reach anything outside the mesh; let"
+                    + " only names that end in .mesh go to this proxy"),
     TLS_TO_NAME(
             "socks-unreachable",
             "a program begins TLS with a name of the mesh; use http://, or give it a SOCKS user name, as in socks5h://any:any@%1$s"),

@@ -42,7 +42,8 @@ public final class StrayRequests {
         if (told.size() < MAX_TOLD && told.add(advice)) {
             log.accept("SOCKS: " + advice);
             if (told.size() == MAX_TOLD) {
-                log.accept("SOCKS: what else programs ask for in vain is counted only, in mesh_gateway_refused_total");
+                log.accept(
+                        "SOCKS: further refused requests are not logged, but are counted in mesh_gateway_refused_total");
             }
         }
     }

@@ -32,7 +32,7 @@ class StrayRequestsTest {
             strays.refused(SocksRefusal.OUTSIDE, PROXY, "site-" + i + ".example");
         }
         assertThat(log).hasSize(StrayRequests.MAX_TOLD + 1);
-        assertThat(log.getLast()).contains("counted only");
+        assertThat(log.getLast()).contains("not logged, but are counted");
     }
 
     @Test

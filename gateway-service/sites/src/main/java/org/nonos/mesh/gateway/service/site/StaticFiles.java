@@ -65,7 +65,7 @@ public record StaticFiles(Site site, Exchange exchange) {
             Site.Entry page = file(NOT_FOUND)
                     .orElseThrow(() -> CallFailure.notFound(
                             ErrorCodes.NOT_FOUND,
-                            "This site has no such page; check the path, where capitals matter."));
+                            "This site has no such page; check the path, which is case-sensitive."));
             new FileResponse(site, page, exchange).sendWhole(HttpStatus.NOT_FOUND);
         }
     }

@@ -66,7 +66,7 @@ record AddressCheck(String url, int listenerPort, ReaderFiles files) {
             if (cause instanceof SSLException) {
                 return result(
                         "has no certificate that this machine trusts.",
-                        "See the proxy's log; to get one, it needs ports 80 and 443 open.");
+                        "Check the proxy's log. To get a certificate, it needs ports 80 and 443 to be open.");
             }
             if (cause instanceof UnresolvedAddressException) {
                 return result(

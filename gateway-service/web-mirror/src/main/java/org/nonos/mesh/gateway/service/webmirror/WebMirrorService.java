@@ -74,7 +74,7 @@ final class WebMirrorService implements SmartLifecycle, FindingSource, DoctorChe
                 Finding.warning(
                         "GATEWAY-WEB-BUDGET-SPENT",
                         "A ticket has used up its traffic for this month, so its links do not open in browsers.",
-                        "mesh mirror list shows which, and mesh mirror web GRANT SIZE allows more."));
+                        "Run mesh mirror list to find the ticket, and mesh mirror web GRANT SIZE to raise its limit."));
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class Autostart {
             String outcome = earlier.isPresent() ? "the service stays installed" : undo();
             throw new CtlFailure(ExitCode.of(e), e.getMessage() + "\n" + outcome);
         }
-        out.println("the node runs, and starts whenever you log in; mesh service remove ends that");
+        out.println("the node runs, and starts whenever you log in; to undo this, run mesh service remove");
     }
 
     private String undo() throws IOException, InterruptedException {
@@ -70,13 +70,15 @@ public final class Autostart {
             throw new CtlFailure(
                     ExitCode.CONFIG,
                     "the service is installed for the data folder "
-                            + earlier.get().data() + "; name that with --data, or run mesh service remove first");
+                            + earlier.get().data()
+                            + "; give that folder with --data, or run mesh service remove first");
         }
         if (earlier.filter(Installed::running).isEmpty() && FolderLock.of(data) == FolderLock.HELD) {
             String process =
                     FolderLock.holder(data).map(pid -> " (process " + pid + ")").orElse("");
             throw new CtlFailure(
-                    ExitCode.CONFIG, "a node already runs in " + data + process + "; end it, and run this again");
+                    ExitCode.CONFIG,
+                    "a node already runs in " + data + process + "; stop it, and run this command again");
         }
     }
 
@@ -117,7 +119,7 @@ public final class Autostart {
     public int status() throws IOException, InterruptedException {
         Optional<Installed> found = service.find();
         if (found.isEmpty()) {
-            out.println("no service is installed; mesh service install runs the node from login");
+            out.println("no service is installed; run mesh service install to start the node at each login");
             return ExitCode.NOT_FOUND;
         }
         Installed installed = found.get();

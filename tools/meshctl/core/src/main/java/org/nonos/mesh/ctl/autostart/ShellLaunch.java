@@ -20,7 +20,10 @@ public final class ShellLaunch {
     public static Launch of(Path data, Map<String, String> environment) {
         String launcher = environment.get("SOVEREIGN_MESH_LAUNCHER");
         if (launcher == null) {
-            throw new CtlFailure(ExitCode.CONFIG, "the service needs the mesh launcher; run this through it");
+            throw new CtlFailure(
+                    ExitCode.CONFIG,
+                    "the service needs the mesh launcher; run mesh service install instead of starting the"
+                            + " jar directly");
         }
         List<String> settings = environment.keySet().stream()
                 .filter(SETTING.asMatchPredicate())

@@ -19,6 +19,7 @@ final class NodeAddress {
             // Said below, in words.
         }
         throw new CtlFailure(
-                ExitCode.USAGE, "\"" + url + "\" is no address of a node; it looks like " + NodeClient.DEFAULT_URL);
+                ExitCode.USAGE,
+                "\"" + url + "\" is not a valid node address; use a URL like " + NodeClient.DEFAULT_URL);
     }
 }

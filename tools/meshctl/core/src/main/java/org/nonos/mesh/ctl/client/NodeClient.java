@@ -68,7 +68,9 @@ public final class NodeClient implements AutoCloseable {
         if (known == null) {
             throw new CtlFailure(
                     ExitCode.UNREACHABLE,
-                    "the node of " + data + " has not said yet where it answers; it is starting, or " + startHint());
+                    "the node of " + data
+                            + " has not recorded its address yet; wait if it is still starting, otherwise "
+                            + startHint());
         }
         return known;
     }
@@ -178,7 +180,7 @@ public final class NodeClient implements AutoCloseable {
                 }
                 if (attempt == 2) {
                     System.err.println("The node is busy; trying again for up to " + BUSY_TIMEOUT.toSeconds()
-                            + " s, or while it works");
+                            + " s, or for as long as it makes progress");
                 }
                 Polling.sleep(Math.min(late.retryAfter().toMillis(), BUSY_TIMEOUT.toMillis()));
             }
@@ -196,7 +198,8 @@ public final class NodeClient implements AutoCloseable {
                             .repeatable())
                     .json();
         } catch (IOException e) {
-            throw new CtlFailure(ExitCode.NOT_FOUND, "there is no readable file " + file);
+            throw new CtlFailure(
+                    ExitCode.NOT_FOUND, "there is no readable file " + file + "; check the path and its permissions");
         }
     }
 
@@ -237,8 +240,8 @@ public final class NodeClient implements AutoCloseable {
         if ((status == 401 || status == 403) && data != null && FolderLock.of(data) == FolderLock.FREE) {
             return new CtlFailure(
                     ExitCode.DENIED,
-                    "the node of " + data + " does not run, and another node or program answers at " + url()
-                            + " where it did; " + startHint());
+                    "the node of " + data + " is not running, and another node or program now answers at its address "
+                            + url() + "; " + startHint());
         }
         return status == 503 ? new LayerUnavailable(refused) : new NodeRefusal(refused);
     }

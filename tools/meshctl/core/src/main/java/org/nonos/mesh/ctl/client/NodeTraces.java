@@ -32,7 +32,7 @@ record NodeTraces(Path data, String token, @Nullable URI address) {
         } catch (NoSuchFileException e) {
             throw new CtlFailure(
                     ExitCode.CONFIG,
-                    "no node has run in " + data + " yet, it holds no admin token; start one with " + start(data)
+                    "no node has run in " + data + " yet, so it holds no admin token; start one with " + start(data)
                             + ", or name another folder with --data"
                             + (Files.exists(ENABLED_SYSTEM_UNIT)
                                     ? "; for this machine's system service, use sudo -u sovereign-mesh mesh"
@@ -40,11 +40,12 @@ record NodeTraces(Path data, String token, @Nullable URI address) {
         } catch (IOException e) {
             throw new CtlFailure(
                     ExitCode.CONFIG,
-                    "no readable admin token in " + file.getParent()
+                    "there is no readable admin token in " + file.getParent()
                             + "; run this as the user who runs the node, or name another folder with --data");
         }
         if (!token.chars().allMatch(c -> c > ' ' && c < 127)) {
-            throw new CtlFailure(ExitCode.DENIED, file + " holds no token; delete it, restart the node");
+            throw new CtlFailure(
+                    ExitCode.DENIED, file + " holds no token; delete it and restart the node to create a new one");
         }
         return token;
     }

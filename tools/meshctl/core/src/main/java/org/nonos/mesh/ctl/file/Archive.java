@@ -105,7 +105,8 @@ public final class Archive implements AutoCloseable {
                         || entry.getMethod() != ZipEntry.STORED
                         || done > Files.size(file)) {
                     throw new ZipException(
-                            "it was not packed by mesh: a file lies outside it, is a link or is compressed");
+                            "it was not packed by mesh: one of its entries points outside the archive, is a symbolic"
+                                    + " link or is compressed");
                 }
                 Path path = name.isEmpty() ? part : part.resolve(names.next(name));
                 makeFolders(part, entry.isDirectory() ? path : Objects.requireNonNull(path.getParent()));

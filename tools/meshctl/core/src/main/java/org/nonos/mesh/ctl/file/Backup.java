@@ -50,7 +50,10 @@ public final class Backup {
         }
         Path beside = file.toAbsolutePath().resolveSibling(".").toRealPath();
         if (beside.startsWith(data.toRealPath())) {
-            throw new CtlFailure(ExitCode.USAGE, "put the backup outside the data folder");
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "the backup cannot be written into the folder that it copies; put the backup outside the"
+                            + " data folder");
         }
         BackupSelection selection = new BackupSelection(data);
         Predicate<String> wanted = identityOnly ? selection::isIdentity : _ -> true;
@@ -85,7 +88,7 @@ public final class Backup {
             throw new CtlFailure(
                     ExitCode.FAILED,
                     "SQLite cannot be loaded from " + usual + " (" + e.getMessage()
-                            + "); that folder needs free space and must allow programs");
+                            + "); that folder needs free space and must allow programs to run");
         } finally {
             System.setProperty(SQLITE_FOLDER, usual);
         }
@@ -167,7 +170,8 @@ public final class Backup {
         } catch (IOException e) {
             throw new CtlFailure(
                     ExitCode.FAILED,
-                    file + " cannot be restored (" + e.getMessage() + "); is it a whole file of mesh backup?");
+                    file + " cannot be restored (" + e.getMessage()
+                            + "); check that it is a complete file written by mesh backup");
         }
     }
 }

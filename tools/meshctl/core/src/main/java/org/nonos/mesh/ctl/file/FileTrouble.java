@@ -37,9 +37,9 @@ public final class FileTrouble {
     private static String why(IOException e) {
         return switch (e) {
             case NoSuchFileException missing -> "there is no such file or folder";
-            case AccessDeniedException denied -> "this user may not";
-            case FileAlreadyExistsException there -> "it is there already";
-            case NotDirectoryException file -> "it is no folder";
+            case AccessDeniedException denied -> "permission is denied";
+            case FileAlreadyExistsException there -> "it already exists";
+            case NotDirectoryException file -> "it is not a folder";
             case DirectoryNotEmptyException full -> "it is a folder that is not empty";
             case FileSystemException other -> words(other.getReason());
             default -> words(e.getMessage());
@@ -52,13 +52,13 @@ public final class FileTrouble {
         return switch (said.toLowerCase(Locale.ROOT)) {
             case "" -> "the system gives no reason";
             case "is a directory" -> "it is a folder";
-            case "not a directory" -> "a part of its path is no folder";
-            case "permission denied", "operation not permitted" -> "this user may not";
+            case "not a directory" -> "a part of its path is not a folder";
+            case "permission denied", "operation not permitted" -> "permission is denied";
             case "no space left on device" -> "the disk is full";
-            case "disk quota exceeded" -> "this user's share of the disk is used up";
+            case "disk quota exceeded" -> "this user's disk quota is used up";
             case "read-only file system" -> "the file system is read-only";
-            case "file name too long" -> "the name is longer than the file system takes";
-            case "broken pipe" -> "its reader has gone";
+            case "file name too long" -> "the name is longer than the file system allows";
+            case "broken pipe" -> "the program that was reading it has exited";
             default -> said;
         };
     }

@@ -69,19 +69,19 @@ public final class QrSheet {
         if (pages > MAX_PAGES) {
             throw new CtlFailure(
                     ExitCode.FAILED,
-                    "that would be " + pages + " pages, and a sheet has " + MAX_PAGES
-                            + " at most; write a file for a memory card");
+                    "that would need " + pages + " pages, but the limit is " + MAX_PAGES
+                            + "; write a file for a memory card instead");
         }
         StringBuilder html = new StringBuilder(HEAD);
         for (int page = 0; page < pages; page++) {
-            html.append(
-                    "<section><p>Sovereign Mesh: %s. Page %d of %d. Scan it, then: <b>mesh receive PICTURE…</b> It takes the first code of a page, and %d of the %d others or a few more.</p>\n"
-                            .formatted(
-                                    title.replaceAll("\\W", ""),
-                                    page + 1,
-                                    pages,
-                                    symbols.getFirst().head().symbols(),
-                                    symbols.size()));
+            html.append(("<section><p>Sovereign Mesh: %s. Page %d of %d. Scan it, then run: <b>mesh receive"
+                            + " PICTURE…</b> You need the first code of a page, and %d of the %d others or a few more.</p>\n")
+                    .formatted(
+                            title.replaceAll("\\W", ""),
+                            page + 1,
+                            pages,
+                            symbols.getFirst().head().symbols(),
+                            symbols.size()));
             Stream.concat(
                             Stream.of(frames.getFirst()),
                             symbols.stream()

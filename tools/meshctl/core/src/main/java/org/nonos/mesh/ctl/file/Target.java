@@ -53,7 +53,8 @@ public final class Target {
         }
         if (!Files.isWritable(folder)) {
             throw new CtlFailure(
-                    ExitCode.FAILED, "cannot write " + path + ": this user may not write in the folder " + folder);
+                    ExitCode.FAILED,
+                    "cannot write " + path + ": you do not have permission to write in the folder " + folder);
         }
     }
 
@@ -134,7 +135,7 @@ public final class Target {
                 ? e
                 : new CtlFailure(
                         e.exitCode(),
-                        e.getMessage() + "; " + path + (Files.exists(path) ? " is as it was" : " was not written"));
+                        e.getMessage() + "; " + path + (Files.exists(path) ? " is unchanged" : " was not written"));
     }
 
     private void replace(InputStream download, LongConsumer progress) throws IOException {
@@ -185,7 +186,7 @@ public final class Target {
         public void write(byte[] bytes, int offset, int length) throws IOException {
             out.write(bytes, offset, length);
             if (out.checkError()) {
-                throw new IOException("its reader has gone, or its disk is full");
+                throw new IOException("the program that was reading it has exited, or the disk is full");
             }
         }
     }

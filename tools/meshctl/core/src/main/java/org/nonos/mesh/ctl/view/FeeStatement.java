@@ -97,7 +97,7 @@ public record FeeStatement(PrintStream out) {
                             case DRAFTED -> "; it goes out when the wallet program has made its request";
                             case OPEN ->
                                 incoming ? "; mesh fees pay " + id : "; once the money is here: mesh fees paid " + id;
-                            case PAYING, CHECKING -> "; mesh fees shows what comes of it";
+                            case PAYING, CHECKING -> "; run mesh fees to see the result";
                             case PAID, REFUSED, LAPSED, UNKNOWN -> "";
                         });
         if (state == BillJson.State.OPEN) {

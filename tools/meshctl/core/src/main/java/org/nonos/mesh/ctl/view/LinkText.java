@@ -13,7 +13,8 @@ import org.nonos.mesh.zone.ZoneLink;
 public final class LinkText {
 
     public static final String MIRROR_HINT =
-            "for a mirror, have a friend with a server run mesh mirror invite --quota 5G, then run mesh mirror use TICKET";
+            "to get a mirror, ask a friend with a server to run mesh mirror invite --quota 5G, then"
+                    + " run mesh mirror use TICKET";
 
     private LinkText() {}
 
@@ -32,7 +33,7 @@ public final class LinkText {
         return switch (reach(zone)) {
             case INTERNET -> "anybody who has the link";
             case IPV6 -> "whoever has the link and IPv6";
-            case OVERLAY -> "whoever has the link and runs your overlay";
+            case OVERLAY -> "whoever has the link and uses the same overlay network (Tor or Anyone)";
             case LOCAL -> "whoever has the link and is in this network or mesh";
             case MESH -> "whoever has the link and is in your mesh";
         };
@@ -67,8 +68,8 @@ public final class LinkText {
                 .map(it -> "the link reveals this node's id and addresses"
                         + (zone.expiresAtMillis() - it.expiresAtMillis()
                                         > Duration.ofHours(1).toMillis()
-                                ? "; they admit newcomers until " + ZoneText.time(it.expiresAtMillis())
-                                        + ", and mesh zone show --invite renews that"
+                                ? "; new readers can connect with it until " + ZoneText.time(it.expiresAtMillis())
+                                        + ", and mesh zone show --invite prints a link that lasts longer"
                                 : ""));
     }
 }

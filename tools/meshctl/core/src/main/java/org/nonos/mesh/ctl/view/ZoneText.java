@@ -49,7 +49,7 @@ public final class ZoneText {
                         + ", so this machine may be switched off";
             case LOCAL -> "no mirror has a copy, so the link works only while this node runs";
             case UNAVAILABLE -> "stored on this node, but nobody serves it, so the link does not work yet";
-            case WAITING -> "readers get the version before, until a mirror takes this one";
+            case WAITING -> "readers get the previous version until a mirror accepts this one";
             case LABELS -> "no files, only labels";
             case PLACING -> "being copied to mirrors";
             case EXPIRED -> "expired on " + time(zone.expiresAtMillis());

@@ -221,6 +221,9 @@ public final class CapsuleCommand {
                 .asOptional()
                 .map(Bytes32::hex)
                 .orElseThrow(() -> new CtlFailure(
-                        ExitCode.USAGE, "\"" + typed + "\" is no capsule id; one has 64 hexadecimal digits"));
+                        ExitCode.USAGE,
+                        "\"" + typed
+                                + "\" is not a capsule id; an id has 64 hexadecimal digits, and mesh capsule list shows"
+                                + " the known capsules"));
     }
 }

@@ -128,7 +128,7 @@ public final class CapsuleFetch {
             }
             if (!told) {
                 err.println("this node does not know the capsule yet; waiting up to " + waitSeconds
-                        + " s for word of it to arrive");
+                        + " s for its announcement to arrive");
                 told = true;
             }
             polling.pause();

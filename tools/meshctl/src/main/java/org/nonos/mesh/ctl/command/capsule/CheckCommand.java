@@ -33,7 +33,7 @@ final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (NodeClient client = node.connect()) {
-            System.err.println("fetching and running what it names");
+            System.err.println("fetching and running the program that the receipt names");
             Answer<RerunJson> answer = Polling.every(1_000)
                     .repeat(
                             RECEIPT_TIMEOUT,

@@ -123,7 +123,7 @@ public final class FollowOptions {
                                     + " first. To serve and seed it, use mesh capsule start --follow --listed");
                 });
         Answer<FollowJson> answer = client.exchange(FollowApi.put(name, request));
-        System.err.println("the node follows " + name + " until mesh capsule stop " + name);
+        System.err.println("the node follows " + name + " until you run mesh capsule stop " + name);
         Polling polling = Polling.every(POLL_MILLIS);
         while (answer.value().knownState() == FollowJson.State.FETCHING) {
             polling.pause();

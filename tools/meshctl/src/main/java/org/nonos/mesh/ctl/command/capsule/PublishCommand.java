@@ -109,10 +109,10 @@ public final class PublishCommand implements Callable<Integer> {
         }
         String label = name == null ? nameOfFile() : isFolder() ? name + FolderCapsule.ENDING : name;
         CapsuleDescription.textProblem(label, version).ifPresent(problem -> {
-            throw new CtlFailure(ExitCode.USAGE, problem + " Give it another with --name or --version-label.");
+            throw new CtlFailure(ExitCode.USAGE, problem + " Choose a different one with --name or --version-label.");
         });
         if (!excludes.isEmpty() && !isFolder()) {
-            throw new CtlFailure(ExitCode.USAGE, "--exclude applies to a folder, and " + file + " is none");
+            throw new CtlFailure(ExitCode.USAGE, "--exclude applies to a folder, and " + file + " is not a folder");
         }
         Optional<AttachedProof> attached = attachedProof();
         Optional<LabelName> labelName = Optional.ofNullable(as).map(it -> FollowOptions.name("--as", it));

@@ -63,7 +63,7 @@ public final class RequireOption {
     /** Says what proves a capsule that has been fetched, and whether anybody here trusts that. */
     void report(AttachedProofJson proof, PrintStream err) {
         if (proof.name() == null) {
-            err.println("warning: the capsule's proof shows nothing: "
+            err.println("warning: the capsule's proof cannot be relied on: "
                     + Objects.requireNonNullElse(proof.problem(), "this node does not have it"));
             return;
         }

@@ -72,7 +72,8 @@ public final class FeesCommand implements Callable<Integer> {
         String id = word(bill);
         if (!id.matches("[0-9a-f]{32}")) {
             throw new CtlFailure(
-                    ExitCode.USAGE, "\"" + bill + "\" is no bill's id; one has 32 hexadecimal digits, see mesh fees");
+                    ExitCode.USAGE,
+                    "\"" + bill + "\" is not a bill's id; an id has 32 hexadecimal digits, and mesh fees lists them");
         }
         return id;
     }
@@ -93,7 +94,9 @@ public final class FeesCommand implements Callable<Integer> {
                         ExitCode.NOT_FOUND, "this node has no account with \"" + typed + "\"; mesh fees lists them");
             default ->
                 throw new CtlFailure(
-                        ExitCode.USAGE, "several peers begin with \"" + typed + "\": " + String.join(", ", fitting));
+                        ExitCode.USAGE,
+                        "several peers begin with \"" + typed + "\": " + String.join(", ", fitting)
+                                + "; type more of the address");
         };
     }
 

@@ -43,7 +43,8 @@ public final class MarketCommand implements Callable<Integer> {
         for (FareJson fare : market.fares()) {
             String obstacle = fare.obstacle();
             if (!obstacle.isEmpty()) {
-                System.out.println("circuits at fare " + fare.fare() + " go free now: " + obstacle);
+                System.out.println(
+                        "circuits at fare " + fare.fare() + " currently get no priority and pay nothing: " + obstacle);
             }
         }
         System.out.println("A fare buys priority on a busy link, and nothing on an idle one.");

@@ -92,7 +92,8 @@ public final class JoinCommand implements Callable<Integer> {
         try (InputStream in = Files.newInputStream(file)) {
             return read(file.toString(), in);
         } catch (IOException e) {
-            throw new CtlFailure(ExitCode.NOT_FOUND, "there is no readable file " + file);
+            throw new CtlFailure(
+                    ExitCode.NOT_FOUND, "there is no readable file " + file + "; check the path and its permissions");
         }
     }
 

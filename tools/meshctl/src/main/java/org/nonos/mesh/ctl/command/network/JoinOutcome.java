@@ -21,7 +21,7 @@ public final class JoinOutcome {
     /** @throws CtlFailure where no link comes about. A node of an earlier release does not tell, and is not waited for */
     public static void await(NodeClient client, InvitedJson invited) throws InterruptedException {
         if (!invited.link().isEmpty()) {
-            await(client, invited.onionAddress(), "no link yet; the node goes on trying.");
+            await(client, invited.onionAddress(), "there is no link with that node yet; this node keeps trying.");
         }
     }
 

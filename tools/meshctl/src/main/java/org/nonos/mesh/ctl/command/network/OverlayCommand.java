@@ -18,7 +18,8 @@ import picocli.CommandLine.Mixin;
 public final class OverlayCommand implements Callable<Integer> {
 
     public static final String NONE =
-            "the node runs without an overlay; mesh up --overlay tor or --overlay anyone gives it one";
+            "the node runs without an overlay network; to use one, start it with mesh up --overlay"
+                    + " tor or --overlay anyone";
 
     @Mixin
     NodeOptions node = new NodeOptions();

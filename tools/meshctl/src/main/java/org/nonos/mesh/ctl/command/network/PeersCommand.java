@@ -31,7 +31,7 @@ public final class PeersCommand implements Callable<Integer> {
                     PeerApi.list(),
                     peers,
                     PeersCommand::row,
-                    "no other node is known yet; start one in the same network, or: mesh join INVITATION");
+                    "no other node is known yet; start one in the same network, or run mesh join INVITATION");
         }
         return ExitCode.OK;
     }
@@ -62,7 +62,7 @@ public final class PeersCommand implements Callable<Integer> {
             throws InterruptedException {
         try (NodeClient client = node.connect()) {
             client.send(PeerApi.dial(other.strip(), endpoint));
-            JoinOutcome.await(client, other.strip(), "no link.");
+            JoinOutcome.await(client, other.strip(), "there is no link with that node.");
         }
         return ExitCode.OK;
     }

@@ -46,8 +46,8 @@ public final class BackupCommands {
                     Files.exists(data.resolve("gateway/passphrase")) || Files.exists(data.resolve("passphrase"));
             System.out.println(
                     opens
-                            ? "whoever has this file can be this node: keep it secret"
-                            : "the key's passphrase is not in it: keep that too");
+                            ? "whoever has this file can impersonate this node, so keep it secret"
+                            : "the key's passphrase is not in the file, so keep a copy of the passphrase too");
             return ExitCode.OK;
         }
 
@@ -57,10 +57,12 @@ public final class BackupCommands {
             NodeFolder.make(data);
             Backup.restore(file, data, bar);
             bar.clear();
-            System.out.println("restored into " + data + "; start it only where the original runs no more");
+            System.out.println("restored into " + data
+                    + "; make sure that the original node is stopped before you start this one");
             if (Files.isDirectory(data.resolve("gateway/zone-keys/tickets"))) {
                 System.out.println(
-                        "mesh zone recover -o DIR gets back what you have shared under a name since this backup");
+                        "run mesh zone recover -o DIR to get back the named shares that you created or updated"
+                                + " after this backup");
             }
             return ExitCode.OK;
         }

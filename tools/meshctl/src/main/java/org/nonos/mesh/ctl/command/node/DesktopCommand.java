@@ -37,7 +37,8 @@ public final class DesktopCommand {
             footer = {"  mesh desktop install"})
     int install() throws IOException, InterruptedException {
         MenuEntry.ofThisSystem().install(OwnCommand.words());
-        System.out.println("Sovereign Mesh is in the menu, and opens mesh: links; mesh desktop remove ends that");
+        System.out.println(
+                "Sovereign Mesh is in the menu, and opens mesh: links; to undo this, run mesh desktop remove");
         return ExitCode.OK;
     }
 
@@ -91,7 +92,7 @@ public final class DesktopCommand {
     private static int openPage(Path data) throws IOException, InterruptedException {
         if (LauncherPipe.nodeStatus().isEmpty()
                 && NodeProcess.awaitReady(data, () -> FolderLock.of(data) == FolderLock.HELD)) {
-            System.out.println("The node runs already. This window closes by itself.");
+            System.out.println("The node is already running. This window will close automatically.");
             signIn(data);
             return ExitCode.OK;
         }

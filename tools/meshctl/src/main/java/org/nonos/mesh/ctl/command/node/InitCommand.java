@@ -51,7 +51,7 @@ public final class InitCommand implements Callable<Integer> {
         String name = realmName();
         Path settings = data.resolve("mesh.properties");
         if (Files.exists(settings)) {
-            throw new CtlFailure(ExitCode.CONFIG, settings + " is there already; edit it, or choose another --data");
+            throw new CtlFailure(ExitCode.CONFIG, settings + " already exists; edit it, or choose another --data");
         }
         NodeFolder.make(data);
         try {
@@ -97,7 +97,8 @@ public final class InitCommand implements Callable<Integer> {
         char[] first = console.readPassword("passphrase for the identity key: ");
         char[] second = console.readPassword("once more: ");
         if (first == null || second == null || first.length < 8 || !Arrays.equals(first, second)) {
-            throw new CtlFailure(ExitCode.CONFIG, "the two differ, or have fewer than 8 characters");
+            throw new CtlFailure(
+                    ExitCode.CONFIG, "the passphrases differ, or have fewer than 8 characters; run the command again");
         }
         Path file = data.resolve("passphrase");
         write(file, new String(first));

@@ -153,14 +153,17 @@ public final class UpCommand implements Callable<Integer> {
         settings.forEach((key, value) -> {
             String name = TypedText.strip(key).replaceFirst("^-+", "");
             if (Spelling.letters(name).equals("meshdatadir")) {
-                throw new CtlFailure(ExitCode.USAGE, "name the data folder with --data");
+                throw new CtlFailure(
+                        ExitCode.USAGE,
+                        "the data folder cannot be chosen with --set; name the data folder with --data");
             }
             given.keySet().stream()
                     .filter(option -> Spelling.letters(option).equals(Spelling.letters(name)))
                     .findFirst()
                     .ifPresent(option -> {
                         throw new CtlFailure(
-                                ExitCode.USAGE, option + " is given twice: by an option of its own and by --set");
+                                ExitCode.USAGE,
+                                option + " is given twice, by its own option and by --set; remove one of them");
                     });
             given.put(name, value);
         });

@@ -87,7 +87,7 @@ public final class UserServiceCommand {
                                     true,
                                     "",
                                     0,
-                                    "Its file is damaged; give its command with --keep again.")));
+                                    "Its file is damaged; run the original command with --keep again.")));
         }
         for (JobJson reported : StatusCommand.jobs(node)) {
             // The node may still have the last report of a kept job that has ended since.
@@ -101,7 +101,7 @@ public final class UserServiceCommand {
                 JsonMapper.shared().<JsonNode>valueToTree(Map.of("items", all.values())),
                 () -> JobText.print(List.copyOf(all.values()), System.out));
         if (all.isEmpty()) {
-            System.err.println("there are none; give --keep to mesh share --watch or mesh follow");
+            System.err.println("there are no jobs; to create one, add --keep to mesh share --watch or mesh follow");
         }
     }
 
@@ -131,7 +131,7 @@ public final class UserServiceCommand {
         if (found.size() != 1) {
             throw new CtlFailure(
                     ExitCode.NOT_FOUND,
-                    (found.isEmpty() ? "no such job is kept" : "that names two jobs")
+                    (found.isEmpty() ? "no such job is kept" : "that name matches more than one job")
                             + "; mesh service jobs lists their ids");
         }
         folder.remove(found.getFirst());

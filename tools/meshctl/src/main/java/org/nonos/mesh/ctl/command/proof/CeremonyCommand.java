@@ -52,8 +52,11 @@ public final class CeremonyCommand {
         return TypedId.parse(typed)
                 .asOptional()
                 .map(Bytes32::hex)
-                .orElseThrow(() -> new CtlFailure(
-                        ExitCode.USAGE, "\"" + typed + "\" is no ceremony id; one has 64 hexadecimal digits"));
+                .orElseThrow(
+                        () -> new CtlFailure(
+                                ExitCode.USAGE,
+                                "\"" + typed
+                                        + "\" is not a ceremony id; an id has 64 hexadecimal digits, and mesh ceremony status lists them"));
     }
 
     /** Its onion address; what is none goes to the node as it is, which refuses it. */

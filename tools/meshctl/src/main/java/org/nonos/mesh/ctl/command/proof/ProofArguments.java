@@ -76,6 +76,7 @@ final class ProofArguments {
     }
 
     private static CtlFailure unreadable(Path path) {
-        return new CtlFailure(ExitCode.NOT_FOUND, "there is no readable file " + path);
+        return new CtlFailure(
+                ExitCode.NOT_FOUND, "there is no readable file " + path + "; check the path and its permissions");
     }
 }

@@ -259,7 +259,7 @@ public final class ReceiptCommand {
         if (!Files.exists(Path.of(subject))) {
             throw new CtlFailure(
                     ExitCode.FAILED,
-                    "\"" + subject + "\" is no receipt's id, which has 64 hexadecimal digits, and no file");
+                    "\"" + subject + "\" is neither a file nor a receipt's id, which has 64 hexadecimal digits");
         }
         Answer<VerdictJson> verdict = client.exchange(ReceiptApi.verify(encoded(Path.of(subject))));
         if (!verdict.value().valid()) {
@@ -300,7 +300,7 @@ public final class ReceiptCommand {
                 + receipt.cycle() + " to "
                 + receipt.expiresCycle());
         System.out.println("system    " + receipt.system());
-        System.out.println("made by   " + (prover.isEmpty() ? "one of a ring, who is not told" : prover));
+        System.out.println("made by   " + (prover.isEmpty() ? "an anonymous member of a ring" : prover));
         receipt.proves().forEach(sentence -> System.out.println("proves    " + sentence));
         receipt.doesNotProve().forEach(sentence -> System.out.println("not       " + sentence));
     }

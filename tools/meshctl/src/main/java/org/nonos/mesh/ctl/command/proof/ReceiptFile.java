@@ -66,7 +66,8 @@ final class ReceiptFile {
         try (InputStream in = Files.newInputStream(file)) {
             return in.readNBytes(MAX_FILE_BYTES);
         } catch (IOException e) {
-            throw new CtlFailure(ExitCode.NOT_FOUND, "there is no readable file " + file);
+            throw new CtlFailure(
+                    ExitCode.NOT_FOUND, "there is no readable file " + file + "; check the path and its permissions");
         }
     }
 
@@ -84,7 +85,7 @@ final class ReceiptFile {
                     ? SavedBytes.parse(receipt.path(ENCODED).asString(""))
                     : Decoded.refused("no-receipt", "its JSON has no field " + ENCODED);
         } catch (JacksonException e) {
-            return Decoded.refused("bad-json", "it is no JSON: " + e.getOriginalMessage());
+            return Decoded.refused("bad-json", "it is not valid JSON: " + e.getOriginalMessage());
         }
     }
 }

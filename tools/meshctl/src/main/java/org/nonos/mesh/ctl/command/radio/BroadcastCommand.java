@@ -94,7 +94,8 @@ public final class BroadcastCommand implements Callable<Integer> {
             throw new CtlFailure(ExitCode.USAGE, "give one of --on PORT, --to FILE and --stop");
         }
         if ((time != null && port == null) || (file == null && (frameBytes != null || extraPercent != null))) {
-            throw new CtlFailure(ExitCode.USAGE, "--for goes with --on; --frame-bytes and --extra go with --to");
+            throw new CtlFailure(
+                    ExitCode.USAGE, "--for can only be used with --on, and --frame-bytes and --extra only with --to");
         }
         String name = TypedText.word(what);
         if (stop) {
@@ -133,7 +134,7 @@ public final class BroadcastCommand implements Callable<Integer> {
                 + "; a listener needs " + broadcast.symbolsNeeded()
                 + " symbols, which take " + Durations.formatRounded(broadcast.passMillis()));
         if (broadcast.passMillis() > broadcast.leftMillis()) {
-            System.err.println("note: it ends before anybody can have it all; give a longer --for");
+            System.err.println("note: the broadcast ends before a listener can receive all of it; give a longer --for");
         }
     }
 

@@ -31,7 +31,7 @@ public final class RadioCommand implements Callable<Integer> {
 
     private static void print(RadioJson radio) {
         if (radio.ports().isEmpty()) {
-            System.out.println("This node has no radio port; mesh up --radio gives it one.");
+            System.out.println("This node has no radio port. To add one, start it with mesh up --radio.");
         }
         table(
                 radio.ports(),

@@ -79,7 +79,9 @@ public final class ReceiveCommand implements Callable<Integer> {
                     () -> objects.values().forEach(object -> System.out.println(RadioCommand.outcome(object.value()))));
             if (objects.values().stream().anyMatch(object -> is(object, State.RECEIVING))) {
                 throw new CtlFailure(
-                        ExitCode.FAILED, "symbols are missing; the node keeps these, and mesh receive adds any others");
+                        ExitCode.FAILED,
+                        "some symbols are missing, so the data is incomplete; the node keeps what it has"
+                                + " received, so run mesh receive again with more frames");
             }
             return objects.values().stream().allMatch(object -> is(object, State.TAKEN))
                     ? ExitCode.OK

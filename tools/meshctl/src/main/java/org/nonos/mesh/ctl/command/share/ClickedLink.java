@@ -22,7 +22,7 @@ public final class ClickedLink {
     public static int get(String link, InputStream keyboard, Path downloads, Path data)
             throws IOException, InterruptedException {
         if (!link.regionMatches(true, 0, "mesh:", 0, "mesh:".length())) {
-            throw new CtlFailure(ExitCode.USAGE, "this is no link; one begins with mesh:");
+            throw new CtlFailure(ExitCode.USAGE, "this is not a mesh link; a link begins with mesh:");
         }
         String text = ReadTarget.parse(link).text();
         Path folder = downloads.resolve(

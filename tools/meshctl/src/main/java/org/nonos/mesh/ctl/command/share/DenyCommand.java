@@ -56,7 +56,8 @@ public final class DenyCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (list != (targets.isEmpty() && files.isEmpty()) || (list && undo)) {
-            throw new CtlFailure(ExitCode.USAGE, "give targets or --from FILE, or else --list alone");
+            throw new CtlFailure(
+                    ExitCode.USAGE, "give the targets as arguments or with --from FILE, or use --list on its own");
         }
         if (list) {
             return node.ask(

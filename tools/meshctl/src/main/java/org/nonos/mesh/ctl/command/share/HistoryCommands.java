@@ -75,7 +75,8 @@ final class HistoryCommands {
         public Integer call() {
             String number = TypedText.word(version).replaceFirst("^[vV]", "").replace(',', '.');
             if (!number.matches("\\d+\\.\\d+")) {
-                throw new CtlFailure(ExitCode.USAGE, "a version is written like 1.4; mesh zone history lists them");
+                throw new CtlFailure(
+                        ExitCode.USAGE, "a version is written like 1.4; run mesh zone history to list the versions");
             }
             return ZoneCommand.change(
                     node,

@@ -65,7 +65,7 @@ public final class MirrorCommand {
 
         long monthlyBytes(long quotaBytes) {
             if (!allowed && trafficBytes != null) {
-                throw new CtlFailure(ExitCode.USAGE, "--traffic limits browsers; add --web");
+                throw new CtlFailure(ExitCode.USAGE, "--traffic limits downloads by browsers, so it needs --web");
             }
             return allowed ? Objects.requireNonNullElse(trafficBytes, (long) (DOWNLOADS_PER_MONTH * quotaBytes)) : 0;
         }
@@ -116,8 +116,8 @@ public final class MirrorCommand {
                         + " a month of what they share with --web; mesh doctor checks the web address");
             }
             if (ticket.address() != null) {
-                System.err.println("it leads to " + ticket.address()
-                        + ", as do the links made with it; a firewall must admit that TCP port");
+                System.err.println("the ticket and the links made with it point to " + ticket.address()
+                        + "; make sure that your firewall allows that TCP port");
             }
         });
     }

@@ -49,7 +49,7 @@ final class MirrorDirectCommand implements Callable<Integer> {
         }
         String address = NameCommand.valid(NodeId.parse(mirror)).onionAddress().text();
         return node.withNode(_ -> off
-                ? node.change("this mirror is used over circuits", MirrorApi.forgetDirect(address))
+                ? node.change("this mirror is now reached through relays", MirrorApi.forgetDirect(address))
                 : node.change(
                         "share, get and follow now use this mirror directly: it sees your node, its IP address and which zones you transfer; --no-direct makes an exception",
                         MirrorApi.rememberDirect(address)));

@@ -59,7 +59,7 @@ public final class NameCommand {
                     ReadApi.names(),
                     new Table("NAME", "LINK"),
                     it -> new String[] {it.name(), it.link()},
-                    "no names; mesh name add NAME LINK adds one");
+                    "you have no names yet; add one with mesh name add NAME LINK");
         });
     }
 

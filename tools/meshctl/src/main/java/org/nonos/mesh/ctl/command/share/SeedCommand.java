@@ -105,7 +105,8 @@ public final class SeedCommand implements Callable<Integer> {
 
     private int changeFollow(NodeClient client, String text, Optional<FollowJson> ended) {
         if (quota != null || (stop && required.isGiven())) {
-            throw new CtlFailure(ExitCode.USAGE, "a follow takes no --quota, and --stop takes no --require");
+            throw new CtlFailure(
+                    ExitCode.USAGE, "--quota cannot be used with --follow, and --require cannot be used with --stop");
         }
         if (stop) {
             FollowJson seed = ended.filter(it -> it.action().equals("seed"))
@@ -138,7 +139,8 @@ public final class SeedCommand implements Callable<Integer> {
                 .equals(client.send(NodeApi.status()).onionAddress())) {
             throw new CtlFailure(
                     ExitCode.FAILED,
-                    "this node published the capsule, and may have the only copy; mesh capsule unpin and remove delete it");
+                    "this node published the capsule, and may have the only copy; to delete it anyway, run"
+                            + " mesh capsule unpin and then mesh capsule remove");
         }
         client.send(CapsuleApi.unpin(id));
     }
@@ -163,7 +165,7 @@ public final class SeedCommand implements Callable<Integer> {
                 if (zone.failure() != null) {
                     throw new CtlFailure(
                             ExitCode.TRY_LATER,
-                            "the copy is incomplete, and the node keeps trying until mesh seed --stop: "
+                            "the copy is incomplete, and the node keeps trying until you run mesh seed --stop: "
                                     + PeerText.plain(zone.failure()));
                 }
                 bar.expect(zone.bytes());

@@ -180,13 +180,15 @@ public final class ShareCommand implements Callable<Integer> {
         require(
                 excludes.isEmpty() || !typed().isSingleFile(),
                 "--exclude applies to a folder, and "
-                        + paths.stream().findFirst().orElse(Path.of("")) + " is none");
+                        + paths.stream().findFirst().orElse(Path.of("")) + " is not a folder");
         require(!job.keep || watch, "--keep needs --watch");
-        require(!watch || (name != null && !dryRun), "--watch needs --as NAME, and does not go with --dry-run");
+        require(!watch || (name != null && !dryRun), "--watch needs --as NAME, and cannot be used with --dry-run");
         require(
                 !watch || typed().toJson().paths().size() == paths.size(),
                 "--watch needs files or folders, not standard input");
-        require(copies == null || (copies >= 0 && copies <= MAX_COPIES), "--copies takes 0 to " + MAX_COPIES);
+        require(
+                copies == null || (copies >= 0 && copies <= MAX_COPIES),
+                "--copies must be a number from 0 to " + MAX_COPIES);
         options(typed(), true);
     }
 

@@ -128,7 +128,8 @@ final class ShareWatch {
         } catch (CtlFailure e) {
             String problem = String.valueOf(CheckFailure.ofShare(e).getMessage());
             if (report.failed(problem)) {
-                System.err.println("warning: " + name + " is not up to date, trying again later: " + problem);
+                System.err.println(
+                        "warning: " + name + " is not up to date, and the update will be retried later: " + problem);
             }
             settling.rescanAt(polling.elapsedMillis() + retryMillis);
             retryMillis = Math.min(2 * retryMillis, MAX_RETRY_MILLIS);
@@ -151,7 +152,8 @@ final class ShareWatch {
             events.ignore(ignored);
             // The scan may have taken minutes.
             if (!round(client).equals(round)) {
-                throw new CtlFailure(ExitCode.TRY_LATER, "its exclusions were changed meanwhile");
+                throw new CtlFailure(
+                        ExitCode.TRY_LATER, "another command changed the zone's exclusions during this update");
             }
             ZoneJson zone = new ShareUpload(node, client)
                     .run(files, source, options.apply(source), stored -> print(stored, busy.size()))

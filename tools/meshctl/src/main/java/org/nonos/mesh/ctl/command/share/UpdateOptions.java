@@ -93,7 +93,7 @@ final class UpdateOptions {
                     ExitCode.FAILED, "the node is too old to follow a label that names a capsule; upgrade it");
         }
         if (!read.path().isEmpty()) {
-            throw new CtlFailure(ExitCode.USAGE, "a capsule is followed as a whole; leave the path out");
+            throw new CtlFailure(ExitCode.USAGE, "a capsule can only be followed as a whole; leave the path out");
         }
         String id = Objects.requireNonNull(read.target());
         CapsuleJson capsule = checked.filter(it -> it.capsuleId().equals(id))

@@ -45,7 +45,7 @@ public final class ConnectCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (port < 1 || port > MAX_PORT) {
-            throw new CtlFailure(ExitCode.USAGE, "PORT is a number from 1 to " + MAX_PORT);
+            throw new CtlFailure(ExitCode.USAGE, "PORT must be a number from 1 to " + MAX_PORT);
         }
         try (Socket socket = connect()) {
             Thread.ofPlatform().daemon().start(() -> upload(socket));

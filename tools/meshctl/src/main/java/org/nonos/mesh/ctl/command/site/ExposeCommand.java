@@ -130,23 +130,23 @@ public final class ExposeCommand implements Callable<Integer> {
                 .filter(Objects::nonNull)
                 .count();
         if (asked > 1) {
-            throw usage(
-                    "PORT, --allow, --remove and --client-key ask for different things; give one of them at a time");
+            throw usage("PORT, --allow, --remove and --client-key cannot be combined; give one of them at a time");
         }
         if (targetPort == null && (port != null || atNode)) {
-            throw usage(
-                    "--as and --public are about a new service: mesh expose PORT " + (atNode ? "--public" : "--as 22"));
+            throw usage("--as and --public apply only to a new service, as in mesh expose PORT "
+                    + (atNode ? "--public" : "--as 22"));
         }
         if (!clients.isEmpty() && targetPort == null && allow == null) {
-            throw usage("--client needs the service that is meant: mesh expose PORT --client KEY for a new one,"
-                    + " mesh expose --allow ID --client KEY for one that mesh expose lists");
+            throw usage("--client needs a service; use mesh expose PORT --client KEY for a new one, or mesh"
+                    + " expose --allow ID --client KEY for an existing one");
         }
         if (overlay && (targetPort == null || !clients.isEmpty())) {
-            throw usage("--overlay is about a new service that is open to everyone: mesh expose PORT --overlay");
+            throw usage("--overlay applies only to a new service that is open to everyone, as in mesh expose"
+                    + " PORT --overlay");
         }
         if (!clients.isEmpty() && atNode) {
-            throw usage(
-                    "with --public everyone who knows this node may know of the service; leave out --public or --client");
+            throw usage("a --public service is visible to everyone who knows this node, so it cannot be limited"
+                    + " to clients; leave out --public or --client");
         }
     }
 
@@ -154,7 +154,7 @@ public final class ExposeCommand implements Callable<Integer> {
         String id = TypedText.word(typed).toLowerCase(Locale.ROOT);
         if (!SERVICE_ID.matcher(id).matches()) {
             throw usage("\"" + typed.strip()
-                    + "\" is no service's id, which has 16 hexadecimal digits; mesh expose lists them");
+                    + "\" is not a service's id, which has 16 hexadecimal digits; mesh expose lists them");
         }
         return id;
     }
@@ -162,10 +162,9 @@ public final class ExposeCommand implements Callable<Integer> {
     private static String address(String typed) {
         return ServiceAddress.parse(typed)
                 .asOptional()
-                .orElseThrow(
-                        () -> usage(
-                                "\"" + typed.strip()
-                                        + "\" is no address of a service, which has 56 characters and .mesh; its owner sees it with mesh expose"))
+                .orElseThrow(() -> usage("\"" + typed.strip()
+                        + "\" is not a service's address, which has 56 characters followed by .mesh; ask its"
+                        + " owner, who can see it with mesh expose"))
                 .text();
     }
 
@@ -195,7 +194,8 @@ public final class ExposeCommand implements Callable<Integer> {
             int named = answer.port();
             System.out.println((clients.isEmpty() ? "From any node: " : "From a client's node: ")
                     + ServiceReach.command(address, named, target, "127.0.0.1:" + USUAL_SOCKS_PORT));
-            System.out.println("Where a node's SOCKS port is not " + USUAL_SOCKS_PORT + ", name its own" + own(socks));
+            System.out.println(
+                    "If that node's SOCKS port is not " + USUAL_SOCKS_PORT + ", use its port instead" + own(socks));
         });
     }
 
@@ -239,6 +239,8 @@ public final class ExposeCommand implements Callable<Integer> {
         services.print(System.out, "");
         String socks = answer.socks();
         System.out.println(
-                socks.isEmpty() ? "SOCKS5 does not listen." : "SOCKS5 for programs of this machine: " + socks);
+                socks.isEmpty()
+                        ? "This node's SOCKS5 port is not open."
+                        : "SOCKS5 for programs of this machine: " + socks);
     }
 }

@@ -11,8 +11,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "looks a link, name, capsule id or service address up, and answers the URL at which a browser on the node's machine shows it. stale: an expired version will do")
+        summary = "Looks up a link, name, capsule id or service address, and returns the URL at which a"
+                + " browser on the node's machine can open it. With `stale`, an expired version is accepted.")
 record OpenSite(LocalWebServer server) {
 
     @PostMapping("/sites")

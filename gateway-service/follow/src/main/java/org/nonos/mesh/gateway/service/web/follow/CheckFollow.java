@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "reads the label now, and tries a failed version again")
+@ApiEndpoint(summary = "Reads the label now, and retries a version that has failed.")
 record CheckFollow(FollowTable follows) {
 
     @PostMapping("/follows/{name}/check")

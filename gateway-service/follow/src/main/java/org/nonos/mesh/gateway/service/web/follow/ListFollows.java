@@ -10,7 +10,9 @@ import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the labels that this node follows, with their wanted and running versions, on one page")
+@ApiEndpoint(
+        summary = "Lists the labels that this node follows, with their wanted and running versions, on a"
+                + " single page.")
 record ListFollows(FollowTable follows, FollowedSites sites) {
 
     @GetMapping("/follows")

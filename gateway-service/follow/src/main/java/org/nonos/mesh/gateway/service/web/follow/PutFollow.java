@@ -14,8 +14,8 @@ import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "begins a follow or replaces its options, and answers once the label has been read; 409 `conflict` if the settings declare it")
+        summary = "Starts following a label, or replaces the options of the follow, and responds once the"
+                + " label has been read. The status is 409 `conflict` if the settings declare this follow.")
 record PutFollow(FollowTable follows, FollowedSites sites, FollowMetrics metrics) {
 
     @PutMapping("/follows/{name}")

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "one follow; its name is LABEL.ZONE")
+@ApiEndpoint(summary = "Returns one follow. Its name is LABEL.ZONE.")
 record ShowFollow(FollowTable follows, FollowedSites sites) {
 
     @GetMapping("/follows/{name}")

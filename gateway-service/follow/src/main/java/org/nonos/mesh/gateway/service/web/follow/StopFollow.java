@@ -11,7 +11,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "ends a follow, stops its site and releases its versions; 409 `conflict` if the settings declare it")
+        summary = "Ends a follow, stops its site and releases its versions. The status is 409 `conflict`"
+                + " if the settings declare this follow.")
 record StopFollow(FollowTable follows, FollowMetrics metrics) {
 
     @DeleteMapping("/follows/{name}")

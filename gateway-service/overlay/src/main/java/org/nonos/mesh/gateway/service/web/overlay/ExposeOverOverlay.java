@@ -12,7 +12,8 @@ import org.springframework.web.bind.annotation.PutMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "gives an exposed service an address in Tor or Anyone too, for as long as it is open to everyone")
+        summary = "Also gives an exposed service an address in Tor or Anyone, for as long as the service"
+                + " is open to everyone.")
 record ExposeOverOverlay(OverlayService overlay) {
 
     @PutMapping("/services/{id}/overlay")
@@ -25,6 +26,7 @@ record ExposeOverOverlay(OverlayService overlay) {
         return Blocking.call(() -> overlay.expose(Params.word(id))
                 .orElseThrow(() -> CallFailure.notFound(
                         ErrorCodes.NO_SUCH_SERVICE,
-                        "This node exposes no service of that id that is open to everyone.")));
+                        "This node has no service with that id that is open to everyone. Run mesh expose to list"
+                                + " its services.")));
     }
 }

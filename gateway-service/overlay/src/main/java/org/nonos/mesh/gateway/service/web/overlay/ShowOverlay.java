@@ -7,7 +7,9 @@ import org.nonos.mesh.gateway.service.web.Blocking;
 import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the Tor or Anyone daemon, this node's address there, and the links and services over it")
+@ApiEndpoint(
+        summary = "Returns the state of the Tor or Anyone daemon, this node's address in that network, and"
+                + " the connections and services that use it.")
 record ShowOverlay(OverlayService overlay) {
 
     @GetMapping("/overlay")

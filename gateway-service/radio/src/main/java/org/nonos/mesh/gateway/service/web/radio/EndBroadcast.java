@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "ends it on all ports")
+@ApiEndpoint(summary = "Stops the broadcast on all ports.")
 record EndBroadcast(RadioService radio) {
 
     @DeleteMapping("/radio/broadcasts/{what}")
@@ -22,7 +22,8 @@ record EndBroadcast(RadioService radio) {
         return Blocking.run(() -> {
             if (!radio.endBroadcast(name)) {
                 throw CallFailure.notFound(
-                        ErrorCodes.NO_SUCH_BROADCAST, "No port sends that; mesh radio lists what is sent.");
+                        ErrorCodes.NO_SUCH_BROADCAST,
+                        "No port is broadcasting that; run mesh radio to list the broadcasts.");
             }
         });
     }

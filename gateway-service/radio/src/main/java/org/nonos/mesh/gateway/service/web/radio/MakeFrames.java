@@ -17,8 +17,9 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 @ApiEndpoint(
-        summary =
-                "a capsule that is held, `records` or a new `invitation` as a [file of frames](../spec/air.md#files) of frameBytes (200 to 1464) each, with extraPercent (0 to 400) more symbols than are needed")
+        summary = "Returns a stored capsule, the node `records` or a new `invitation` as a [file of"
+                + " frames](../spec/air.md#files). `frameBytes` is the size of each frame, from 200 to"
+                + " 1464. `extraPercent`, from 0 to 400, adds redundant symbols.")
 record MakeFrames(RadioService radio) {
 
     private static final int LEAST_FRAME_BYTES = 200;
@@ -33,11 +34,11 @@ record MakeFrames(RadioService radio) {
         if (frameBytes < LEAST_FRAME_BYTES || frameBytes > AirFrame.MAX_BYTES) {
             throw CallFailure.badRequest(
                     ErrorCodes.BAD_FRAME_BYTES,
-                    "A frame has " + LEAST_FRAME_BYTES + " to " + AirFrame.MAX_BYTES + " bytes.");
+                    "A frame must have " + LEAST_FRAME_BYTES + " to " + AirFrame.MAX_BYTES + " bytes.");
         }
         if (extraPercent < 0 || extraPercent > MOST_EXTRA_PERCENT) {
             throw CallFailure.badRequest(
-                    ErrorCodes.BAD_EXTRA_PERCENT, "Extra symbols are 0 to " + MOST_EXTRA_PERCENT + " percent.");
+                    ErrorCodes.BAD_EXTRA_PERCENT, "Extra symbols must be 0 to " + MOST_EXTRA_PERCENT + " percent.");
         }
         String name = CargoClient.name(what);
         return Blocking.call(() -> radio.file(name, frameBytes, extraPercent)).flatMap(frames -> {

@@ -12,8 +12,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "listens for a satellite receiver's datagrams at an address like `udp:239.0.0.2:4433`, until the node stops")
+        summary = "Listens for a satellite receiver's datagrams at an address such as"
+                + " `udp:239.0.0.2:4433`, until the node stops.")
 record OpenReceiver(RadioService radio) {
 
     @PostMapping("/radio/ports")
@@ -23,7 +23,8 @@ record OpenReceiver(RadioService radio) {
                 .filter(it -> it.kind() == PortAddress.Kind.UDP)
                 .orElseThrow(() -> CallFailure.badRequest(
                         ErrorCodes.BAD_RADIO_PORT,
-                        "A receiver's address is like udp:239.0.0.2:4433; modems are named with mesh up --radio."));
+                        "A receiver's address must look like udp:239.0.0.2:4433. To use a modem, start the node"
+                                + " with mesh up --radio."));
         return Blocking.call(() -> radio.open(port));
     }
 }

@@ -16,13 +16,13 @@ import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "takes a file of frames, or the texts of its QR codes, of at most 24 MiB; what is not whole yet is kept for the next file")
+        summary = "Accepts a file of frames, or the texts of its QR codes, of at most 24 MiB. Incomplete"
+                + " objects are kept, so that later files can complete them.")
 record ReceiveFrames(RadioService radio) {
 
     @PostMapping(path = "/radio/frames", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     Mono<ReceivedJson> receive(ServerHttpRequest request) {
-        return JsonBodies.bytes(request, FrameFile.MAX_BYTES, "A file of frames has 24 MiB at most.")
+        return JsonBodies.bytes(request, FrameFile.MAX_BYTES, "A file of frames may have 24 MiB at most.")
                 .defaultIfEmpty(new byte[0])
                 .flatMap(file -> Blocking.call(() -> switch (FrameFile.read(file)) {
                     case Decoded.Ok<List<AirFrame>>(List<AirFrame> frames) -> new ReceivedJson(radio.receive(frames));

@@ -7,7 +7,9 @@ import org.nonos.mesh.gateway.service.web.Blocking;
 import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "radio ports with their airtime, stations heard, objects received or under way, and broadcasts")
+@ApiEndpoint(
+        summary = "Returns the radio ports with their airtime, the stations heard, the objects that have"
+                + " been or are being received, and the broadcasts.")
 record ShowRadio(RadioService radio) {
 
     @GetMapping("/radio")

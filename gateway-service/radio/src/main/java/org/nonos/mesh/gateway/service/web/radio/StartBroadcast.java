@@ -17,8 +17,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "sends a capsule that is held, or `records`, on a radio port for so many seconds (default: an hour; at most 30 days)")
+        summary = "Broadcasts a stored capsule, or the node `records`, on a radio port for the given"
+                + " number of seconds. The default is one hour, and the maximum is 30 days.")
 record StartBroadcast(RadioService radio) {
 
     private static final Duration MOST = Duration.ofDays(30);
@@ -28,7 +28,7 @@ record StartBroadcast(RadioService radio) {
     Mono<BroadcastJson> start(
             @PathVariable String what, @RequestParam String port, @RequestParam(defaultValue = "3600") int seconds) {
         if (seconds < 1 || seconds > MOST.toSeconds()) {
-            throw CallFailure.badRequest(ErrorCodes.BAD_SECONDS, "A broadcast lasts from a second to 30 days.");
+            throw CallFailure.badRequest(ErrorCodes.BAD_SECONDS, "A broadcast must last from a second to 30 days.");
         }
         String name = CargoClient.name(what);
         return Blocking.call(() -> radio.broadcast(name, TypedText.word(port), Duration.ofSeconds(seconds)));

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "ends the fetch; what came is kept for the next")
+@ApiEndpoint(summary = "Cancels the fetch. Data that has already arrived is kept for the next fetch.")
 final class CancelFetch {
 
     private final LayerCalls layers;
@@ -31,7 +31,9 @@ final class CancelFetch {
                                 .setCapsuleId(Params.id(id, "capsule"))
                                 .build(),
                         LayerCalls.LONG)
-                .onErrorMap(CallFailure.unknown(ErrorCodes.NO_SUCH_TRANSFER, "No fetch of this capsule runs."))
+                .onErrorMap(CallFailure.unknown(
+                        ErrorCodes.NO_SUCH_TRANSFER,
+                        "This capsule is not being fetched, so there is nothing to cancel."))
                 .then();
     }
 }

@@ -23,12 +23,14 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "starts a fetch, or answers with the one that runs; 409 `conflict` where the node has the capsule"
-                + " already. legs: 1 to 4 circuits; 0 (default): 3 for 4+2, 4 for 6+2. profile: `frugal` (default:"
-                + " parities only where chunks are late or lost) or `fast` (parities with the chunks). Both apply"
-                + " to a new fetch only. unlisted: the copy is offered to nobody. fare: 0 to 3, what the circuits of"
-                + " a new fetch pay (default: what ordinary ones do); atMost: units that they may spend together, after"
-                + " which they go on free")
+        summary = "Starts a fetch, or returns the one that is running. The status is 409 `conflict` if the"
+                + " node already has the capsule. `legs` is the number of circuits, from 1 to 4; the"
+                + " default, 0, means 3 for 4+2 coding and 4 for 6+2. `profile` is `frugal` (the default,"
+                + " which requests parity shards only for late or lost chunks) or `fast` (which always"
+                + " requests them). `fare` is the priority class, from 0 to 3, and defaults to that of"
+                + " ordinary circuits. These three apply only to a new fetch. `atMost` limits the units"
+                + " that the circuits spend together, after which they continue without paying. With"
+                + " `unlisted`, the copy is not offered to other nodes.")
 final class FetchCapsule {
 
     private static final int MAX_LEGS = 4;
@@ -54,7 +56,7 @@ final class FetchCapsule {
         if (legs < 0 || legs > MAX_LEGS) {
             throw CallFailure.badRequest(
                     ErrorCodes.BAD_LEGS,
-                    "legs must be 1 to " + MAX_LEGS + ", or 0 for what the capsule's coding is made for.");
+                    "legs must be 1 to " + MAX_LEGS + ", or 0 for the number that the capsule was encoded for.");
         }
         if (!profile.equals("frugal") && !profile.equals("fast")) {
             throw CallFailure.badRequest(ErrorCodes.BAD_PROFILE, "profile must be frugal or fast.");
@@ -83,7 +85,7 @@ final class FetchCapsule {
         }
         if (atMost != null) {
             if (atMost < 0) {
-                throw CallFailure.badRequest(ErrorCodes.BAD_AT_MOST, "atMost is a number of units, 0 or more.");
+                throw CallFailure.badRequest(ErrorCodes.BAD_AT_MOST, "atMost must be a number of units, 0 or more.");
             }
             choice.setAtMostUnits(atMost);
         }

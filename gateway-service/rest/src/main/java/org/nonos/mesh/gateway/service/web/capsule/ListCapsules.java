@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the capsules that this node knows")
+@ApiEndpoint(summary = "Lists the capsules that this node knows.")
 final class ListCapsules {
 
     private final LayerCalls layers;

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "fetches, the newest first")
+@ApiEndpoint(summary = "Lists the fetches, newest first.")
 final class ListTransfers {
 
     private final LayerCalls layers;

@@ -13,9 +13,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "before an upload: refuses a capsule of so many bytes as publishing would, for the size limit, the quota or"
-                        + " the disk, and evicts what publishing would. Reserves nothing")
+        summary = "Checks before an upload whether a capsule of this size fits the size limit, the quota"
+                + " and the disk. It evicts the capsules that publishing would evict, but reserves no space.")
 final class MakeRoom {
 
     private final LayerCalls layers;

@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "keeps a held capsule however short room is")
+@ApiEndpoint(summary = "Protects a stored capsule from eviction.")
 final class PinCapsule {
 
     private final LayerCalls layers;

@@ -26,9 +26,9 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "publishes the bytes, of any length, and passes them on as they arrive; answers once all is on the"
-                + " disk. name and version are required; dataShards: 4 (default) or 6 in a generation, with two"
-                + " parities")
+        summary = "Publishes the request's body, which is streamed and may have any length, and responds"
+                + " once it is all on disk. `name` and `version` are required. `dataShards` is the number"
+                + " of data shards in a generation, 4 (the default) or 6; two parity shards are added.")
 final class PublishCapsule {
 
     private final LayerCalls layers;

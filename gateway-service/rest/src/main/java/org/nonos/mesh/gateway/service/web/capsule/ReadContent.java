@@ -29,11 +29,12 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "its bytes; 409 `capsule-not-held` where chunks are missing. With `partial=true`, also the beginning"
-                + " of a capsule that is still being fetched: the `readableBytes` that are verified and on the"
-                + " disk without a gap; 409 while there are none. Takes the header `Range` (206; 416 `bad-range`)."
-                + " With `fetch=true` (admin token), missing bytes are streamed from holders,"
-                + " and neither stored nor announced; 409 if none delivers")
+        summary = "Returns the capsule's content, or 409 `capsule-not-held` if chunks are missing. With"
+                + " `partial=true`, it also returns the beginning of a capsule that is still being"
+                + " fetched: the `readableBytes` that are verified and on disk without a gap, or 409 if"
+                + " there are none. It supports the `Range` header (206, or 416 `bad-range`). With"
+                + " `fetch=true`, which needs the admin token, missing bytes are streamed from other nodes"
+                + " and are neither stored nor announced; the status is 409 if no node delivers them.")
 final class ReadContent {
 
     private final LayerCalls layers;
@@ -64,7 +65,7 @@ final class ReadContent {
             long readable = fetch ? capsule.getLength() : capsule.getReadableBytes();
             if (!fetch && !capsule.getHeld() && (!partial || readable == 0)) {
                 return Mono.error(CallFailure.conflict(
-                        ErrorCodes.CAPSULE_NOT_HELD, "This node has not all of the capsule; fetch it first."));
+                        ErrorCodes.CAPSULE_NOT_HELD, "This node does not have the whole capsule; fetch it first."));
             }
             ByteRange part = ByteRange.apply(range, readable, response);
             HttpHeaders headers = response.getHeaders();

@@ -13,8 +13,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "deletes this node's copy; other nodes keep theirs. 409 `conflict` while it is pinned or being fetched")
+        summary = "Deletes this node's copy. Other nodes keep theirs. The status is 409 `conflict` while"
+                + " the capsule is pinned or being fetched.")
 final class RemoveCapsule {
 
     private final LayerCalls layers;

@@ -19,7 +19,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "one capsule. With `fetch=true` (admin token), storers are asked for a manifest that the node lacks")
+        summary = "Returns one capsule. With `fetch=true`, which needs the admin token, the node asks"
+                + " other nodes for a manifest that it lacks.")
 final class ShowCapsule {
 
     private final LayerCalls layers;

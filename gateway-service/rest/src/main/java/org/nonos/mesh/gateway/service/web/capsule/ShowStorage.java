@@ -8,7 +8,7 @@ import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "what capsules take of the disk, and may take")
+@ApiEndpoint(summary = "Returns how much disk space capsules use, and how much they may use.")
 final class ShowStorage {
 
     private final LayerCalls layers;

@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "one fetch")
+@ApiEndpoint(summary = "Returns one fetch.")
 final class ShowTransfer {
 
     private final LayerCalls layers;
@@ -26,8 +26,9 @@ final class ShowTransfer {
         TransferRequest request =
                 TransferRequest.newBuilder().setTransferId(Params.word(id)).build();
         return layers.state(StateGrpc.StateStub::transfer, request, LayerCalls.QUICK)
-                .onErrorMap(
-                        CallFailure.unknown(ErrorCodes.NO_SUCH_TRANSFER, "This node remembers no transfer of that id."))
+                .onErrorMap(CallFailure.unknown(
+                        ErrorCodes.NO_SUCH_TRANSFER,
+                        "This node has no transfer with that id. GET /api/v1/transfers lists the recent ones."))
                 .map(TransferMapper::of);
     }
 }

@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "lets it be evicted again")
+@ApiEndpoint(summary = "Allows the capsule to be evicted again.")
 final class UnpinCapsule {
 
     private final LayerCalls layers;

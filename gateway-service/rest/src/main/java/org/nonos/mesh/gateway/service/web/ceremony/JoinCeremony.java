@@ -19,9 +19,9 @@ import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "from now on this node verifies the ceremony, and contributes in its turn (unless contribute is"
-                + " false); entropy, at most 1024 characters, is mixed with the system's randomness and kept only"
-                + " in memory")
+        summary = "Makes this node verify the ceremony, and contribute in its turn unless `contribute` is"
+                + " false. `entropy`, of at most 1024 characters, is mixed with the system's randomness"
+                + " and kept only in memory.")
 final class JoinCeremony {
 
     private static final int MAX_ENTROPY_CHARS = 1_024;
@@ -40,7 +40,7 @@ final class JoinCeremony {
         String entropy = Objects.requireNonNullElse(asked.entropy(), "");
         if (entropy.length() > MAX_ENTROPY_CHARS) {
             throw CallFailure.badRequest(
-                    ErrorCodes.BAD_ENTROPY, "entropy has at most " + MAX_ENTROPY_CHARS + " characters.");
+                    ErrorCodes.BAD_ENTROPY, "entropy may have at most " + MAX_ENTROPY_CHARS + " characters.");
         }
         JoinCeremonyRequest request = JoinCeremonyRequest.newBuilder()
                 .setCeremonyId(Params.id(id, "ceremony"))

@@ -8,7 +8,7 @@ import org.nonos.mesh.local.shared.Empty;
 import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the ceremonies that this node knows, and the circuits that it knows by name")
+@ApiEndpoint(summary = "Lists the ceremonies and the named proof circuits that this node knows.")
 final class ListCeremonies {
 
     private final LayerCalls layers;

@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the accepted key, at most some 10 MB; 404 if there is none")
+@ApiEndpoint(summary = "Returns the accepted key, of up to about 10 MB, or 404 if there is none.")
 final class ReadCeremonyKey {
 
     private final LayerCalls layers;

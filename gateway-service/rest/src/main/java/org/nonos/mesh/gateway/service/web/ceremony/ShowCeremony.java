@@ -10,10 +10,11 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "one ceremony")
+@ApiEndpoint(summary = "Returns one ceremony.")
 final class ShowCeremony {
 
-    static final String NOT_KNOWN = "This node knows no ceremony of that id.";
+    static final String NOT_KNOWN =
+            "This node knows no ceremony with that id. Run mesh ceremony status to list the known ones.";
 
     private final LayerCalls layers;
 

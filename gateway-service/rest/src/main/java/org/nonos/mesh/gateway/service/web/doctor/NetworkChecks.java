@@ -22,9 +22,13 @@ final class NetworkChecks {
         if (all.isEmpty()) {
             return links.endpoints().isEmpty()
                     ? new CheckJson(
-                            "links", "This machine is in no network.", "Connect it; the node follows by itself.")
+                            "links",
+                            "This machine is not connected to any network.",
+                            "Connect it to a network. The node notices that automatically.")
                     : new CheckJson(
-                            "links", "There is no link.", "Take an invitation with mesh join, or start a node nearby.");
+                            "links",
+                            "No peer is connected.",
+                            "Accept an invitation with mesh join, or start another node on this network.");
         }
         long punched = all.stream().filter(Link::punched).count();
         long accepted = accepted(links).count();
@@ -48,7 +52,7 @@ final class NetworkChecks {
                 endpoint -> endpoint.startsWith("[") == ipv6 && !OverlayEndpoint.isReserved(endpoint);
         List<String> own = links.endpoints().stream().filter(ofFamily).toList();
         if (accepted(links).filter(ofFamily).anyMatch(Endpoint::isPublic)) {
-            return new CheckJson(topic, "Reachable from the internet: a peer has dialled in.", "");
+            return new CheckJson(topic, "Reachable from the internet: a peer has connected from outside.", "");
         }
         if (own.isEmpty()) {
             return new CheckJson(topic, "This node has no such address.", "");
@@ -61,36 +65,40 @@ final class NetworkChecks {
                 .findFirst()
                 .map(endpoint -> new CheckJson(
                         topic,
-                        "Listens on " + endpoint + ", but no link has come from the internet.",
-                        "If that lasts, let the firewall pass TCP port " + links.port() + "."))
-                .orElse(
-                        new CheckJson(
-                                topic,
-                                "Listens only within its own network, on " + String.join(", ", own) + ".",
-                                "The node works so. To be dialled from outside it needs a public address, or a port of the router."));
+                        "The node listens on " + endpoint + ", but no peer has connected from the internet.",
+                        "If this continues, open TCP port " + links.port() + " in the firewall."))
+                .orElse(new CheckJson(
+                        topic,
+                        "The node listens only within its own network, on " + String.join(", ", own) + ".",
+                        "The node works without that. To accept connections from outside, it needs a public"
+                                + " address or a port forwarded by the router."));
     }
 
     static CheckJson router(Mapping mapping, int port) {
-        String byHand = "pass TCP port " + port + " on by hand and set mesh.gateway.advertised-endpoints.";
+        String byHand = "forward TCP port " + port + " manually and set mesh.gateway.advertised-endpoints.";
         return switch (mapping) {
             case Mapping.Mapped it ->
-                new CheckJson("router", "Passes " + it.outside() + " on to this node, by " + it.protocol() + ".", "");
+                new CheckJson(
+                        "router",
+                        "The router forwards " + it.outside() + " to this node, using " + it.protocol() + ".",
+                        "");
             case Mapping.Refused it ->
                 new CheckJson(
                         "router",
-                        "Refuses to pass a port on (" + it.protocol() + " code " + it.code() + ").",
-                        "Allow this machine to open ports in its settings, or " + byHand);
+                        "The router refuses to forward a port (" + it.protocol() + " code " + it.code() + ").",
+                        "Allow this machine to open ports in the router's settings, or " + byHand);
             case Mapping.NotOutermost _ ->
                 new CheckJson(
                         "router",
-                        "Has no public address itself: another router, or the provider's, is above it.",
+                        "The router has no public address, because it is behind another router or the provider's NAT.",
                         "Use IPv6, or ask the provider for a public address.");
             case Mapping.Silent _ ->
                 new CheckJson(
                         "router",
-                        "Answers neither PCP, NAT-PMP nor UPnP.",
-                        "Switch one on in its settings, or " + byHand);
-            case Mapping.NotAsked _ -> new CheckJson("router", "None has been asked for a port.", "");
+                        "The router does not answer PCP, NAT-PMP or UPnP requests.",
+                        "Enable one of them in the router's settings, or " + byHand);
+            case Mapping.NotAsked _ ->
+                new CheckJson("router", "The node has not asked a router to forward a port.", "");
         };
     }
 
@@ -104,8 +112,8 @@ final class NetworkChecks {
                 .orElse(new CheckJson(
                         "clock",
                         votes.isEmpty()
-                                ? "No peer has told its time."
-                                : "Agrees with " + agreeing + " of " + votes.size() + " peers.",
+                                ? "No peer has reported its time yet."
+                                : "The clock agrees with " + agreeing + " of " + votes.size() + " peers.",
                         ""));
     }
 }

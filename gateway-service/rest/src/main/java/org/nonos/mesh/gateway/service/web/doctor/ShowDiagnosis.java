@@ -19,8 +19,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "whether this node is reachable, what its router does, whether its clock is right, and what slows its fetches")
+        summary = "Checks whether this node is reachable, whether its router forwards a port, whether its"
+                + " clock is right, and what slows its fetches.")
 final class ShowDiagnosis {
 
     private final LayerCalls layers;
@@ -80,7 +80,8 @@ final class ShowDiagnosis {
                     "links",
                     links.all().size() + " over the overlay, which is this node's only way in or out.",
                     links.all().isEmpty()
-                            ? "mesh overlay shows the daemon; the node needs an invitation with an onion address."
+                            ? "Run mesh overlay to check the daemon. The node also needs an invitation that contains"
+                                    + " an onion address."
                             : ""));
         }
         return Stream.of(

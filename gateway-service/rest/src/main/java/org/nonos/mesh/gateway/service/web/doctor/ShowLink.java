@@ -10,7 +10,7 @@ import org.nonos.mesh.protocol.link.LinkEnd;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-@ApiEndpoint(summary = "whether there is a link with a node, or why there is none")
+@ApiEndpoint(summary = "Returns whether this node is connected to another node, and if not, why.")
 final class ShowLink {
 
     private final Links links;
@@ -25,17 +25,20 @@ final class ShowLink {
         return links.find(peer)
                 .map(ShowLink::linked)
                 .orElseGet(() -> links.isDialling(peer)
-                        ? new LinkJson("dialling", "It is being dialled.", "")
+                        ? new LinkJson("dialling", "This node is connecting to it.", "")
                         : links.lastFailure(peer)
                                 .map(ShowLink::failed)
                                 .orElse(new LinkJson(
                                         "none",
-                                        "It has not been dialled: a node keeps only a few links, and reaches all others by circuits.",
+                                        "This node has not tried to connect to it. A node keeps only a few connections, and"
+                                                + " reaches all other nodes through relays.",
                                         "")));
     }
 
     private static LinkJson linked(Link link) {
-        String how = link.punched() ? "through both routers" : link.inbound() ? "by its dial" : "by this node's dial";
+        String how = link.punched()
+                ? "through both routers"
+                : link.inbound() ? "at the other node's request" : "at this node's request";
         return new LinkJson(
                 "linked",
                 "Linked " + how + (link.carrier().isPresent() ? ", " : ", with ") + link.remoteAddress() + ".",
@@ -47,24 +50,29 @@ final class ShowLink {
             case UNREACHABLE ->
                 failed(
                         "None of its addresses answers.",
-                        "If it runs, it is behind a router or firewall: mesh doctor there says what to do. Or invite it from here.");
+                        "If it is running, it is behind a router or firewall. Run mesh doctor on that machine,"
+                                + " or send it an invitation from this node.");
             case OWN_NODE, OTHER_NODE_ANSWERED ->
                 failed(
                         "Another node answers at its address.",
                         "The address is private to another network, or has changed: ask for a new invitation.");
             case NO_USABLE_ENDPOINT ->
                 failed(
-                        "It has only host names, which are not found or not looked up, or no address in a network that this node uses.",
-                        "Check the name server, mesh.gateway.dial-host-names and mesh.gateway.dial-scope. An onion address needs mesh up --overlay, and --overlay-only dials no other.");
+                        "It has no address that this node can use: its host names were not resolved, or its"
+                                + " addresses are in networks that this node does not connect to.",
+                        "Check the name server, mesh.gateway.dial-host-names and mesh.gateway.dial-scope. An"
+                                + " onion address needs mesh up --overlay, and with --overlay-only the node connects only"
+                                + " to onion addresses.");
             case CERTIFICATE_EXPIRED, IDENTITY_EXPIRED ->
                 failed("The two machines' clocks are more than three days apart.", "Check both with timedatectl.");
             case TLS_HANDSHAKE, HANDSHAKE_TIMEOUT, NO_IDENTITY, CERTIFICATE_CHAIN, CERTIFICATE_KEY ->
                 failed(
-                        "Something answers at its address, but no secure link comes about.",
-                        "In a hotel or train, sign in with a browser first. Otherwise check both clocks.");
+                        "Something answers at its address, but a secure connection cannot be established.",
+                        "On a public network, such as in a hotel or train, sign in with a browser first."
+                                + " Otherwise check both clocks.");
             case PINNED_KEY_MISSING ->
                 failed(
-                        "Its post-quantum key is pinned here, and it showed none.",
+                        "This node has pinned a post-quantum key for it, but it did not present one.",
                         "If its operator confirms a return to an earlier release, run mesh peers unpin; otherwise it is an impostor.");
             case PINNED_KEY_CHANGED, POST_QUANTUM_PROOF ->
                 failed(
@@ -78,8 +86,11 @@ final class ShowLink {
             case BANNED ->
                 failed(
                         "It is banned here, by the operator or for breaking the protocol.",
-                        "mesh peers unban ends that.");
-            default -> failed("The last dial ended with " + reason.code() + ".", "It is dialled again by itself.");
+                        "Run mesh peers unban to lift the ban.");
+            default ->
+                failed(
+                        "The last connection attempt ended with " + reason.code() + ".",
+                        "This node retries automatically.");
         };
     }
 

@@ -14,17 +14,20 @@ final class SystemChecks {
         Stream.Builder<CheckJson> lacks = Stream.builder();
         if (!NativeSockets.tuneTcp()) {
             lacks.add(check(
-                    "Without Linux's epoll, links cannot choose BBR or limit their unsent bytes, so a full or lossy line delays more.",
+                    "Without Linux's epoll, links cannot choose BBR or limit their unsent bytes, so delays"
+                            + " are longer on a busy or lossy network.",
                     ""));
         }
         if (!NativeSockets.sharePorts()) {
             lacks.add(check(
-                    "Dials cannot leave from the listening port, so no link is made through two routers.",
+                    "Outgoing connections cannot use the listening port, so this node cannot connect"
+                            + " directly when both nodes are behind routers.",
                     "Start Java with --add-opens=java.base/sun.nio.ch=ALL-UNNAMED."));
         }
         if (!UnixModes.existFor(Path.of(""))) {
             lacks.add(check(
-                    "Files have no Unix modes or change times: none is shared as executable, and an edit that keeps size and time is missed.",
+                    "This system has no Unix file modes or change times. No file is shared as executable,"
+                            + " and an edit that keeps a file's size and modification time is not noticed.",
                     "After such an edit, share with --rescan."));
         }
         return lacks.build();

@@ -19,8 +19,8 @@ final class TransferCheck {
         CheckJson cause = cause(fetch, capped, roundTripMillis);
         long perSecond = 1_000 * fetch.doneBytes() / Math.max(1, nowMillis - fetch.startedAtMillis());
         return check(
-                "Capsule " + fetch.capsuleId().substring(0, 12) + " comes at " + DiskRoom.text(perSecond) + "/s. "
-                        + cause.sentence(),
+                "Capsule " + fetch.capsuleId().substring(0, 12) + " is downloading at " + DiskRoom.text(perSecond)
+                        + "/s. " + cause.sentence(),
                 cause.remedy());
     }
 
@@ -35,34 +35,38 @@ final class TransferCheck {
                 .min()
                 .orElse(0);
         if (capped) {
-            return check("This node's bandwidth cap holds it back.", "Raise mesh.gateway.bandwidth-cap-bytes.");
+            return check("This node's bandwidth cap limits the speed.", "Raise mesh.gateway.bandwidth-cap-bytes.");
         }
         if (open.isEmpty()) {
             return check(
-                    "No circuit reaches a holder yet.",
-                    "Wait; if it fails, its holders are away or this node has too few links.");
+                    "No circuit has reached a node that holds the capsule yet.",
+                    "Wait. If the fetch fails, the nodes that hold the capsule are offline, or this node has"
+                            + " too few connections.");
         }
         if (quickestMillis >= SLOW_ROUND_TRIP_MILLIS) {
             return check(
                     "Even the first hop takes " + quickestMillis
-                            + " ms, so this machine's own connection is slow or full.",
+                            + " ms, so this machine's own connection is slow or congested.",
                     "Pause other traffic, or move nearer to the router.");
         }
         if (fetch.legs().stream().anyMatch(leg -> Set.of("lost", "lied").contains(leg.state()))) {
             return check(
-                    "Circuits broke or brought false shards, and are being replaced.",
+                    "Some circuits failed or delivered corrupt data, and are being replaced.",
                     "Fetch with --profile fast, which does not wait for a failing circuit.");
         }
         if (open.size() < fetch.legsWanted()) {
             return check(
                     "Only " + open.size() + " of " + fetch.legsWanted() + " circuits are open.",
-                    "More links give more paths: see mesh peers.");
+                    "Connect to more peers to get more paths. Run mesh peers to see the current ones.");
         }
         return open.stream().map(LegJson::holder).distinct().count() == 1
                 ? check(
-                        "All comes from one holder, as fast as that and the relays send.",
+                        "All data comes from one holder, so that node and the relays limit the speed.",
                         "Each node that fetches the capsule becomes another holder.")
-                : check("Nothing here holds it back; relays and holders set the pace.", "");
+                : check(
+                        "Nothing on this node limits the speed. It depends on the relays and on the nodes that"
+                                + " hold the capsule.",
+                        "");
     }
 
     private static CheckJson check(String sentence, String remedy) {

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 import reactor.core.publisher.Flux;
 
-@ApiEndpoint(summary = "server-sent events: what happens on this node, as it happens")
+@ApiEndpoint(summary = "Streams this node's activity as server-sent events.")
 final class FollowEvents {
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(15);

@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the operator events that this node has sent or heard, the last to arrive first")
+@ApiEndpoint(summary = "Lists the operator events that this node has sent or received, most recently received first.")
 final class ListOperatorEvents {
     private static final Pattern CURSOR = Pattern.compile("[0-9a-f]{16}");
 

@@ -33,7 +33,7 @@ final class OperatorEventChecks {
             throw refused("No attribute may be named text.");
         }
         if (all.size() > OperatorEvent.MAX_ATTRIBUTES) {
-            throw refused("An event has at most " + (OperatorEvent.MAX_ATTRIBUTES - 1) + " attributes.");
+            throw refused("An event may have at most " + (OperatorEvent.MAX_ATTRIBUTES - 1) + " attributes.");
         }
         return all;
     }
@@ -51,11 +51,11 @@ final class OperatorEventChecks {
         }
         if (given.codePoints()
                 .anyMatch(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE)) {
-            throw refused(what + " must be one line of characters that print.");
+            throw refused(what + " must be one line of printable characters.");
         }
         int bytes = given.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > maxBytes) {
-            throw refused(what + " has " + bytes + " bytes of UTF-8; at most " + maxBytes + " fit.");
+            throw refused(what + " has " + bytes + " bytes of UTF-8, but at most " + maxBytes + " are allowed.");
         }
         return given;
     }

@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "signs an operator event with this node's key and spreads it to all nodes")
+@ApiEndpoint(summary = "Signs an operator event with this node's key, and sends it to all nodes.")
 final class SendOperatorEvent {
     private final OperatorEventService events;
     private final LayerCalls layers;
@@ -49,7 +49,8 @@ final class SendOperatorEvent {
     private OperatorEventJson sent(OperatorEvent event, PublishResponse answer) {
         if (!answer.getRefused().isEmpty()) {
             throw CallFailure.conflict(
-                    ErrorCodes.CONFLICT, "Gossip did not take the event: " + answer.getRefused() + ".");
+                    ErrorCodes.CONFLICT,
+                    "The event was not sent, because gossip refused it: " + answer.getRefused() + ".");
         }
         events.keep(event);
         return OperatorEventMapper.of(event, event.atMillis(), event.issuer(), true);

@@ -21,7 +21,7 @@ final class Bills {
     static BillRequest named(String id) {
         String digits = Params.word(id);
         if (!digits.matches("[0-9a-f]{32}")) {
-            throw CallFailure.badRequest(ErrorCodes.BAD_BILL, "The id of a bill is 32 hexadecimal digits.");
+            throw CallFailure.badRequest(ErrorCodes.BAD_BILL, "The id of a bill must be 32 hexadecimal digits.");
         }
         return BillRequest.newBuilder()
                 .setBillId(ByteString.copyFrom(HexFormat.of().parseHex(digits)))

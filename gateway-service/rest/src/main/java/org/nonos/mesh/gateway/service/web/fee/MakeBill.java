@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "bills a linked peer now, for the largest round sum that it owes")
+@ApiEndpoint(summary = "Bills a connected peer now for the largest round sum that it owes.")
 final class MakeBill {
 
     private final LayerCalls layers;

@@ -9,8 +9,8 @@ import org.springframework.web.bind.annotation.PutMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "the money for a bill of this node has come in some other way: its units are taken off what the peer owes, for good")
+        summary = "Records that one of this node's bills was paid in some other way. Its units are"
+                + " permanently deducted from what the peer owes.")
 final class MarkBillPaid {
 
     private final LayerCalls layers;

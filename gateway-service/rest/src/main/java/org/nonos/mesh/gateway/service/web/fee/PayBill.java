@@ -11,8 +11,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "has the wallet program pay a bill that a peer has sent, whatever the daily limit says; `GET /fees` tells what has come of it")
+        summary = "Pays a peer's bill through the wallet program, regardless of the daily limit. `GET"
+                + " /fees` shows the result.")
 final class PayBill {
 
     private final LayerCalls layers;

@@ -14,7 +14,9 @@ import org.nonos.mesh.local.shared.Empty;
 import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "what this node has earned and spent, who owes and is owed, and its bills; in units")
+@ApiEndpoint(
+        summary = "Returns what this node has earned and spent, its balance with each peer, and its bills."
+                + " Amounts are in units.")
 final class ShowFees {
 
     private final LayerCalls layers;

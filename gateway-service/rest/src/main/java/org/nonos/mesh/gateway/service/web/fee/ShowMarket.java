@@ -15,7 +15,7 @@ import org.nonos.mesh.protocol.fee.Fares;
 import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "for each fare, which relays take it and what a gigabyte over three nodes costs")
+@ApiEndpoint(summary = "Returns, for each fare, which relays accept it and what a gigabyte over three nodes costs.")
 final class ShowMarket {
 
     private static final int NODES = 3;

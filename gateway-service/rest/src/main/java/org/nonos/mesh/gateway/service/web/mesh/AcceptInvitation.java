@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "joins the mesh of who made the invitation")
+@ApiEndpoint(summary = "Joins the mesh of the node that made the invitation.")
 final class AcceptInvitation {
 
     // Mails and pages with an invitation in them are read too.

@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
-@ApiEndpoint(summary = "dials the node there; `GET` tells what has come of it")
+@ApiEndpoint(summary = "Connects to the node at the given endpoint. A `GET` request shows the result.")
 final class AddPeer {
 
     private final Links links;
@@ -39,7 +39,7 @@ final class AddPeer {
                 .toList();
         if (endpoints.isEmpty()) {
             throw CallFailure.badRequest(
-                    ErrorCodes.BAD_REQUEST, "endpoint is a host and a port, such as 192.0.2.1:40511.");
+                    ErrorCodes.BAD_REQUEST, "endpoint must be a host and a port, such as 192.0.2.1:40511.");
         }
         links.dial(Params.node(node), endpoints, endpoints);
     }

@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "no link with that node from now on, also after a restart")
+@ApiEndpoint(summary = "Refuses all connections with that node from now on, even after a restart.")
 final class BanPeer {
 
     private final BanStore bans;

@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
-@ApiEndpoint(summary = "closes the link; either node may dial again")
+@ApiEndpoint(summary = "Closes the connection. Either node may connect again.")
 final class DropPeer {
 
     private final Links links;

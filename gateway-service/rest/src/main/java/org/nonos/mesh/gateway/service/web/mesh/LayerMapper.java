@@ -31,8 +31,8 @@ final class LayerMapper {
         FindingJson finding = new FindingJson(
                 "GATEWAY-LAYER-BUSY",
                 "WARNING",
-                "The " + layer.id() + " layer did not answer in time, so what it has to say is missing here.",
-                "Ask again. If it stays so, this machine has too much to do, or the layer hangs: see its log.");
+                "The " + layer.id() + " layer did not answer in time, so its information is missing here.",
+                "Try again. If this continues, the machine is overloaded or the layer is stuck, so check its log.");
         return new LayerJson(layer.id(), "up", Map.of(), List.of(finding));
     }
 
@@ -40,8 +40,8 @@ final class LayerMapper {
         FindingJson finding = new FindingJson(
                 "GATEWAY-LAYER-DOWN",
                 "CRITICAL",
-                "The " + layer.id() + " layer does not answer; what it does is missing until it does.",
-                "See its log; it is started again by itself where a supervisor watches over it.");
+                "The " + layer.id() + " layer does not answer, so its functions are unavailable.",
+                "Check its log. Under a supervisor, such as Docker or systemd, it is restarted automatically.");
         return new LayerJson(layer.id(), "down", Map.of(), List.of(finding));
     }
 }

@@ -7,7 +7,7 @@ import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Paging;
 import org.springframework.web.bind.annotation.GetMapping;
 
-@ApiEndpoint(summary = "the nodes that the operator has banned, on one page")
+@ApiEndpoint(summary = "Lists the nodes that the operator has banned, on a single page.")
 final class ListBans {
 
     private final BanStore bans;

@@ -13,7 +13,9 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the circuits that start here, on one page, complete unless a limit is given")
+@ApiEndpoint(
+        summary = "Lists the circuits that start at this node, on a single page. The list is complete"
+                + " unless a limit is given.")
 final class ListCircuits {
 
     private final LayerCalls layers;

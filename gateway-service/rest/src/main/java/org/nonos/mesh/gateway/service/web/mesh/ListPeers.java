@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the nodes that this one is linked to or has heard of")
+@ApiEndpoint(summary = "Lists the nodes that this node is connected to or knows of.")
 final class ListPeers {
 
     private final LayerCalls layers;

@@ -7,7 +7,7 @@ import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Paging;
 import org.springframework.web.bind.annotation.GetMapping;
 
-@ApiEndpoint(summary = "the post-quantum keys that other nodes must prove, on one page")
+@ApiEndpoint(summary = "Lists the post-quantum keys that this node requires from other nodes, on a single page.")
 record ListPins(PinStore store) {
     @GetMapping("/pins")
     Page<PinJson> listPins() {

@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "makes an invitation to this mesh")
+@ApiEndpoint(summary = "Creates an invitation to this mesh.")
 final class MakeInvitation {
 
     private final LayerCalls layers;
@@ -41,7 +41,7 @@ final class MakeInvitation {
                 .filter(all -> all.stream().allMatch(Endpoint::isLocal))
                 .map(all -> "This invitation works only within this network: it names "
                         + all.stream().map(Endpoint::text).collect(Collectors.joining(", "))
-                        + ". mesh doctor says how to be reached from outside.")
+                        + ". Run mesh doctor to learn how to make this node reachable from outside.")
                 .orElse(null);
     }
 }

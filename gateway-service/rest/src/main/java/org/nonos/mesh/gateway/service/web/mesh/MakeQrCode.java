@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "encodes an ASCII text, such as a link, as a QR code")
+@ApiEndpoint(summary = "Encodes ASCII text, such as a link, as a QR code.")
 record MakeQrCode() {
 
     @PostMapping("/qr-codes")

@@ -26,7 +26,9 @@ import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the whole node. Waits up to a second for a layer that is down, and ten for a busy one")
+@ApiEndpoint(
+        summary = "Returns the status of the whole node. It waits up to one second for a layer that is"
+                + " down, and ten seconds for a busy one.")
 final class ShowStatus {
 
     private static final Empty EMPTY = Empty.getDefaultInstance();

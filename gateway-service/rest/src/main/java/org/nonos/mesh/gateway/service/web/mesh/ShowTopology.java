@@ -23,7 +23,9 @@ import org.nonos.mesh.local.trust.TrustScore;
 import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "what the web page draws; what is missing is left out, never an error")
+@ApiEndpoint(
+        summary = "Returns the map of the network that the web page draws. Unavailable information is left"
+                + " out and causes no error.")
 final class ShowTopology {
 
     private static final int MAX_NODES = 500;

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "ends a ban, the operator's or an automatic one")
+@ApiEndpoint(summary = "Lifts a ban, whether the operator or the node imposed it.")
 final class UnbanPeer {
 
     private final BanStore bans;

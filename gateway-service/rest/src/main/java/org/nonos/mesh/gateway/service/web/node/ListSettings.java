@@ -8,7 +8,9 @@ import org.nonos.mesh.kit.boot.ConfigurationKeys;
 import org.springframework.core.env.Environment;
 import org.springframework.web.bind.annotation.GetMapping;
 
-@ApiEndpoint(summary = "the settings that the gateway's process was given, on one page; all others have their defaults")
+@ApiEndpoint(
+        summary = "Lists the settings that the gateway's process was given, on a single page. All other"
+                + " settings have their defaults.")
 final class ListSettings {
 
     private final Environment environment;

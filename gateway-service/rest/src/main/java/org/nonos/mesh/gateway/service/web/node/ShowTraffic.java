@@ -6,7 +6,7 @@ import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Paging;
 import org.springframework.web.bind.annotation.GetMapping;
 
-@ApiEndpoint(summary = "byte counts of the last hour, every 5 s, on one page")
+@ApiEndpoint(summary = "Lists the byte counts of the last hour at intervals of 5 seconds, on a single page.")
 final class ShowTraffic {
 
     private final TrafficHistory history;

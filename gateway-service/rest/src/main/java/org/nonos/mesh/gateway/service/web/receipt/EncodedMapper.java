@@ -21,7 +21,8 @@ final class EncodedMapper {
                     .setEncoded(ByteString.copyFrom(bytes))
                     .build();
         } catch (IllegalArgumentException e) {
-            throw CallFailure.badRequest(ErrorCodes.BAD_RECEIPT, "A receipt's bytes are given as hexadecimal digits.");
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_RECEIPT, "A receipt's bytes must be given as hexadecimal digits.");
         }
     }
 }

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "a stored receipt with its ring, which mesh receipt verify checks without a node")
+@ApiEndpoint(summary = "Returns a stored receipt with its ring, which `mesh receipt verify` can check without a node.")
 record ExportReceipt(LayerCalls layers) {
     @GetMapping("/receipts/{id}/export")
     Mono<EncodedJson> exportReceipt(@PathVariable String id) {

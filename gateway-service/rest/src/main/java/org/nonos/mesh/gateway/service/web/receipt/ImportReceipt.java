@@ -12,8 +12,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "verifies and stores a receipt that did not come over the mesh, and spreads it to all nodes; 409 with"
-                + " the reason if it is refused")
+        summary = "Verifies and stores a receipt from outside the mesh, and sends it to all nodes. If it"
+                + " is refused, the status is 409 and the response gives the reason.")
 final class ImportReceipt {
 
     private final LayerCalls layers;

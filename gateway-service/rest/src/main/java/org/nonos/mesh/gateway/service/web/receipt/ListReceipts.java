@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the receipts on this node's disk")
+@ApiEndpoint(summary = "Lists the receipts that this node has stored.")
 final class ListReceipts {
 
     private final LayerCalls layers;

@@ -20,9 +20,9 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "attests what this node did, anonymously if it is in a ring; that it published a capsule of its own,"
-                + " it attests under its name. Answers once the receipt is on the disk; it then spreads to all"
-                + " nodes")
+        summary = "Creates a receipt for something that this node did. It is anonymous if the node is in a"
+                + " ring, except that a receipt for publishing its own capsule names the node. The"
+                + " response comes once the receipt is on disk, and the receipt is then sent to all nodes.")
 final class MakeReceipt {
 
     private static final double MICROS_PER_MILLI = 1_000;

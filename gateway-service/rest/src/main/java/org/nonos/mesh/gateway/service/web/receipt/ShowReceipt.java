@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "one receipt, with sentences that say what it shows and what it does not")
+@ApiEndpoint(summary = "Returns one receipt, with an explanation of what it proves and what it does not.")
 final class ShowReceipt {
 
     private final LayerCalls layers;

@@ -11,7 +11,9 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "how gossip verified it on this node, for the last 256 valid and the last 256 refused receipts")
+@ApiEndpoint(
+        summary = "Returns how gossip verified the receipt on this node. The node remembers this for the"
+                + " last 256 valid and the last 256 refused receipts.")
 final class ShowVerification {
 
     private static final double MICROS_PER_MILLI = 1_000;

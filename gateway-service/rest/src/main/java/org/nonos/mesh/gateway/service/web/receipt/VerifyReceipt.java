@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "verifies a receipt; nothing is stored")
+@ApiEndpoint(summary = "Verifies a receipt without storing it.")
 final class VerifyReceipt {
 
     private static final double MICROS_PER_MILLI = 1_000;

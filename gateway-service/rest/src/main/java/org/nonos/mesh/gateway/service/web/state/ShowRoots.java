@@ -8,7 +8,7 @@ import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "what this node's state comes to, and which peers agree")
+@ApiEndpoint(summary = "Returns the Merkle roots of this node's state, and which peers have the same roots.")
 final class ShowRoots {
 
     private final LayerCalls layers;

@@ -17,7 +17,9 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the score of one node, with its classes of evidence, reasons and number of issuers")
+@ApiEndpoint(
+        summary = "Returns the trust score of one node, with its classes of evidence, its reasons and the"
+                + " number of issuers.")
 final class ExplainScore {
 
     private final LayerCalls layers;

@@ -12,7 +12,7 @@ import org.nonos.mesh.local.trust.TrustGrpc;
 import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the rings that this node accepts, on one page")
+@ApiEndpoint(summary = "Lists the rings that this node accepts, on a single page.")
 final class ListRings {
 
     private final LayerCalls layers;

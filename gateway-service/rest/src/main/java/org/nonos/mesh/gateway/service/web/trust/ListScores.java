@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "how far this node trusts others")
+@ApiEndpoint(summary = "Lists how much this node trusts other nodes.")
 final class ListScores {
 
     private final LayerCalls layers;

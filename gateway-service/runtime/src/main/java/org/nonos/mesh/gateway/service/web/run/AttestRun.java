@@ -13,8 +13,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "publishes the run's record, with arguments, environment, input and input files, and attests it; the receipt's capsuleId is the record")
+        summary = "Publishes the run's record, including its arguments, environment, input and input"
+                + " files, and creates a receipt for it. The receipt's `capsuleId` identifies the record.")
 final class AttestRun {
 
     private final RunTable runs;

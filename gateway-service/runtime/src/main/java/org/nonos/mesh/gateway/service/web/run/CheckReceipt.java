@@ -9,7 +9,9 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "runs again what an executed receipt names, and compares; may take minutes")
+@ApiEndpoint(
+        summary = "Repeats the run that an `executed` receipt names, and compares the results. This may"
+                + " take minutes.")
 final class CheckReceipt {
 
     private final RecordService records;

@@ -30,7 +30,7 @@ record InputArchive(byte[] stdin, RunFiles files) {
         Map<String, byte[]> files = new HashMap<>();
         entries.forEach((name, content) -> {
             if (!name.startsWith(FOLDER)) {
-                throw refusal("it may hold only the file stdin and the folder in");
+                throw refusal("it may hold only a file named \"stdin\" and a folder named \"in\"");
             }
             files.put(name.substring(FOLDER.length()), content);
         });

@@ -10,7 +10,9 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "what a capsule is and asks for; fetches it if need be, and runs none of it")
+@ApiEndpoint(
+        summary = "Returns what kind of capsule this is and which permissions it asks for. The capsule is"
+                + " fetched if necessary, but is not run.")
 record InspectCapsule(CapsuleSites sites) {
 
     @PostMapping("/capsules/{id}/inspection")

@@ -7,7 +7,7 @@ import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Paging;
 import org.springframework.web.bind.annotation.GetMapping;
 
-@ApiEndpoint(summary = "the last runs, the newest first, on one page")
+@ApiEndpoint(summary = "Lists the recent runs, newest first, on a single page.")
 final class ListRuns {
 
     private final RunTable runs;

@@ -19,7 +19,9 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "what it left in /out, as a ZIP; 409 `conflict` while it runs")
+@ApiEndpoint(
+        summary = "Returns the files that the run left in /out, as a ZIP archive. The status is 409"
+                + " `conflict` until the run ends.")
 record ReadRunFiles(RunTable runs) {
     private static final LocalDateTime FILE_TIME = LocalDateTime.of(2000, 1, 1, 12, 0);
 

@@ -9,7 +9,9 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-@ApiEndpoint(summary = "its standard output, or with `errors=true` its standard error; 409 `conflict` while it runs")
+@ApiEndpoint(
+        summary = "Returns the run's standard output, or its standard error with `errors=true`. The status"
+                + " is 409 `conflict` until the run ends.")
 final class ReadRunOutput {
 
     private final RunTable runs;

@@ -7,7 +7,7 @@ import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-@ApiEndpoint(summary = "how far the preparation is that a run, an inspection or a start has begun")
+@ApiEndpoint(summary = "Returns the progress of preparing a capsule for a run, an inspection or a start.")
 record ShowPreparation(SandboxPool sandboxes) {
     @GetMapping("/capsules/{id}/preparation")
     PreparationJson preparation(@PathVariable String id) {

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "one run; with `wait=true` once it is over, or after 10 s")
+@ApiEndpoint(summary = "Returns one run. With `wait=true`, it first waits up to 10 seconds for the run to end.")
 final class ShowRun {
 
     private final RunTable runs;

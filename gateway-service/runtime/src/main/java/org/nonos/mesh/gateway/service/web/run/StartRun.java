@@ -28,8 +28,12 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "runs a program with the bytes as its input, at most 16 MiB; fetches it first if need be. arg: once for each argument; allow: what it may have of clock,random; seconds: 1 to 60; steps: fewer than the usual 10^11; env: NAME=value, once for each variable; argv0: the name by which it is called; archive: the bytes are a tar archive with the file `stdin` and the folder `in`")
+        summary = "Runs a program, after fetching it if necessary. The body, of at most 16 MiB, is its"
+                + " input. Give `arg` once for each argument, and `env` as NAME=value once for each"
+                + " variable. `allow` grants `clock`, `random` or `clock,random`. `seconds` is the time"
+                + " limit, from 1 to 60, and `steps` lowers the usual limit of 10^11 steps. `argv0` is the"
+                + " name that the program sees as its own. With `archive`, the body is a tar archive that"
+                + " contains the file `stdin` and the folder `in`.")
 final class StartRun {
 
     private final RunTable runs;
@@ -60,14 +64,16 @@ final class StartRun {
                 || seconds > RunTable.LONGEST.toSeconds()
                 || steps < 1) {
             throw CallFailure.badRequest(
-                    ErrorCodes.BAD_REQUEST, "A run has at most 255 arguments, 1 to 60 seconds, and a step at least.");
+                    ErrorCodes.BAD_REQUEST,
+                    "A run may have at most 255 arguments, and its limits must be 1 to 60 seconds and at"
+                            + " least one step.");
         }
         if (argv0.chars().anyMatch(Character::isISOControl)) {
             throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "argv0 must have no control characters.");
         }
         Invocation invocation =
                 Invocation.of(argv0, arguments, environment(request)).within(steps);
-        return JsonBodies.bytes(request, Invocation.MOST_INPUT_BYTES, "A run's input has at most 16 MiB.")
+        return JsonBodies.bytes(request, Invocation.MOST_INPUT_BYTES, "A run's input may be at most 16 MiB.")
                 .defaultIfEmpty(new byte[0])
                 .flatMap(body -> archive
                         ? Blocking.call(() -> InputArchive.read(body))
@@ -90,7 +96,7 @@ final class StartRun {
             byName.put(variable.substring(0, equals), variable);
         }
         if (byName.size() > Invocation.MOST_TEXTS) {
-            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "A run has at most 255 environment variables.");
+            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "A run may have at most 255 environment variables.");
         }
         return List.copyOf(byName.values());
     }

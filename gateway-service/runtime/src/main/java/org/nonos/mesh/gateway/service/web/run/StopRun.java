@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
-@ApiEndpoint(summary = "ends it, and any other run of the same program")
+@ApiEndpoint(summary = "Stops the run, and any other run of the same program.")
 final class StopRun {
 
     private final RunTable runs;

@@ -40,7 +40,7 @@ class InputArchiveTest {
     @Test
     void whatIsWrongIsNamed() throws IOException {
         Map.of(
-                        "only the file stdin",
+                        "only a file named \"stdin\"",
                         tar(TarConstants.LF_NORMAL, "a"),
                         "a part that is",
                         tar(TarConstants.LF_NORMAL, "in/../a"),

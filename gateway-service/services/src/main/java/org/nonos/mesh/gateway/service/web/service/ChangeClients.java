@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-@ApiEndpoint(summary = "who may find the service from now on; `[]`: everyone")
+@ApiEndpoint(summary = "Sets which clients may find the service from now on. An empty list opens it to everyone.")
 final class ChangeClients {
 
     private final ExposeHandler services;
@@ -29,7 +29,8 @@ final class ChangeClients {
         if (asked.clients() == null) {
             throw CallFailure.badRequest(
                     ErrorCodes.BAD_REQUEST,
-                    "Say who may know of the service: {\"clients\": [\"KEY\"]}, or {\"clients\": []} for everyone.");
+                    "List the clients that may use the service: {\"clients\": [\"KEY\"]}, or {\"clients\":"
+                            + " []} for everyone.");
         }
         List<Bytes32> keys = ClientKeys.of(asked.clients());
         return Mono.fromCallable(() -> ServiceMapper.after(services.clients(Params.word(id), keys)))

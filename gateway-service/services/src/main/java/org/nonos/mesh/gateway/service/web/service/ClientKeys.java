@@ -20,7 +20,7 @@ final class ClientKeys {
     private static Bytes32 key(@Nullable String hex) {
         return TypedId.parse(Objects.requireNonNullElse(hex, ""))
                 .asOptional()
-                .orElseThrow(() ->
-                        CallFailure.badRequest(ErrorCodes.BAD_CLIENT_KEY, "A client key is 64 hexadecimal digits."));
+                .orElseThrow(() -> CallFailure.badRequest(
+                        ErrorCodes.BAD_CLIENT_KEY, "A client key must be 64 hexadecimal digits."));
     }
 }

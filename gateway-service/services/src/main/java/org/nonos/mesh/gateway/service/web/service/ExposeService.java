@@ -15,9 +15,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 @ApiEndpoint(
-        summary =
-                "makes 127.0.0.1:targetPort reachable as port (80 by default) for clients, or for everyone if none are"
-                        + " given")
+        summary = "Makes 127.0.0.1:`targetPort` reachable in the mesh as `port` (80 by default). Only the"
+                + " given `clients` can reach it, or everyone if none are given.")
 final class ExposeService {
 
     private static final int STANDARD_PORT = 80;

@@ -6,7 +6,9 @@ import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.springframework.web.bind.annotation.GetMapping;
 
-@ApiEndpoint(summary = "the services that this node exposes, and where programs reach those of others")
+@ApiEndpoint(
+        summary = "Lists the services that this node exposes, and the SOCKS address through which programs"
+                + " reach other nodes' services.")
 final class ListServices {
 
     private final ExposeHandler services;

@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-@ApiEndpoint(summary = "exposes the service no longer")
+@ApiEndpoint(summary = "Stops exposing the service.")
 final class RemoveService {
 
     private final ExposeHandler services;
@@ -29,6 +29,7 @@ final class RemoveService {
                 .flatMap(known -> known
                         ? Mono.empty()
                         : Mono.error(CallFailure.notFound(
-                                ErrorCodes.NO_SUCH_SERVICE, "This node exposes no service of that id.")));
+                                ErrorCodes.NO_SUCH_SERVICE,
+                                "This node exposes no service with that id. Run mesh expose to list the services.")));
     }
 }

@@ -9,7 +9,7 @@ import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-@ApiEndpoint(summary = "the key with which the owner of that service can let this node in")
+@ApiEndpoint(summary = "Returns the key that the owner of that service needs to give this node access.")
 final class ShowClientKey {
 
     private final OnionServices services;
@@ -23,7 +23,8 @@ final class ShowClientKey {
         ServiceAddress service = ServiceAddress.parse(address)
                 .asOptional()
                 .orElseThrow(() -> CallFailure.badRequest(
-                        ErrorCodes.BAD_SERVICE_ADDRESS, "A service is named by its address: 56 characters and .mesh."));
+                        ErrorCodes.BAD_SERVICE_ADDRESS,
+                        "Give the service's address, which has 56 characters followed by .mesh."));
         return new ClientKeyJson(
                 service.text(), services.clientKey(service).publicKey().hex());
     }

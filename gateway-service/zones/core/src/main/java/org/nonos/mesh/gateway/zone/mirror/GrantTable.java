@@ -29,7 +29,8 @@ public final class GrantTable {
     public Ticket invite(long quotaBytes, String note) {
         if (note.length() > MAX_NOTE_CHARS || note.chars().anyMatch(Character::isISOControl)) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.BAD_INPUT, "A note is one line of at most " + MAX_NOTE_CHARS + " characters.");
+                    ZoneFailure.Reason.BAD_INPUT,
+                    "A note must be one line of at most " + MAX_NOTE_CHARS + " characters.");
         }
         Ticket ticket = Ticket.generate(context.self(), context.random());
         put(new Grant(Grant.idOfTicket(ticket.secret()), Grant.Kind.TICKET, note, quotaBytes, Optional.empty()));
@@ -92,7 +93,8 @@ public final class GrantTable {
         if (!table.keys().contains(grant.id()) && table.keys().size() >= MAX_GRANTS) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.NO_ROOM,
-                    "This node has " + MAX_GRANTS + " tickets and seeds; remove one with mesh mirror revoke --purge.");
+                    "This node has reached its limit of " + MAX_GRANTS
+                            + " tickets and seeds; remove one with mesh mirror revoke --purge.");
         }
         table.put(grant.id(), grant);
         return grant;

@@ -206,7 +206,7 @@ public record NodeRoles(
         if (owned.named(name).isEmpty() && names.find(name).isPresent()) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,
-                    "That name means another zone already; choose another, or free it with mesh name remove.");
+                    "That name already refers to another zone; choose another, or free it with mesh name remove.");
         }
         return name;
     }

@@ -102,7 +102,7 @@ public record TypedNames(NodeRoles roles) {
                         .asOptional()
                         .orElseThrow(() -> new ZoneFailure(
                                 ZoneFailure.Reason.BAD_LINK,
-                                "After " + prefix + " come 64 hexadecimal digits; copy them again.")));
+                                prefix + " must be followed by 64 hexadecimal digits; copy them again.")));
     }
 
     /** From Base64. */

@@ -6,11 +6,11 @@ import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 public enum Exposure {
     SMALL_MESH(
             "The mesh is too small to hide you: its nodes, mirrors included, see your IP address and your readers'."),
-    CIRCUITS(
-            "Circuits hide you and readers within the mesh, but a mirror sees whose ticket is used, and whoever dials it to join."),
+    CIRCUITS("Circuits hide you and readers within the mesh, but a mirror sees whose ticket is used,"
+            + " and the IP address of anybody who connects to it to join the mesh."),
     DIRECT(
             "Circuits hide readers within the mesh, but a mirror that you use directly sees your node and its IP address."),
-    OVERLAY("The overlay hides your IP address, but not that of a reader who dials without it.");
+    OVERLAY("The overlay hides your IP address, but not that of a reader who connects without it.");
 
     private final String sentence;
 

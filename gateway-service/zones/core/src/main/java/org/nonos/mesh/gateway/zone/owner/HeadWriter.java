@@ -93,7 +93,8 @@ final class HeadWriter {
     static ZoneFailure withdrawn() {
         return new ZoneFailure(
                 ZoneFailure.Reason.WITHDRAWN,
-                "This zone's link was withdrawn, and stays so; sharing again under its name makes a new link.");
+                "This zone's link was withdrawn, which cannot be undone; sharing again under its name"
+                        + " makes a new link.");
     }
 
     static ZoneFailure withdrawnElsewhere() {

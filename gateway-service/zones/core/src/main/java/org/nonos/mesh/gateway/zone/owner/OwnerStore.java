@@ -263,7 +263,8 @@ public final class OwnerStore {
         if (!table.keys().contains(zone) && table.keys().size() + staged.zones().size() >= MAX_ZONES) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.NO_ROOM,
-                    "This node owns " + MAX_ZONES + " zones; update one with --as, or wait until some have expired.");
+                    "This node has reached its limit of " + MAX_ZONES
+                            + " zones; update one with --as, or wait until some have expired.");
         }
         writing.put(zone, name);
         return () -> unlock(zone);

@@ -60,7 +60,9 @@ public record OwnerWarning(Kind kind, String subject) {
                 "Not every mirror has confirmed the update with --fresh, so readers may still get the removed files"
                         + awaited();
             case WITHDRAWAL_UNCONFIRMED -> "Not every mirror has confirmed, so the link may still work" + awaited();
-            case NO_DIRECTORY -> "No directory has taken this change yet; this node tries again while it runs.";
+            case NO_DIRECTORY ->
+                "None of the nodes where readers look up this link has accepted this change yet; this"
+                        + " node tries again while it runs.";
             case UPDATE_WAITS ->
                 "No mirror has this update yet, so readers still get version " + subject
                         + "; this node tries again while it runs. With --copies 0 it serves the files itself.";
@@ -76,6 +78,7 @@ public record OwnerWarning(Kind kind, String subject) {
     }
 
     private String awaited() {
-        return "; this node tries again while it runs." + (subject.isEmpty() ? "" : " It waits for " + subject + ".");
+        return "; this node tries again while it runs."
+                + (subject.isEmpty() ? "" : " It is waiting for " + subject + ".");
     }
 }

@@ -41,11 +41,13 @@ public record ShareRequest(
                 .isPresent()) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.BAD_INPUT,
-                    "A link lasts from a second to 90 days; a zone with a name is renewed for as long as this node runs.");
+                    "A link must last from a second to 90 days; a zone with a name is renewed for as long as"
+                            + " this node runs.");
         }
         if (copies.filter(it -> it < 0 || it > HeadSettings.MAX_COPIES).isPresent()) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.BAD_INPUT, "A zone has 0 to " + HeadSettings.MAX_COPIES + " copies.");
+                    ZoneFailure.Reason.BAD_INPUT,
+                    "The number of copies must be from 0 to " + HeadSettings.MAX_COPIES + ".");
         }
     }
 

@@ -99,7 +99,8 @@ public final class TicketTable {
         if (!isNew && !mirrors.equals(Set.copyOf(invitedFor(zone)))) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,
-                    "This zone uses other mirrors, which know it already; leave out --mirror, or share under a new name.");
+                    "This zone is already stored on other mirrors, and --mirror applies only to a new link;"
+                            + " leave out --mirror, or share under a new name.");
         }
     }
 
@@ -189,7 +190,8 @@ public final class TicketTable {
         if (!table.keys().contains(key) && table.keys().size() >= HeadSettings.MAX_MIRRORS) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,
-                    "This node uses " + HeadSettings.MAX_MIRRORS + " mirrors; drop one with mesh mirror forget.");
+                    "This node has reached its limit of " + HeadSettings.MAX_MIRRORS
+                            + " mirrors; remove one with mesh mirror forget.");
         }
         Optional<ZoneReply> reply = ticket.contact().map(this::join).orElse(true) ? check(ticket) : Optional.empty();
         if (reply.equals(Optional.of(ZoneReply.Refusal.NO_CONSENT))) {
@@ -216,7 +218,8 @@ public final class TicketTable {
         if (failure == LinkEnd.PINNED_KEY_CHANGED || failure == LinkEnd.PINNED_KEY_MISSING) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.BAD_TICKET,
-                    "The ticket names another post-quantum key than its mirror has shown, so one of the two is forged; ask for a new ticket.");
+                    "The ticket contains a post-quantum key that differs from the one that its mirror has"
+                            + " shown, so one of the two is forged; ask for a new ticket.");
         }
         return failure == null || network.ring().knows(mirror.node());
     }
@@ -270,7 +273,7 @@ public final class TicketTable {
     private static ZoneFailure noTicket() {
         return new ZoneFailure(
                 ZoneFailure.Reason.NOT_FOUND,
-                "This node has no ticket of that mirror; mesh mirror list shows those that it has.");
+                "This node has no ticket for that mirror; mesh mirror list shows those that it has.");
     }
 
     /** Asks the mirrors for their quotas unless it has just done so, and waits briefly for them. */

@@ -96,7 +96,8 @@ final class VersionWriter {
             public void keep(String firstPath, String lastPath) throws IOException {
                 if (request.fresh()) {
                     throw new ZoneFailure(
-                            ZoneFailure.Reason.BAD_INPUT, "With fresh=true nothing can be kept; send all files.");
+                            ZoneFailure.Reason.BAD_INPUT,
+                            "With fresh=true, no files can be kept from the previous version; send all files.");
                 }
                 writer.keep(firstPath, lastPath);
             }
@@ -104,7 +105,8 @@ final class VersionWriter {
         try {
             if (request.single() && !writer.hasSingleFile()) {
                 throw new ZoneFailure(
-                        ZoneFailure.Reason.BAD_INPUT, "With single=true, the archive holds one file and nothing else.");
+                        ZoneFailure.Reason.BAD_INPUT,
+                        "With single=true, the archive must hold one file and nothing else.");
             }
             return request.single() ? writer.finishSingleFile() : writer.finish();
         } catch (IllegalArgumentException e) {

@@ -119,7 +119,8 @@ public final class WebLinks {
                 ? notHeld()
                 : new ZoneFailure(
                         ZoneFailure.Reason.CONFLICT,
-                        "No mirror serves browsers for you. Its operator allows that with mesh mirror invite --web, or with mesh mirror web for a ticket that is in use.");
+                        "No mirror serves browsers for you. A mirror's operator can allow that with mesh mirror"
+                                + " invite --web, or with mesh mirror web for a ticket that is in use.");
     }
 
     private static ZoneFailure notHeld() {

@@ -130,8 +130,9 @@ public final class ZoneOwner {
         if (version.empties(before) && !request.force()) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,
-                    "This update would remove all or nearly all of the zone, at its followers too, so nothing was shared."
-                            + " Check the source, such as whether its disk is mounted; mesh share --force shares it anyway.");
+                    "This update would remove all or nearly all of the zone, also on the machines that"
+                            + " follow it, so nothing was shared. Check the source, such as whether its disk is"
+                            + " mounted; mesh share --force shares it anyway.");
         }
         ZoneNotes notes = new ZoneNotes(title.isBlank() ? writer.topNames() : title, 0);
         attempt.stage(

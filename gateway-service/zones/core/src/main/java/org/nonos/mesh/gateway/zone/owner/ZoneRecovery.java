@@ -58,17 +58,16 @@ public final class ZoneRecovery {
                                     it,
                                     (a, b) -> a.head().compareTo(b.head()) < 0 ? b : a));
                 })
-                .forEach(
-                        it -> warnings.add(
-                                "The mirror " + it.shortName()
-                                        + " cannot be reached or refuses the ticket, so zones that are younger than the backup may be missing."));
+                .forEach(it -> warnings.add("The mirror " + it.shortName()
+                        + " cannot be reached or refuses the ticket, so zones that were created after the backup"
+                        + " may be missing."));
         opened.keySet().removeAll(store.zones());
         opened.values().forEach(it -> add(it.key().orElseThrow(), it.head()));
         seen.removeAll(store.zones());
         if (!seen.isEmpty()) {
-            warnings.add(
-                    "The tickets have " + seen.size()
-                            + " more zones whose keys this node cannot open; they need a later backup, or belong to another user of a ticket.");
+            warnings.add("The mirrors store " + seen.size()
+                    + " more zones whose keys this node cannot open; they need a later backup, or belong to"
+                    + " another user of a ticket.");
         }
         parts.deposits().replaceSecretFor(store.zones());
         return warnings;
@@ -208,10 +207,10 @@ public final class ZoneRecovery {
         });
         return kept.stream()
                 .max(Comparator.naturalOrder())
-                .orElseThrow(
-                        () -> new ZoneFailure(
-                                ZoneFailure.Reason.WITHDRAWN,
-                                "The zone is withdrawn, and no mirror whose ticket this node has still keeps its files; add the ticket that was used, or share the files under a new link."));
+                .orElseThrow(() -> new ZoneFailure(
+                        ZoneFailure.Reason.WITHDRAWN,
+                        "The zone is withdrawn, and none of this node's mirrors still has its files; add the"
+                                + " ticket that was used, or share the files under a new link."));
     }
 
     private WrittenVersion fetched(WrittenVersion own, ZoneHead head, ZoneAddress address, HeadAnswers answers) {

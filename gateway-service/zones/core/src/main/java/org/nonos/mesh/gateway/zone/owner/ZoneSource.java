@@ -46,7 +46,7 @@ public record ZoneSource(List<String> paths, List<String> excludes, boolean noTi
         } catch (PatternException e) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.BAD_INPUT,
-                    "An exclusion is no valid pattern; write it as in a .gitignore file.");
+                    "An exclusion is not a valid pattern; write it as in a .gitignore file.");
         }
         paths = List.copyOf(paths);
         excludes = List.copyOf(excludes);

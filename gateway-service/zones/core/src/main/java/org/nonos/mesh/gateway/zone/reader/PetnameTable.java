@@ -46,10 +46,12 @@ public final class PetnameTable {
         if (!replace && old.filter(it -> !it.address().equals(link.address())).isPresent()) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,
-                    "That name means another zone already; choose another name, or remove this one first.");
+                    "That name already refers to another zone; choose another name, or remove this one first.");
         }
         if (old.isEmpty() && table.keys().size() >= MAX_NAMES) {
-            throw new ZoneFailure(ZoneFailure.Reason.NO_ROOM, "This node has " + MAX_NAMES + " names; remove some.");
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.NO_ROOM,
+                    "This node has reached its limit of " + MAX_NAMES + " names; remove some.");
         }
         ZoneVersion min = old.filter(it -> it.address().equals(link.address()))
                 .map(ZoneLink::min)

@@ -183,8 +183,8 @@ public final class ReadTable {
 
     public Read require(String id) {
         return Optional.ofNullable(reads.get(id))
-                .orElseThrow(() ->
-                        new ZoneFailure(ZoneFailure.Reason.NO_SUCH_READ, "This read is over; open the link again."));
+                .orElseThrow(() -> new ZoneFailure(
+                        ZoneFailure.Reason.NO_SUCH_READ, "This read has expired; open the link again."));
     }
 
     /** Blocks, also while too many others run. */

@@ -43,7 +43,7 @@ public record Selection(String path, Optional<ZoneEntry> file, int entries, long
     static ZoneFailure noSuchFile() {
         return new ZoneFailure(
                 ZoneFailure.Reason.NO_SUCH_FILE,
-                "The zone has no such file or folder; check the path, where capitals matter.");
+                "The zone has no such file or folder; check the path, which is case-sensitive.");
     }
 
     /** Takes an entry whose path is relative to the selection. */

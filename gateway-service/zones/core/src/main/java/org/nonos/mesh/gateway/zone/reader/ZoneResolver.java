@@ -82,7 +82,7 @@ public final class ZoneResolver {
         }
         throw new ZoneFailure(
                 ZoneFailure.Reason.BAD_LINK,
-                "That name means a capsule, a service or a node, and a zone is needed here.");
+                "That name refers to a capsule, a service or a node, but a zone is needed here.");
     }
 
     /** @param stale accept a head that has expired */
@@ -165,8 +165,9 @@ public final class ZoneResolver {
         if (highest.keys().size() >= MAX_HEADS) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.NO_ROOM,
-                    "This node remembers the versions of " + MAX_HEADS
-                            + " zones, and takes no more until some are four months old.");
+                    "This node has reached its limit of " + MAX_HEADS
+                            + " zones whose versions it remembers. It cannot read further zones until some of those"
+                            + " records are four months old.");
         }
     }
 

@@ -48,7 +48,7 @@ public final class DenyList {
         if (next.size() > MAX_ENTRIES) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.NO_ROOM,
-                    "The deny list takes " + MAX_ENTRIES + " zones; remove some with mesh deny --undo.");
+                    "The deny list holds at most " + MAX_ENTRIES + " zones; remove some with mesh deny --undo.");
         }
         table.put(Bytes32.ZERO, next);
         denied = next;

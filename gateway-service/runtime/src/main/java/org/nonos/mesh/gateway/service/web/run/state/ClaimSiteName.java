@@ -15,8 +15,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "reserves a capsule name for the site in one local folder, given as the SHA-256 of its path; 409 if another folder has the name, unless replace")
+        summary = "Reserves a capsule name for the site in a local folder, which is identified by the"
+                + " SHA-256 of its path. The status is 409 if another folder has the name, unless `replace` is set.")
 record ClaimSiteName(SiteNameTable names) {
 
     @PutMapping("/runtime/site-names")

@@ -11,7 +11,9 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "what this node runs, and what an outside runtime reports; 200 on a page by default")
+@ApiEndpoint(
+        summary = "Lists the capsules that this node runs, and those that an external runtime has"
+                + " reported. A page has 200 items by default.")
 final class ListRunning {
 
     private final LayerCalls layers;

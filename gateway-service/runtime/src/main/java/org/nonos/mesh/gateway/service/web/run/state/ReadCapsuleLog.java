@@ -10,7 +10,9 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-@ApiEndpoint(summary = "what a served capsule wrote to standard error, and why requests failed; the last MiB at most")
+@ApiEndpoint(
+        summary = "Returns what a served capsule wrote to standard error, and why requests failed. At most"
+                + " the last MiB is returned.")
 final class ReadCapsuleLog {
 
     private final HostedCapsules hosted;
@@ -23,8 +25,11 @@ final class ReadCapsuleLog {
     ResponseEntity<byte[]> log(@PathVariable String id) {
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_OCTET_STREAM)
-                .body(hosted.log(Params.capsule(id))
-                        .orElseThrow(() ->
-                                CallFailure.notFound(ErrorCodes.NOT_RUNNING, "This node serves no such capsule.")));
+                .body(
+                        hosted.log(Params.capsule(id))
+                                .orElseThrow(
+                                        () -> CallFailure.notFound(
+                                                ErrorCodes.NOT_RUNNING,
+                                                "This node serves no such capsule. Run mesh capsule ps to list those that it serves.")));
     }
 }

@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "stops the capsule, or takes the report of it back")
+@ApiEndpoint(summary = "Stops the capsule, or removes the report that it is running.")
 final class RemoveRunning {
 
     private final LayerCalls layers;

@@ -14,7 +14,9 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "an outside runtime reports that it runs this capsule; that gives no right to a receipt")
+@ApiEndpoint(
+        summary = "Records that an external runtime is running this capsule. Such a report cannot be used"
+                + " for a receipt.")
 final class ReportRunning {
 
     private final LayerCalls layers;

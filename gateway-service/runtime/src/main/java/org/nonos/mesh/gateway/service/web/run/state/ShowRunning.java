@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "one running capsule; 404 `not-running`")
+@ApiEndpoint(summary = "Returns one running capsule, or 404 `not-running`.")
 final class ShowRunning {
 
     private final LayerCalls layers;

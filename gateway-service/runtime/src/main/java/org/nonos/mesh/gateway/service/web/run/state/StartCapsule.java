@@ -20,8 +20,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "serves a site or web capsule at an onion address, also after a restart; atNode: at this node's own address")
+        summary = "Serves a site or web capsule at an onion address, and continues after a restart. With"
+                + " `atNode`, it uses this node's own address.")
 final class StartCapsule {
 
     private final HostedCapsules hosted;

@@ -9,7 +9,9 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the watches and follows that commands have reported; admin token only", adminOnly = true)
+@ApiEndpoint(
+        summary = "Lists the watch and follow jobs that commands have reported. It needs the admin token.",
+        adminOnly = true)
 @Import(JobTable.class)
 record ListJobs(JobTable jobs) {
 

@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "removes one from the list")
+@ApiEndpoint(summary = "Removes a job from the list.")
 record RemoveJob(JobTable jobs) {
 
     @DeleteMapping("/jobs/{id}")

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "reports one; its command repeats that every 30 s")
+@ApiEndpoint(summary = "Reports a job. The job's command repeats this call every 30 seconds.")
 record ReportJob(JobTable jobs) {
 
     @PostMapping("/jobs")

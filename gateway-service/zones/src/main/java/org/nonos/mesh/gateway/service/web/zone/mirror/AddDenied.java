@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "deletes zones and capsules, and refuses to store, list or read them")
+@ApiEndpoint(summary = "Deletes zones and capsules, and refuses to store, list or read them from now on.")
 record AddDenied(MirrorService mirror, LayerCalls layers) {
 
     @PostMapping("/denied")

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "later shares and reads use this mirror without relays, so it sees this node")
+@ApiEndpoint(summary = "Makes later shares and reads use this mirror without relays, so the mirror sees this node.")
 record AddDirectMirror(OwnerService owner) {
 
     @PutMapping("/direct-mirrors/{node}")

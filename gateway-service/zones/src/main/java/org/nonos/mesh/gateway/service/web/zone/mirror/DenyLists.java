@@ -29,7 +29,7 @@ record DenyLists(MirrorService mirror, LayerCalls layers) {
         if (typed == null || typed.size() > MAX_AT_ONCE) {
             throw CallFailure.badRequest(
                     ErrorCodes.BAD_REQUEST,
-                    "entries is a list of up to " + MAX_AT_ONCE + " links, names, capsule ids or hashes.");
+                    "entries must be a list of up to " + MAX_AT_ONCE + " links, names, capsule ids or hashes.");
         }
         List<TypedNames.DenyEntry> entries = typed.stream()
                 .map(it -> mirror.denyEntry(Objects.requireNonNullElse(it, "")))

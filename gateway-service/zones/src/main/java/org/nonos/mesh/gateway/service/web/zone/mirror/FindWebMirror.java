@@ -7,7 +7,7 @@ import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "asks this node's mirrors until one offers to serve browsers")
+@ApiEndpoint(summary = "Asks this node's mirrors until one offers to serve browsers.")
 record FindWebMirror(OwnerService owner) {
     @PostMapping("/mirrors/web")
     Mono<WebMirrorJson> findWebMirror() {

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "forgets a ticket; the mirror keeps what it has")
+@ApiEndpoint(summary = "Forgets a mirror's ticket. The mirror keeps the zones that it already has.")
 record ForgetMirror(OwnerService owner) {
 
     @DeleteMapping("/mirrors/{node}")

@@ -8,7 +8,7 @@ import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the deny list")
+@ApiEndpoint(summary = "Returns the deny list.")
 record ListDenied(MirrorService mirror, LayerCalls layers) {
 
     @GetMapping("/denied")

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the mirrors that are used without relays; admin token only", adminOnly = true)
+@ApiEndpoint(summary = "Lists the mirrors that are used without relays. It needs the admin token.", adminOnly = true)
 record ListDirectMirrors(OwnerService owner) {
 
     @GetMapping("/direct-mirrors")

@@ -9,7 +9,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "tickets, seeds and the quota for strangers")
+@ApiEndpoint(
+        summary = "Lists the storage that this node has granted: tickets, seeded zones and the quota for strangers.")
 record ListGrants(MirrorService mirror) {
 
     @GetMapping("/mirror/grants")

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the zones that this node stores for others")
+@ApiEndpoint(summary = "Lists the zones that this node stores for others.")
 record ListMirroredZones(MirrorService mirror) {
 
     @GetMapping("/mirror/zones")

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the mirrors whose tickets this node has")
+@ApiEndpoint(summary = "Lists the mirrors whose tickets this node has.")
 record ListMirrors(OwnerService owner) {
 
     @GetMapping("/mirrors")

@@ -23,8 +23,9 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "makes a ticket with which a friend stores zones here. address: where others reach this node, if not where it believes. webBytes: what browsers may fetch of them in a month")
+        summary = "Creates a ticket that lets a friend store zones on this node. `address` overrides the"
+                + " address at which others reach this node. `webBytes` is how much browsers may download"
+                + " from those zones in a month.")
 record MakeTicket(MirrorService mirror, KnownContacts contacts) {
 
     private static final String REMEDY =

@@ -42,7 +42,7 @@ final class MirrorMapper {
 
     static long quota(long bytes) {
         if (bytes < 1) {
-            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "A quota is a number of bytes above 0.");
+            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "A quota must be a number of bytes above 0.");
         }
         return bytes;
     }
@@ -50,7 +50,7 @@ final class MirrorMapper {
     static long traffic(long bytes) {
         if (bytes < 0) {
             throw CallFailure.badRequest(
-                    ErrorCodes.BAD_REQUEST, "A traffic budget is a number of bytes, or 0 for none.");
+                    ErrorCodes.BAD_REQUEST, "A traffic budget must be a number of bytes, or 0 for none.");
         }
         return bytes;
     }

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "takes entries off the deny list")
+@ApiEndpoint(summary = "Removes entries from the deny list.")
 record RemoveDenied(MirrorService mirror, LayerCalls layers) {
 
     @PostMapping("/denied/remove")

@@ -10,7 +10,8 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "returns to circuits, also for zones that were shared directly")
+@ApiEndpoint(
+        summary = "Makes this node reach the mirror through relays again, even for zones that were shared directly.")
 record RemoveDirectMirror(OwnerService owner) {
 
     @DeleteMapping("/direct-mirrors/{node}")

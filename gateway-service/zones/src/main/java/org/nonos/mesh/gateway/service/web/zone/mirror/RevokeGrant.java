@@ -10,7 +10,9 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "takes nothing more under it; its zones stay until they expire, unless purge=true")
+@ApiEndpoint(
+        summary = "Revokes a grant, so that nothing more is stored under it. Its zones stay until they"
+                + " expire, unless `purge=true`.")
 record RevokeGrant(MirrorService mirror) {
 
     @DeleteMapping("/mirror/grants/{id}")

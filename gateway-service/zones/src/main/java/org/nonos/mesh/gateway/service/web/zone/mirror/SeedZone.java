@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "fetches a zone, and serves it and its later versions under this node's name")
+@ApiEndpoint(summary = "Fetches a zone, and serves it and its later versions publicly from this node.")
 record SeedZone(MirrorService mirror) {
 
     @PostMapping("/seeds")

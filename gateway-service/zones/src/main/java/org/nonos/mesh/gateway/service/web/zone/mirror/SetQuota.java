@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "changes a quota; the id `open` opens the mirror to strangers")
+@ApiEndpoint(summary = "Changes a quota. The id `open` opens the mirror to strangers.")
 record SetQuota(MirrorService mirror) {
 
     @PutMapping("/mirror/grants/{id}")

@@ -9,7 +9,9 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "lets browsers fetch so many bytes a month of a ticket's zones; 0: none")
+@ApiEndpoint(
+        summary = "Sets how many bytes browsers may download from a ticket's zones in a month. With 0,"
+                + " browsers are not served.")
 record SetWebBudget(MirrorService mirror) {
     @PutMapping("/mirror/grants/{id}/web")
     Mono<GrantJson> setWebBudget(@PathVariable String id, @RequestParam long webBytes) {

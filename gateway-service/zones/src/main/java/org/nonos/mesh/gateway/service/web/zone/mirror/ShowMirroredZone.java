@@ -8,7 +8,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "one of them, by name or zoneId; admin token only", adminOnly = true)
+@ApiEndpoint(
+        summary = "Returns one zone that this node stores for others, by name or `zoneId`. It needs the"
+                + " admin token.",
+        adminOnly = true)
 record ShowMirroredZone(MirrorService mirror) {
 
     @GetMapping("/mirror/zones/{id}")

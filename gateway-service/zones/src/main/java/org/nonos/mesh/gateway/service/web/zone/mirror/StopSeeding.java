@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "deletes a seeded zone")
+@ApiEndpoint(summary = "Deletes a seeded zone.")
 record StopSeeding(MirrorService mirror) {
 
     @PostMapping("/seeds/remove")

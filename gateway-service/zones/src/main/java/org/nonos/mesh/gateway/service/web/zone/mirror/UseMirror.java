@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "stores this node's zones on the ticket's mirror, those that exist too")
+@ApiEndpoint(summary = "Stores this node's existing and future zones on the ticket's mirror.")
 record UseMirror(OwnerService owner) {
 
     @PostMapping("/mirrors")

@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "fetches a version that was written elsewhere, and goes on from it")
+@ApiEndpoint(summary = "Fetches a version that was written on another machine, and bases later updates on it.")
 record AdoptZone(OwnerService owner) {
 
     @PostMapping("/zones/{zone}/adopt")

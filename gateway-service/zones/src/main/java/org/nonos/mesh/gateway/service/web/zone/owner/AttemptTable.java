@@ -17,7 +17,8 @@ final class AttemptTable {
     synchronized ShareAttempt of(String id) {
         if (!ID.matcher(id).matches()) {
             throw CallFailure.badRequest(
-                    ErrorCodes.BAD_REQUEST, "The id of a share has 1 to 64 letters, digits and hyphens; use a UUID.");
+                    ErrorCodes.BAD_REQUEST,
+                    "The id of a share must have 1 to 64 letters, digits and hyphens; use a UUID.");
         }
         return attempts.computeIfAbsent(id, _ -> new ShareAttempt());
     }

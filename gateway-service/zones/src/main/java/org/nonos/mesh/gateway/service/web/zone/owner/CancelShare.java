@@ -11,8 +11,8 @@ import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "cancels that share, unless a mirror may have all of it already; so does closing its connection before the answer")
+        summary = "Cancels the share, unless a mirror may already have all of it. Closing the share's"
+                + " connection before its response has the same effect.")
 record CancelShare(OwnerService owner, AttemptTable attempts) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

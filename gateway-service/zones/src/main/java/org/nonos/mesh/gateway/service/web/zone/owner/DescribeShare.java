@@ -11,7 +11,9 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "before a share whose header Mesh-Share has this id: what its zone remembers if it succeeds")
+@ApiEndpoint(
+        summary = "Sets what a zone will remember if the share whose `Mesh-Share` header has this id"
+                + " succeeds. Call it before that share.")
 @Import(AttemptTable.class)
 record DescribeShare(AttemptTable attempts) {
 

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "takes the zone off the web; nodes still read it")
+@ApiEndpoint(summary = "Stops serving the zone to browsers. Nodes can still read it.")
 record DisableWebLink(OwnerService owner) {
     @DeleteMapping("/zones/{zone}/web")
     @ResponseStatus(HttpStatus.NO_CONTENT)

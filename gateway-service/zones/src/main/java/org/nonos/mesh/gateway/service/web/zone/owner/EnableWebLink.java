@@ -8,7 +8,9 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "has a mirror serve the zone to browsers; its link then begins with that mirror's https address")
+@ApiEndpoint(
+        summary = "Asks a mirror to serve the zone to browsers. The zone's link then begins with that"
+                + " mirror's https address.")
 record EnableWebLink(OwnerService owner) {
     @PutMapping("/zones/{zone}/web")
     Mono<ZoneJson> enableWebLink(@PathVariable String zone) {

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the zone's root key, unencrypted, to be kept offline")
+@ApiEndpoint(summary = "Returns the zone's unencrypted root key, which should be kept offline.")
 record ExportRootKey(OwnerService owner) {
 
     @PostMapping("/zones/{zone}/root")

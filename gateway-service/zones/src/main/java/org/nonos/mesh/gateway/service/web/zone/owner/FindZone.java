@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "one of them, by link, name or zoneId")
+@ApiEndpoint(summary = "Finds one of this node's zones by link, name or `zoneId`.")
 record FindZone(OwnerService owner) {
 
     @PostMapping("/zones/find")

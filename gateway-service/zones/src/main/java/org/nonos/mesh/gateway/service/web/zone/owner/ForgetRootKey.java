@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "deletes this node's copy of the root key")
+@ApiEndpoint(summary = "Deletes this node's copy of the root key.")
 record ForgetRootKey(OwnerService owner) {
 
     @DeleteMapping("/zones/{zone}/root")

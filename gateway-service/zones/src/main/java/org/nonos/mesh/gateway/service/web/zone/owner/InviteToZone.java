@@ -11,8 +11,8 @@ import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "the zone with a link that leads strangers through this node's peers, or to this node, which it then reveals")
+        summary = "Returns the zone with a link that works outside this mesh. The link contains the"
+                + " addresses of this node's peers, or this node's own address, which identifies it.")
 record InviteToZone(OwnerService owner, KnownContacts contacts) {
 
     @PostMapping("/zones/{zone}/invite")

@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the zones that this node owns; admin token only", adminOnly = true)
+@ApiEndpoint(summary = "Lists the zones that this node owns. It needs the admin token.", adminOnly = true)
 record ListZones(OwnerService owner) {
 
     @GetMapping("/zones")

@@ -7,7 +7,9 @@ import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "after a restored backup: gets the keys of younger named zones from the invited mirrors")
+@ApiEndpoint(
+        summary = "After a backup has been restored, gets from the invited mirrors the keys of named zones"
+                + " that were created after that backup.")
 record RecoverKeys(OwnerService owner) {
 
     @PostMapping("/zones/recover")

@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "removes a label")
+@ApiEndpoint(summary = "Removes a label.")
 record RemoveLabel(OwnerService owner) {
 
     @DeleteMapping("/zones/{zone}/labels/{label}")

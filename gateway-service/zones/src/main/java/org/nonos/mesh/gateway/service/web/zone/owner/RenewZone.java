@@ -12,7 +12,9 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "lets the present version last so many seconds from now; by default as long as before")
+@ApiEndpoint(
+        summary = "Makes the current version last for the given number of seconds from now. The default is"
+                + " its previous lifetime.")
 record RenewZone(OwnerService owner) {
 
     @PostMapping("/zones/{zone}/renew")

@@ -11,7 +11,9 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "shares the files of that version again; overwrite: even if the newest was written elsewhere")
+@ApiEndpoint(
+        summary = "Shares the files of that version again. With `overwrite`, it does so even if the newest"
+                + " version was written on another machine.")
 record RestoreVersion(OwnerService owner) {
 
     @PostMapping("/zones/{zone}/history/{version}/restore")

@@ -17,8 +17,9 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "replaces the working key. If the newest version was written elsewhere, adopt keeps it, and overwrite publishes what this node wrote last. With a new name, takes the zone over")
+        summary = "Replaces the working key. If the newest version was written on another machine, `adopt`"
+                + " keeps it, and `overwrite` publishes what this node wrote last. With a new name, this"
+                + " node takes the zone over.")
 record RotateZone(OwnerService owner) {
 
     @PostMapping("/zones/{zone}/rotate")

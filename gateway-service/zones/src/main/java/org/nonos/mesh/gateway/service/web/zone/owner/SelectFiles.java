@@ -22,8 +22,11 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "says which of up to 4,096 entries of a tar archive `mesh share` would leave out, and stores nothing. A file's first 64 KiB suffice; .meshignore files are whole and come first, outer before inner. A folder that is left out stands for all in it. The header Mesh-Title, form-encoded, names the folder that holds them")
+        summary = "Returns which of up to 4,096 entries of a tar archive `mesh share` would leave out, and"
+                + " stores nothing. The first 64 KiB of each file are enough. The .meshignore files must"
+                + " be complete and come first, those of outer folders before those of inner ones. If a"
+                + " folder is left out, so is everything in it. The form-encoded header `Mesh-Title` names"
+                + " the folder that contains the entries.")
 record SelectFiles() {
     @PostMapping(path = "/selections", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     Mono<SelectionJson> selectFiles(

@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "points a label to a zone, capsule, service or node; a new name makes a zone")
+@ApiEndpoint(summary = "Points a label to a zone, capsule, service or node. The zone is created if its name is new.")
 record SetLabel(OwnerService owner) {
 
     @PutMapping("/zones/{zone}/labels/{label}")

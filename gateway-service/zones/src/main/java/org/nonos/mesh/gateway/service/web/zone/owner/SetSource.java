@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "replaces them, from the next version on")
+@ApiEndpoint(summary = "Replaces the remembered paths and exclusions, starting with the next version.")
 record SetSource(OwnerService owner) {
 
     @PutMapping("/sources/{name}")

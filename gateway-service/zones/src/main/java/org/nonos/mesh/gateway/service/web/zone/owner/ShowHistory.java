@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the versions that can be restored; admin token only", adminOnly = true)
+@ApiEndpoint(summary = "Lists the versions that can be restored. It needs the admin token.", adminOnly = true)
 record ShowHistory(OwnerService owner) {
 
     @GetMapping("/zones/{zone}/history")

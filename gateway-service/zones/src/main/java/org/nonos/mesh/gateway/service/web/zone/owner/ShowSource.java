@@ -8,7 +8,9 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the paths and exclusions that are remembered for a name; admin token only", adminOnly = true)
+@ApiEndpoint(
+        summary = "Returns the paths and exclusions that are remembered for a name. It needs the admin token.",
+        adminOnly = true)
 record ShowSource(OwnerService owner) {
 
     @GetMapping("/sources/{name}")

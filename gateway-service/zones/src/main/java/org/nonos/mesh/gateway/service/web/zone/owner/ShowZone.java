@@ -8,7 +8,9 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "one of them, by name or zoneId; admin token only", adminOnly = true)
+@ApiEndpoint(
+        summary = "Returns one of this node's zones, by name or `zoneId`. It needs the admin token.",
+        adminOnly = true)
 record ShowZone(OwnerService owner) {
 
     @GetMapping("/zones/{zone}")

@@ -9,7 +9,8 @@ import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "the way that its latest upload takes, and what limits its speed; admin token only",
+        summary = "Returns the route of the zone's latest upload, and what limits its speed. It needs the"
+                + " admin token.",
         adminOnly = true)
 record ShowZoneRoute(OwnerService owner) {
 

@@ -24,7 +24,7 @@ final class Upload implements FileSource {
                 .map(text -> Bytes32.parseHex(text)
                         .asOptional()
                         .orElseThrow(() -> CallFailure.badRequest(
-                                ErrorCodes.BAD_REQUEST, "base is the changes.contentId of the previous share.")));
+                                ErrorCodes.BAD_REQUEST, "base must be the changes.contentId of the previous share.")));
     }
 
     @Override

@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "ends the link, and has mirrors delete the files")
+@ApiEndpoint(summary = "Ends the link, and tells the mirrors to delete the files.")
 record WithdrawZone(OwnerService owner) {
 
     @PostMapping("/zones/{zone}/withdraw")

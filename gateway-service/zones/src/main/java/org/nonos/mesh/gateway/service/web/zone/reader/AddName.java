@@ -13,7 +13,9 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "gives a link a petname; 409 `conflict` if it means another zone, unless replace=true")
+@ApiEndpoint(
+        summary = "Gives a link a local name (petname). The status is 409 `conflict` if the name already"
+                + " refers to another zone, unless `replace=true`.")
 record AddName(ReaderService reader) {
 
     @PutMapping("/names/{name}")

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "waits up to half a minute for a later version")
+@ApiEndpoint(summary = "Waits up to 30 seconds for a later version.")
 record AwaitNews(ReaderService reader, Environment environment) {
 
     @PostMapping("/reads/{id}/wait")

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "breaks that download off, and refuses it for this read from now on")
+@ApiEndpoint(summary = "Cancels the download, and refuses it for this read from now on.")
 record CancelDownload(ReaderService reader, DownloadTable downloads) {
 
     @DeleteMapping("/reads/{id}/download")

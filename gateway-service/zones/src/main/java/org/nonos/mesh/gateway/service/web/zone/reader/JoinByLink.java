@@ -15,8 +15,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "dials a link's contacts, which learn this node's identity and address; `mesh get` has a temporary node do this")
+        summary = "Connects to the nodes that a link names, which thereby learn this node's identity and"
+                + " address. `mesh get` uses a temporary node for this.")
 record JoinByLink(ContactDialer dialer, ZoneProperties properties) {
 
     @PostMapping("/reads/join")

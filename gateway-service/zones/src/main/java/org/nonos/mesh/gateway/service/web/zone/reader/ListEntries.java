@@ -14,8 +14,8 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.json.JsonMapper;
 
 @ApiEndpoint(
-        summary =
-                "the archive's entries without their content, streamed as one JSON array of {path, folder, bytes, mode, modifiedSeconds, contentTag}; admin token only",
+        summary = "Streams the archive's entries without their content, as one JSON array of {path,"
+                + " folder, bytes, mode, modifiedSeconds, contentTag}. It needs the admin token.",
         adminOnly = true)
 record ListEntries(ReaderService reader) {
 

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "this node's petnames; admin token only", adminOnly = true)
+@ApiEndpoint(summary = "Lists this node's local names (petnames). It needs the admin token.", adminOnly = true)
 record ListNames(ReaderService reader) {
 
     @GetMapping("/names")

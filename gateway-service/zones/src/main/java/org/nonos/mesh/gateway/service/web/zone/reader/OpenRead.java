@@ -17,8 +17,12 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "looks a link or name up, and leaves no public trace. stale: an expired version will do; whole: all of the zone is fetched first, so that no mirror sees which part is read; direct: true reads from one mirror without relays, so it sees this node; false overrides what is remembered; follow: the zone is read again and again, so its circuits use vanguards; recheck: like follow, and one node's word that nothing has changed is enough")
+        summary = "Looks up a link or name without leaving a public trace. `stale` accepts an expired"
+                + " version. `whole` fetches the entire zone first, so that no mirror sees which part is"
+                + " read. `direct=true` reads from one mirror without relays, so it sees this node, and"
+                + " `direct=false` overrides the remembered choice. `follow` says that the zone will be"
+                + " read repeatedly, so its circuits use vanguards (fixed middle relays). `recheck` is"
+                + " like `follow`, but accepts a single node's answer that nothing has changed.")
 record OpenRead(ReaderService reader) {
 
     @PostMapping("/reads")
@@ -32,7 +36,8 @@ record OpenRead(ReaderService reader) {
         if (whole && Boolean.TRUE.equals(direct)) {
             throw CallFailure.badRequest(
                     ErrorCodes.BAD_REQUEST,
-                    "A direct read stays out of the cache, which a whole read needs; leave out one of the two.");
+                    "The options direct and whole cannot be combined, because a direct read bypasses the"
+                            + " cache that a whole read needs; leave out one of the two.");
         }
         DirectChoice choice = whole ? DirectChoice.CIRCUITS : DirectChoice.of(direct);
         LookupMode full = follow ? LookupMode.FOLLOW : LookupMode.SINGLE;

@@ -16,8 +16,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "the files as a tar archive, without the first `from` entries and `offset` bytes of the next; admin token only",
+        summary = "Returns the files as a tar archive, skipping the first `from` entries and `offset`"
+                + " bytes of the next. It needs the admin token.",
         adminOnly = true)
 record ReadArchive(ReaderService reader) {
 
@@ -33,7 +33,7 @@ record ReadArchive(ReaderService reader) {
     static Mono<Void> send(
             ReadTable reads, String id, Optional<BitSet> only, int from, long offset, ServerHttpResponse response) {
         if (from < 0 || offset < 0) {
-            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "from and offset are 0 or more.");
+            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "from and offset must be 0 or more.");
         }
         return ZoneCalls.call(() -> reads.require(id))
                 .flatMap(read -> Downloads.send(reads, read, only.isEmpty(), response, (files, out) -> {

@@ -17,7 +17,8 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "the bytes of a file; takes the header Range, and fetches only that; admin token only",
+        summary = "Returns the content of a file. With the `Range` header, only that range is fetched. It"
+                + " needs the admin token.",
         adminOnly = true)
 record ReadFile(ReaderService reader) {
 
@@ -30,7 +31,8 @@ record ReadFile(ReaderService reader) {
             ZoneEntry file = read.selection()
                     .flatMap(Selection::file)
                     .orElseThrow(() -> CallFailure.conflict(
-                            ErrorCodes.CONFLICT, "This read is not of one file; ask for its archive."));
+                            ErrorCodes.CONFLICT,
+                            "This read does not refer to a single file; request its archive instead."));
             ByteRange part = ByteRange.apply(range, file.bytes(), response);
             return Downloads.send(
                     reader.reads(),

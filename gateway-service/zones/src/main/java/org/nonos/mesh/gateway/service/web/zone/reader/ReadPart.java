@@ -18,8 +18,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "like GET, but only the entries whose bits are set in the body: entry n is bit n % 8 of byte n / 8; `from` counts only those")
+        summary = "Works like GET, but returns only the entries whose bits are set in the body. Entry n is"
+                + " bit n % 8 of byte n / 8, and `from` counts only the selected entries.")
 record ReadPart(ReaderService reader) {
 
     /** A bit for each entry of the largest zone. */
@@ -37,7 +37,7 @@ record ReadPart(ReaderService reader) {
                         DataBufferLimitException.class,
                         _ -> CallFailure.badRequest(
                                 ErrorCodes.BAD_REQUEST,
-                                "The body has one bit for each entry, and so at most " + MAX_BYTES + " bytes."))
+                                "The body must have one bit for each entry, and so at most " + MAX_BYTES + " bytes."))
                 .map(ReadPart::bits)
                 .defaultIfEmpty(new BitSet())
                 .flatMap(only -> ReadArchive.send(reader.reads(), id, Optional.of(only), from, offset, response));

@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "removes a petname")
+@ApiEndpoint(summary = "Removes a local name (petname).")
 record RemoveName(ReaderService reader) {
 
     @DeleteMapping("/names/{name}")

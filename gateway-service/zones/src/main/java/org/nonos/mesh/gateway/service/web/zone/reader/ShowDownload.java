@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "how far that download has come; admin token only", adminOnly = true)
+@ApiEndpoint(summary = "Returns the progress of the download. It needs the admin token.", adminOnly = true)
 record ShowDownload(ReaderService reader, DownloadTable downloads) {
 
     @GetMapping("/reads/{id}/progress")

@@ -8,7 +8,9 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "its progress, and why a download broke off; admin token only", adminOnly = true)
+@ApiEndpoint(
+        summary = "Returns the progress of the read, and the reason if a download failed. It needs the admin token.",
+        adminOnly = true)
 record ShowRead(ReaderService reader) {
 
     @GetMapping("/reads/{id}")

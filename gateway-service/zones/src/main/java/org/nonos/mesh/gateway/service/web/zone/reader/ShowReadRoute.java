@@ -8,7 +8,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the way that its files take, and what limits their speed; admin token only", adminOnly = true)
+@ApiEndpoint(
+        summary = "Returns the route that the read's files take, and what limits their speed. It needs the"
+                + " admin token.",
+        adminOnly = true)
 record ShowReadRoute(ReaderService reader) {
 
     @GetMapping("/reads/{id}/route")

@@ -23,7 +23,8 @@ import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerResponse;
 
 @ApiEndpoint(
-        summary = "the file, or the folder as a ZIP archive, as an attachment of that name; admin token only",
+        summary = "Returns the file, or the folder as a ZIP archive, as an attachment with the given name."
+                + " It needs the admin token.",
         adminOnly = true)
 @Import(DownloadTable.class)
 record StartDownload(ReaderService reader, DownloadTable downloads) {
