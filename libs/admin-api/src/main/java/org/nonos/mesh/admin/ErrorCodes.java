@@ -74,6 +74,8 @@ public final class ErrorCodes {
     /** 400: a port outside 1 to 65535. */
     public static final String BAD_PORT = "bad-port";
 
+    public static final String HOST_NOT_ALLOWED = "host-not-allowed";
+
     /** 400: the node's own address has another service on that port. */
     public static final String PORT_IN_USE = "port-in-use";
 

@@ -10,16 +10,28 @@ import org.nonos.mesh.protocol.wire.Decoded;
  * @param id 16 hexadecimal digits, chosen at random when it was added
  * @param atNode whether it is reached at the node's own address, and so tells where it is
  * @param port the port that callers name
- * @param targetPort where it listens on 127.0.0.1
+ * @param targetPort the port on which it listens
  * @param clients X25519 keys of those who may know of it; empty: everyone who has its address
+ * @param targetHost the name of the container or host on which it listens; empty for this machine
  */
-public record ExposedService(String id, boolean atNode, int port, int targetPort, List<Bytes32> clients) {
+public record ExposedService(
+        String id, boolean atNode, int port, int targetPort, List<Bytes32> clients, String targetHost) {
 
     public static final int MAX_CLIENTS = 64;
     private static final int ID_CHARS = 16;
 
     public ExposedService {
         clients = List.copyOf(clients);
+    }
+
+    /** Creates a service that listens on this machine. */
+    public ExposedService(String id, boolean atNode, int port, int targetPort, List<Bytes32> clients) {
+        this(id, atNode, port, targetPort, clients, "");
+    }
+
+    /** Returns the same service with another target host. */
+    public ExposedService onHost(String host) {
+        return new ExposedService(id, atNode, port, targetPort, clients, host);
     }
 
     /** Checks what an operator or a file says. */

@@ -8,10 +8,22 @@ import org.nonos.mesh.admin.Echo;
  * Request to expose a service.
  *
  * @param port 80 by default
+ * @param targetHost one of {@code mesh.gateway.service-hosts}; by default the node's own machine
  */
 @Echo(ServiceJson.class)
 public record NewServiceJson(
         @Nullable Integer targetPort,
         @Nullable Integer port,
         @Nullable Boolean atNode,
-        @Nullable List<@Nullable String> clients) {}
+        @Nullable List<@Nullable String> clients,
+        @Nullable String targetHost) {
+
+    /** Creates a request for a service that listens on the node's own machine. */
+    public NewServiceJson(
+            @Nullable Integer targetPort,
+            @Nullable Integer port,
+            @Nullable Boolean atNode,
+            @Nullable List<@Nullable String> clients) {
+        this(targetPort, port, atNode, clients, null);
+    }
+}

@@ -8,6 +8,7 @@ import java.util.List;
  * @param state public, starting or reachable
  * @param directories nodes that hold its descriptor
  * @param keepers deprecated name of directories
+ * @param targetHost the container or host on which it listens; empty for the node's own machine
  */
 public record ServiceJson(
         String id,
@@ -19,4 +20,21 @@ public record ServiceJson(
         String state,
         int introductionPoints,
         int directories,
-        int keepers) {}
+        int keepers,
+        String targetHost) {
+
+    /** Creates a service that listens on the node's own machine. */
+    public ServiceJson(
+            String id,
+            String address,
+            boolean atNode,
+            int port,
+            int targetPort,
+            List<String> clients,
+            String state,
+            int introductionPoints,
+            int directories,
+            int keepers) {
+        this(id, address, atNode, port, targetPort, clients, state, introductionPoints, directories, keepers, "");
+    }
+}

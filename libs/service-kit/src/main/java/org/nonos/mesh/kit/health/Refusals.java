@@ -15,15 +15,29 @@ public final class Refusals {
 
     private final MeterRegistry registry;
     private final String metric;
+    private final Counter total;
     private final Map<String, Counter> counters = new ConcurrentHashMap<>();
 
     public Refusals(MeterRegistry registry, String layerId) {
         this.registry = registry;
         this.metric = "mesh." + layerId + ".refused";
-        counter("other");
+        this.total = Counter.builder("mesh.refusals")
+                .description("Inputs refused for any reason")
+                .tag("layer", layerId)
+                .register(registry);
+        declare("other");
+    }
+
+    /**
+     * Exports the reason's counter at zero, and reserves its place among the reasons. Declare every reason that an alert selects,
+     * because Prometheus sees no increase in the first sample of a series.
+     */
+    public void declare(String reason) {
+        counter(reason);
     }
 
     public void count(String reason) {
+        total.increment();
         counter(counters.containsKey(reason) || counters.size() < MAX_REASONS ? reason : "other")
                 .increment();
     }

@@ -29,10 +29,12 @@ public final class OverlayServices {
                 : open().filter(service -> ids.contains(service.id())).toList();
     }
 
+    /** The daemon connects to 127.0.0.1 itself, so for a service on another host it would expose the wrong program. */
     private Stream<ExposedService> open() {
         return exposed.all().stream()
                 .map(ExposeHandler.View::service)
-                .filter(service -> service.clients().isEmpty());
+                .filter(service ->
+                        service.clients().isEmpty() && service.targetHost().isEmpty());
     }
 
     /** Empty where there is no such service that is open to everyone. */

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.forwarding.MeshStream;
 import org.nonos.mesh.gateway.service.forwarding.StreamServices;
 import org.nonos.mesh.gateway.stream.ServiceLimits;
@@ -60,6 +61,10 @@ public final class ExposeHandler implements StreamServices {
         return new ExposeHandler(hidden, store, limits, random);
     }
 
+    List<ExposedService> stored() {
+        return store.all();
+    }
+
     public List<View> all() {
         return store.all().stream().map(this::view).toList();
     }
@@ -70,7 +75,14 @@ public final class ExposeHandler implements StreamServices {
     }
 
     /** Refused with a code and a sentence for the operator. */
-    public synchronized Decoded<View> add(boolean atNode, int port, int targetPort, List<Bytes32> clients) {
+    public synchronized Decoded<View> add(
+            boolean atNode, int port, String targetHost, int targetPort, List<Bytes32> clients) {
+        String host = TargetDialer.normalise(targetHost);
+        if (!targets.dialer().allows(host)) {
+            return Decoded.refused(
+                    ErrorCodes.HOST_NOT_ALLOWED,
+                    "This node may not forward connections to that host. Add its name, without a port, to mesh.gateway.service-hosts and restart the gateway.");
+        }
         List<ExposedService> known = served();
         if (known.size() >= limits.maxServices()) {
             return Decoded.refused(
@@ -87,6 +99,7 @@ public final class ExposeHandler implements StreamServices {
         byte[] id = new byte[ID_BYTES];
         random.nextBytes(id);
         return ExposedService.of(HexFormat.of().formatHex(id), atNode, port, targetPort, clients)
+                .then(service -> Decoded.ok(service.onHost(host)))
                 .then(service -> {
                     store.add(service);
                     hidden.host(service);
@@ -99,7 +112,7 @@ public final class ExposeHandler implements StreamServices {
         return store.all().stream()
                 .filter(service -> service.id().equals(id))
                 .findFirst()
-                .map(old -> ExposedService.of(id, old.atNode(), old.port(), old.targetPort(), clients))
+                .map(old -> ExposedService.of(id, old.atNode(), old.port(), old.targetPort(), clients).then(service -> Decoded.ok(service.onHost(old.targetHost()))))
                 .orElse(Decoded.refused(
                         "no-such-service",
                         "This node exposes no service with that id. Run mesh expose to list the services."))
@@ -150,7 +163,7 @@ public final class ExposeHandler implements StreamServices {
     public @Nullable Consumer<MeshStream> find(String service) {
         for (ExposedService exposed : served()) {
             if (exposed.atNode() && service.equals(ServiceGreeting.nodeService(exposed.port()))) {
-                return stream -> targets.open(stream, exposed.id(), exposed.targetPort());
+                return stream -> targets.open(stream, exposed);
             }
             if (exposed.atNode() && service.equals(ServiceGreeting.nodeServiceLeg(exposed.port()))) {
                 return stream -> targets.join(stream, exposed.id());

@@ -56,16 +56,22 @@ final class ExposedServiceStore {
                     .asOptional()
                     .orElseThrow(() -> damaged("a client key is damaged")));
         }
+        String host = entry.path("targetHost").asString("");
         Decoded<ExposedService> service = ExposedService.of(
                 entry.path("id").asString(""),
                 entry.path("atNode").asBoolean(false),
                 entry.path("port").asInt(0),
-                entry.path("targetPort").asInt(0),
+                entry.path(portField(host)).asInt(0),
                 clients);
         if (!(service instanceof Decoded.Ok<ExposedService>(ExposedService good))) {
             throw damaged(service.refusalCode());
         }
-        services.put(good.id(), good);
+        services.put(good.id(), good.onHost(host));
+    }
+
+    /** Release 0.3.0 ignores the host. It must not find the port either, or it would expose that port of its own machine. */
+    private static String portField(String host) {
+        return host.isEmpty() ? "targetPort" : "targetHostPort";
     }
 
     private OperatorError damaged(String why) {
@@ -108,7 +114,8 @@ final class ExposedServiceStore {
             entry.put("id", service.id());
             entry.put("atNode", service.atNode());
             entry.put("port", service.port());
-            entry.put("targetPort", service.targetPort());
+            entry.put("targetHost", service.targetHost());
+            entry.put(portField(service.targetHost()), service.targetPort());
             entry.put("clients", service.clients().stream().map(Bytes32::hex).toList());
             entries.add(entry);
         }

@@ -149,7 +149,7 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
 
     private void forward(ByteStream sealed, ExposedService service, HostEffect.Purpose purpose) {
         switch (purpose) {
-            case CONNECTION -> targets.open(sealed, service.id(), service.targetPort());
+            case CONNECTION -> targets.open(sealed, service);
             case FURTHER_LEG -> targets.join(sealed, service.id());
             case UNKNOWN_PORT -> LocalTarget.refuse(sealed);
         }

@@ -2,8 +2,6 @@ package org.nonos.mesh.gateway.service.expose;
 
 import io.netty.channel.EventLoop;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.concurrent.Semaphore;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
@@ -11,23 +9,22 @@ import org.nonos.mesh.gateway.service.stream.BondedStreams;
 import org.nonos.mesh.gateway.service.stream.LocalConnection;
 import org.nonos.mesh.gateway.service.stream.TcpBridge;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.rendezvous.ExposedService;
 import org.nonos.mesh.rendezvous.ServiceGreeting;
 
 /** Joins bonded streams of far nodes with TCP services of this machine, so many at a time. */
 final class LocalTarget {
-
-    private static final int CONNECT_MILLIS = 5_000;
-    private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
-    private static final InetAddress LOOPBACK_IPV6 = InetAddress.ofLiteral("::1");
 
     private final Semaphore free;
     private final int most;
 
     private final BondedStreams streams;
     private final EventLoop loop;
+    private final TargetDialer dialer;
 
     /** @param loop carries the connections' bytes */
-    LocalTarget(int maxConnections, BondedStreams streams, EventLoop loop) {
+    LocalTarget(int maxConnections, BondedStreams streams, EventLoop loop, TargetDialer dialer) {
+        this.dialer = dialer;
         this.streams = streams;
         this.loop = loop;
         this.free = new Semaphore(maxConnections);
@@ -35,14 +32,15 @@ final class LocalTarget {
     }
 
     /** A stream's first leg: greets, and carries bytes until the connection ends. */
-    void open(ByteStream stream, String scope, int targetPort) {
+    void open(ByteStream stream, ExposedService service) {
         if (!free.tryAcquire()) {
             stream.fail(EndReason.RESOURCE_LIMIT);
             return;
         }
 
-        try (LocalConnection connection = connect(targetPort)) {
-            TcpBridge.run(connection, streams.serve(scope, stream), new byte[0]);
+        try (LocalConnection connection =
+                dialer.connect(service, address -> LocalConnection.open(address, TargetDialer.CONNECT_MILLIS, loop))) {
+            TcpBridge.run(connection, streams.serve(service.id(), stream), new byte[0]);
         } catch (IOException e) {
             refuse(stream);
         } finally {
@@ -50,13 +48,8 @@ final class LocalTarget {
         }
     }
 
-    /** Programs that are told to listen on "localhost" often take the IPv6 address alone. */
-    private LocalConnection connect(int port) throws IOException {
-        try {
-            return LocalConnection.open(new InetSocketAddress(LOOPBACK, port), CONNECT_MILLIS, loop);
-        } catch (IOException refused) {
-            return LocalConnection.open(new InetSocketAddress(LOOPBACK_IPV6, port), CONNECT_MILLIS, loop);
-        }
+    TargetDialer dialer() {
+        return dialer;
     }
 
     /** A further leg. */
@@ -70,7 +63,7 @@ final class LocalTarget {
             stream.write(new byte[] {ServiceGreeting.REFUSED.wireByte()}, 0, 1);
             stream.finish();
             // The other end has the last word; what it says is of no use any more.
-            stream.read(System.nanoTime() + CONNECT_MILLIS * 1_000_000L);
+            stream.read(System.nanoTime() + TargetDialer.CONNECT_MILLIS * 1_000_000L);
         } catch (StreamFailure e) {
             // It has gone already.
         } finally {

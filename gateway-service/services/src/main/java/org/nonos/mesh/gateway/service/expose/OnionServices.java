@@ -59,6 +59,7 @@ public final class OnionServices implements AutoCloseable {
             LocalChannels channels,
             ServiceLimits limits,
             CoreRunner runner,
+            TargetDialer targetDialer,
             SecureRandom random) {
         this.identity = identity;
         this.idleHosted = new IdleRendezvous(circuits.limits());
@@ -73,7 +74,7 @@ public final class OnionServices implements AutoCloseable {
                         random),
                 runner);
         StreamDialer dialer = new StreamDialer(circuits, relay::accept);
-        this.targets = new LocalTarget(limits.maxServiceConnections(), streams, loop);
+        this.targets = new LocalTarget(limits.maxServiceConnections(), streams, loop, targetDialer);
         this.host = new HostService(
                 new HostCore(identity.nodeId(), realmTag, random),
                 runner,

@@ -25,6 +25,7 @@ final class RelayService implements EffectHandler<RelayEffect>, AutoCloseable {
 
     RelayService(RelayCore core, CoreRunner runner) {
         this.runner = runner;
+        runner.refusals().declare(DescriptorStore.FULL);
         this.streams = new CoreStreams(this::tell);
         this.loop = runner.start(core, this, new RelayInput.Tick());
     }

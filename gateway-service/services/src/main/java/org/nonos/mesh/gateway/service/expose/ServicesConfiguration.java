@@ -3,12 +3,17 @@ package org.nonos.mesh.gateway.service.expose;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
+import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.socks.LocalNames;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
@@ -21,6 +26,7 @@ import org.nonos.mesh.kit.local.LocalChannels;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import reactor.core.Disposable;
 
 /** Wires exposed services and the SOCKS listener. */
 @GatewayFeature
@@ -36,6 +42,24 @@ public class ServicesConfiguration {
             SecureRandom gatewayRandom) {
         return ExposeHandler.open(
                 gatewayIdentity.folder().path(), gatewayOnionServices, properties.serviceLimits(), gatewayRandom);
+    }
+
+    @Bean
+    TargetDialer gatewayTargetDialer(ServicesProperties properties) {
+        return new TargetDialer(properties.serviceHosts(), InetAddress::getAllByName);
+    }
+
+    @Bean
+    FindingSource gatewayTargetFindings(TargetDialer dialer, ExposeHandler exposed) {
+        return findings -> dialer.report(exposed.stored(), findings);
+    }
+
+    @Bean(destroyMethod = "dispose")
+    Disposable gatewayTargetProbes(TargetDialer dialer, ExposeHandler exposed) {
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofVirtual().name("mesh-gateway-targets").factory());
+        timer.scheduleWithFixedDelay(() -> dialer.probe(exposed.stored()), 10, 10, TimeUnit.SECONDS);
+        return timer::shutdownNow;
     }
 
     @Bean
@@ -60,6 +84,7 @@ public class ServicesConfiguration {
             LocalChannels channels,
             SecureRandom gatewayRandom,
             Refusals gatewayRefusals,
+            TargetDialer gatewayTargetDialer,
             Findings gatewayFindings) {
         return new OnionServices(
                 gatewayIdentity.key(),
@@ -70,6 +95,7 @@ public class ServicesConfiguration {
                 channels,
                 properties.serviceLimits(),
                 new CoreRunner(gatewayRefusals, gatewayFindings, channels.clock()),
+                gatewayTargetDialer,
                 gatewayRandom);
     }
 

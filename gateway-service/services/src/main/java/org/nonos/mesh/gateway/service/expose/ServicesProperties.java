@@ -22,6 +22,7 @@ import org.springframework.core.annotation.Order;
  * @param socksEnabled whether programs of this machine find a SOCKS5 listener on 127.0.0.1
  * @param socksPort its TCP port; 0 takes a free port
  * @param socksForHost whether the host of this container may use it too
+ * @param serviceHosts the names of containers or hosts that exposed services may have as their targets
  * @param serviceLimits bounds of exposed services and of the SOCKS listener
  * @param streamLimits bounds of the streams between them
  */
@@ -31,12 +32,23 @@ public record ServicesProperties(
         @DefaultValue("true") boolean socksEnabled,
         @DefaultValue("40513") int socksPort,
         @DefaultValue("false") boolean socksForHost,
+        @DefaultValue List<String> serviceHosts,
         @NestedConfigurationProperty @DefaultValue ServiceLimits serviceLimits,
         @NestedConfigurationProperty @DefaultValue StreamLimits streamLimits)
         implements FeatureSettings {
 
     public ServicesProperties {
         port("socks-port", socksPort, 0);
+        serviceHosts = serviceHosts.stream()
+                .map(TargetDialer::normalise)
+                .filter(host -> !host.isEmpty())
+                .toList();
+        for (String host : serviceHosts) {
+            if (!host.matches("[a-z0-9][a-z0-9_.-]{0,252}")) {
+                throw new IllegalArgumentException("mesh.gateway.service-hosts cannot contain \"" + host
+                        + "\"; write host names without ports and separate them with commas, as in web,db");
+            }
+        }
     }
 
     @Override

@@ -58,6 +58,14 @@ public final class ExposeCommand implements Callable<Integer> {
     Integer port;
 
     @Option(
+            names = "--host",
+            paramLabel = "NAME",
+            description =
+                    "The container or host on which the program listens. It must be listed in mesh.gateway.service-hosts (default: this machine).")
+    @Nullable
+    String host;
+
+    @Option(
             names = "--public",
             description = "Serve it at this node's own address. This is faster, but anybody who knows the address"
                     + " can identify the node.")
@@ -144,6 +152,10 @@ public final class ExposeCommand implements Callable<Integer> {
             throw usage("--overlay applies only to a new service that is open to everyone, as in mesh expose"
                     + " PORT --overlay");
         }
+        if (host != null && (targetPort == null || overlay)) {
+            throw usage(
+                    "--host needs a port and cannot be combined with --overlay; for example, run mesh expose 8080 --host web");
+        }
         if (!clients.isEmpty() && atNode) {
             throw usage("a --public service is visible to everyone who knows this node, so it cannot be limited"
                     + " to clients; leave out --public or --client");
@@ -177,7 +189,7 @@ public final class ExposeCommand implements Callable<Integer> {
             throw new CtlFailure(ExitCode.FAILED, OverlayCommand.NONE);
         }
         Answer<ServiceJson> added = client.exchange(ExposeApi.add(new NewServiceJson(
-                target, port == null ? STANDARD_PORT : port, atNode, new ArrayList<@Nullable String>(clients))));
+                target, port == null ? STANDARD_PORT : port, atNode, new ArrayList<@Nullable String>(clients), host)));
         Answer<OverlayServiceJson> inOverlay =
                 overlay ? client.exchange(OverlayApi.expose(added.value().id())) : null;
         if (inOverlay != null) {
@@ -185,7 +197,7 @@ public final class ExposeCommand implements Callable<Integer> {
         }
         String socks = client.send(ExposeApi.list()).socks();
         node.show(System.out, added, answer -> {
-            System.out.println(name(answer) + " reaches 127.0.0.1:" + target);
+            System.out.println(name(answer) + " reaches " + hostOf(answer) + ":" + target);
             if (inOverlay != null) {
                 System.out.println(OverlayCommand.service(inOverlay.value()));
             }
@@ -214,6 +226,10 @@ public final class ExposeCommand implements Callable<Integer> {
         return service.address() + (port == STANDARD_PORT ? "" : ":" + port);
     }
 
+    private static String hostOf(ServiceJson service) {
+        return service.targetHost().isEmpty() ? "127.0.0.1" : service.targetHost();
+    }
+
     private static String audience(ServiceJson service) {
         int clients = service.clients().size();
         return clients == 0
@@ -232,7 +248,7 @@ public final class ExposeCommand implements Callable<Integer> {
             services.row(
                     service.id(),
                     name(service),
-                    "127.0.0.1:" + service.targetPort(),
+                    hostOf(service) + ":" + service.targetPort(),
                     service.state(),
                     clients == 0 ? "everyone" : clients(clients));
         }

@@ -26,7 +26,7 @@ record ExposeOverOverlay(OverlayService overlay) {
         return Blocking.call(() -> overlay.expose(Params.word(id))
                 .orElseThrow(() -> CallFailure.notFound(
                         ErrorCodes.NO_SUCH_SERVICE,
-                        "This node has no service with that id that is open to everyone. Run mesh expose to list"
+                        "This node has no service with that id that is open to everyone and listens on this machine. Run mesh expose to list"
                                 + " its services.")));
     }
 }

@@ -34,7 +34,8 @@ final class ExposeService {
         int port = Objects.requireNonNullElse(asked.port(), STANDARD_PORT);
         boolean atNode = Objects.requireNonNullElse(asked.atNode(), false);
         List<Bytes32> clients = asked.clients() == null ? List.of() : ClientKeys.of(asked.clients());
-        return Mono.fromCallable(() -> ServiceMapper.after(services.add(atNode, port, target, clients)))
+        return Mono.fromCallable(() -> ServiceMapper.after(services.add(
+                        atNode, port, Objects.requireNonNullElse(asked.targetHost(), ""), target, clients)))
                 .subscribeOn(Schedulers.boundedElastic());
     }
 }

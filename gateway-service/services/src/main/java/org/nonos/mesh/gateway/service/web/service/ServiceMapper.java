@@ -23,7 +23,8 @@ final class ServiceMapper {
                 state(view),
                 view.introductionPoints(),
                 view.directories(),
-                view.directories());
+                view.directories(),
+                view.service().targetHost());
     }
 
     private static String state(ExposeHandler.View view) {
