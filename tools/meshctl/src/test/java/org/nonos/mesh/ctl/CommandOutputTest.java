@@ -32,10 +32,13 @@ class CommandOutputTest extends WithFakeNode {
                  "layers":[
                    {"name":"gateway","state":"up","facts":{"links":"3","circuits":"1"},"findings":[]},
                    {"name":"state","state":"down","facts":{},"findings":[
-                     {"code":"layer-down","severity":"WARNING","sentence":"state does not answer.",
+                     {"code":"layer-down","severity":"CRITICAL","sentence":"state does not answer.",
                       "remedy":"Look into its log."}]}]}""".formatted(ALICE));
 
         assertThat(Ran.of("status", "--data", data.toString())).isEqualTo(new Ran(0, """
+                The node is not healthy. This part fails: state.
+                CRITICAL layer-down: state does not answer. Look into its log.
+
                 node      %s
                 realm     nonos, proof cycle 29
                 up        75.0 s
@@ -45,7 +48,6 @@ class CommandOutputTest extends WithFakeNode {
                 LAYER    STATE  FACTS
                 gateway  up     links 3, circuits 1
                 state    down
-                WARNING layer-down: state does not answer. Look into its log.
                 """.formatted(ALICE), ""));
     }
 

@@ -12,7 +12,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  * Part of readiness: whether every layer has attached since the start. A layer that goes later does not make the node
  * unready: the others go on answering, and the status says which one is missing.
  */
-final class LayersHealth implements HealthIndicator {
+public final class LayersHealth implements HealthIndicator {
 
     private final Attachments attachments;
     private final RoutingHandler routing;
@@ -34,7 +34,8 @@ final class LayersHealth implements HealthIndicator {
                         .build();
     }
 
-    private Set<Layer> missing() {
+    /** Returns the layers that are not attached at this moment. */
+    public Set<Layer> missing() {
         Set<Layer> missing = EnumSet.complementOf(EnumSet.of(Layer.GATEWAY));
         missing.removeIf(attachments::isAttached);
         if (!routing.isAttached()) {

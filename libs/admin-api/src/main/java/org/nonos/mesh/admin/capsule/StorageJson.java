@@ -1,8 +1,19 @@
 package org.nonos.mesh.admin.capsule;
 
+import java.util.List;
+import org.nonos.mesh.admin.node.DiskJson;
+
 /**
  * Disk usage of capsules, and its limits.
  *
  * @param quotaBytes 0: none
+ * @param freeBytes the free space on the volume that holds capsules
+ * @param disks the volumes of all layers that answer; zones are on that of the gateway
  */
-public record StorageJson(long usedBytes, long quotaBytes, long freeBytes, long freeFloorBytes) {}
+public record StorageJson(long usedBytes, long quotaBytes, long freeBytes, long freeFloorBytes, List<DiskJson> disks) {
+
+    /** Creates an answer without disks, as release 0.3.0 did. */
+    public StorageJson(long usedBytes, long quotaBytes, long freeBytes, long freeFloorBytes) {
+        this(usedBytes, quotaBytes, freeBytes, freeFloorBytes, List.of());
+    }
+}

@@ -19,4 +19,36 @@ public record StatusJson(
         int peers,
         List<LayerJson> layers,
         @Nullable RootsJson state,
-        String anonymity) {}
+        String anonymity,
+        List<ProcessJson> processes,
+        List<DiskJson> disks) {
+
+    /** Creates a status without processes and disks, as release 0.3.0 did. */
+    public StatusJson(
+            String nodeId,
+            String onionAddress,
+            String version,
+            String realm,
+            long cycle,
+            long uptimeSeconds,
+            int links,
+            int peers,
+            List<LayerJson> layers,
+            @Nullable RootsJson state,
+            String anonymity) {
+        this(
+                nodeId,
+                onionAddress,
+                version,
+                realm,
+                cycle,
+                uptimeSeconds,
+                links,
+                peers,
+                layers,
+                state,
+                anonymity,
+                List.of(),
+                List.of());
+    }
+}

@@ -1,11 +1,15 @@
 package org.nonos.mesh.capsule.sandbox;
 
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -29,12 +33,46 @@ public final class RuntimeServer {
                 new ChildProcesses(Path.of(System.getProperty("java.io.tmpdir"), "mesh-runner"), budget);
         try (ServerSocketChannel server =
                 ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket))) {
-            while (true) {
-                SocketChannel node = server.accept();
-                RunnerPipe runner = children.start();
-                carry(Channels.newInputStream(node), runner.questions(), runner.end());
-                carry(runner.answers(), Channels.newOutputStream(node), node);
+            serve(server, children);
+        }
+    }
+
+    /** Serves until the channel is closed. It closes the channel if no runner can be started, so that the container is restarted. */
+    static void serve(ServerSocketChannel server, RunnerPipe.Origin runners) throws IOException {
+        while (true) {
+            SocketChannel node = server.accept();
+            Thread.ofPlatform().daemon().start(() -> answer(node, runners, server));
+        }
+    }
+
+    private static void answer(SocketChannel node, RunnerPipe.Origin runners, Closeable server) {
+        try (node) {
+            InputStream questions = Channels.newInputStream(node);
+            byte[] length = new byte[Integer.BYTES];
+            new DataInputStream(questions).readFully(length);
+            if (ByteBuffer.wrap(length).getInt() == RuntimeProbe.PING) {
+                node.write(ByteBuffer.wrap(length));
+                return;
             }
+            RunnerPipe runner = start(runners, server);
+            carry(
+                    new SequenceInputStream(new ByteArrayInputStream(length), questions),
+                    runner.questions(),
+                    runner.end());
+            runner.answers().transferTo(Channels.newOutputStream(node));
+        } catch (IOException e) {
+            // One side has gone. Closing the connection ends the runner too.
+        }
+    }
+
+    private static RunnerPipe start(RunnerPipe.Origin runners, Closeable server) throws IOException {
+        try {
+            return runners.start();
+        } catch (IOException e) {
+            System.getLogger(RuntimeServer.class.getName())
+                    .log(System.Logger.Level.ERROR, "No runner can be started", e);
+            server.close();
+            throw e;
         }
     }
 

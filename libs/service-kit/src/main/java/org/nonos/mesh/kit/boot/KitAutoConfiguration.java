@@ -3,7 +3,10 @@ package org.nonos.mesh.kit.boot;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.kit.gateway.RemoteSigner;
+import org.nonos.mesh.kit.health.ServiceResources;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalProperties;
 import org.nonos.mesh.kit.local.LocalServer;
@@ -52,12 +55,30 @@ public class KitAutoConfiguration {
 
     /** Layers may have called each other while they were being made. */
     @Bean
-    LocalServer localServer(LocalTransport transport, LocalChannels channels, ObjectProvider<LocalService> services) {
-        return new LocalServer(transport, services.orderedStream().toList(), channels::reconnect);
+    LocalServer localServer(
+            LocalTransport transport,
+            LocalChannels channels,
+            ObjectProvider<LocalService> services,
+            ServiceResources resources) {
+        return new LocalServer(
+                transport,
+                services.orderedStream()
+                        .map(it -> new LocalService(
+                                it.layer(), () -> resources.addTo(it.layer(), it.service()), it.prompt()))
+                        .toList(),
+                channels::reconnect);
     }
 
     @Bean
     RemoteSigner remoteSigner(LocalChannels channels) {
         return new RemoteSigner(channels);
+    }
+
+    /** Gossip stores nothing, so it has no volume to measure. */
+    @Bean
+    ServiceResources serviceResources(Environment environment, MeshProperties mesh) {
+        return new ServiceResources(Stream.of(Layer.values())
+                .filter(layer -> layer != Layer.GOSSIP && MeshApplication.runsHere(environment, layer))
+                .collect(Collectors.toMap(layer -> layer, mesh::folder)));
     }
 }

@@ -127,6 +127,7 @@ public final class MeshApplication {
         if (layers.contains(Layer.GATEWAY)) {
             // The gateway presents the node: it is ready once every layer has been there.
             defaults.put("management.endpoint.health.group.readiness.include", "readinessState,layers");
+            defaults.put("management.endpoint.health.group.readiness.show-details", "always");
         }
         defaults.put("logging.level.root", "warn");
         defaults.put("logging.level.org.nonos.mesh", "info");

@@ -9,6 +9,9 @@ import org.nonos.mesh.protocol.text.ByteSizes;
 /** How much room a disk has. */
 public final class DiskRoom {
 
+    /** Zones leave this much of the gateway's volume to the rest of the node. */
+    public static final long ZONE_RESERVE_BYTES = 256L << 20;
+
     private DiskRoom() {}
 
     /** What this user may still write on the disk of a place, which need not exist yet; empty where it cannot be told. */

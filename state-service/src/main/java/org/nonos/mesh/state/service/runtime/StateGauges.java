@@ -33,6 +33,14 @@ public final class StateGauges {
     private long readAtNanos = System.nanoTime() - TimeUnit.MINUTES.toNanos(1);
 
     private record Reading(RootsInfo roots, long runningTransfers) {
+        /** Takes 24 bits of each shared root, so that a sample holds the number exactly. */
+        long fingerprint() {
+            return Long.parseLong(
+                    roots.roots().manifests().hex().substring(0, 6)
+                            + roots.roots().receipts().hex().substring(0, 6),
+                    16);
+        }
+
         long agreeing() {
             return roots.peers().stream().filter(PeerRoots::agrees).count();
         }
@@ -45,6 +53,10 @@ public final class StateGauges {
     }
 
     void register(StateMetrics metrics) {
+        metrics.gauge("mesh.state.root.fingerprint", "A number that is equal on nodes whose shared roots agree", () -> {
+            Reading now = read();
+            return now == null ? Double.NaN : (double) now.fingerprint();
+        });
         ofCore(
                 metrics,
                 "mesh.state.capsules",

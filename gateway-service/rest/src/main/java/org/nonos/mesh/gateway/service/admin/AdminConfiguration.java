@@ -68,10 +68,10 @@ public class AdminConfiguration {
     @Bean
     FindingSource gatewayAdminFindings(AdminProperties properties) {
         return findings -> findings.when(
-                properties.adminBeyondLoopback(),
+                properties.adminBeyondLoopback() && !properties.adminNetworkTrusted(),
                 Finding.warning(
                         "GATEWAY-ADMIN-BEYOND-LOOPBACK",
-                        "The admin API can be reached from other machines, and it does not use TLS.",
-                        "Let only a trusted network reach it. In a container, publish its port on 127.0.0.1 alone, as docker-compose.yml does; elsewhere set mesh.gateway.admin-address to 127.0.0.1."));
+                        "The admin API accepts connections from other machines, and it does not encrypt them.",
+                        "Set mesh.gateway.admin-address to 127.0.0.1. If a firewall or the container network already keeps strangers out, set mesh.gateway.admin-network-trusted to true."));
     }
 }

@@ -20,13 +20,15 @@ import org.springframework.core.annotation.Order;
  * @param adminAddress where people and scripts are answered
  * @param adminPort TCP; 0 takes a free port
  * @param adminHosts host names, besides the loopback ones and adminAddress, that the admin API answers to
+ * @param adminNetworkTrusted whether the deployment lets only trusted clients reach the admin port, so that no warning is needed
  */
 @ConfigurationProperties("mesh.gateway")
 @Order(2)
 public record AdminProperties(
         @DefaultValue("127.0.0.1") String adminAddress,
         @DefaultValue("8640") int adminPort,
-        @DefaultValue List<String> adminHosts)
+        @DefaultValue List<String> adminHosts,
+        @DefaultValue("false") boolean adminNetworkTrusted)
         implements FeatureSettings {
 
     public AdminProperties {

@@ -1,11 +1,15 @@
 package org.nonos.mesh.gateway.service.admin;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetAddress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
+import org.nonos.mesh.gateway.service.LayersHealth;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.event.OperatorEventService;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
@@ -23,9 +27,14 @@ import org.nonos.mesh.gateway.service.web.LateDescription;
 import org.nonos.mesh.gateway.service.web.LoginController;
 import org.nonos.mesh.gateway.service.web.ProblemHandler;
 import org.nonos.mesh.gateway.service.web.ThisNode;
+import org.nonos.mesh.gateway.service.web.health.HealthController;
+import org.nonos.mesh.gateway.service.web.health.HealthMetrics;
+import org.nonos.mesh.gateway.service.web.health.HealthService;
+import org.nonos.mesh.gateway.service.web.health.RuntimeCheck;
 import org.nonos.mesh.gateway.service.web.node.TrafficHistory;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Refusals;
+import org.nonos.mesh.kit.health.ServiceResources;
 import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.RoutingClient;
@@ -38,6 +47,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.FullyQualifiedAnnotationBeanNameGenerator;
+import reactor.core.publisher.Mono;
 
 /** Wires the admin API. Its endpoints are found by their annotation. */
 @Configuration(proxyBeanMethods = false)
@@ -48,8 +58,6 @@ import org.springframework.context.annotation.FullyQualifiedAnnotationBeanNameGe
         includeFilters = @ComponentScan.Filter(ApiEndpoint.class),
         nameGenerator = FullyQualifiedAnnotationBeanNameGenerator.class)
 class GatewayWebConfiguration {
-
-    private static final String UNPACKAGED = "development";
 
     @Bean
     AdminServer gatewayAdminServer(AdminProperties properties) {
@@ -105,10 +113,10 @@ class GatewayWebConfiguration {
 
     @Bean
     ThisNode gatewayThisNode(MeshProperties mesh, IdentityCustody gatewayIdentity, LocalChannels channels) {
-        String version = GatewayWebConfiguration.class.getPackage().getImplementationVersion();
+
         return new ThisNode(
                 gatewayIdentity.key().nodeId(),
-                version == null ? UNPACKAGED : version,
+                ServiceResources.version(),
                 mesh.realm(),
                 mesh.cycles(),
                 channels.clock(),
@@ -146,5 +154,20 @@ class GatewayWebConfiguration {
     @Bean
     LoginController gatewayLogin(AdminToken gatewayAdminToken) {
         return new LoginController(gatewayAdminToken);
+    }
+
+    @Bean
+    HealthService gatewayHealth(LayerCalls calls, LayersHealth attachments, Optional<RuntimeCheck> runtime) {
+        return new HealthService(calls, attachments, runtime.orElse(_ -> Mono.empty()));
+    }
+
+    @Bean
+    HealthController gatewayHealthController(HealthService health) {
+        return new HealthController(health);
+    }
+
+    @Bean
+    HealthMetrics gatewayHealthMetrics(HealthService health, MeterRegistry registry) {
+        return new HealthMetrics(health, registry);
     }
 }

@@ -33,7 +33,8 @@ public final class AdminGuard implements WebFilter, Ordered {
 
     private static final Set<HttpMethod> SAFE = Set.of(HttpMethod.GET, HttpMethod.HEAD);
     // Both name what is let through, since paths have other spellings: /%61pi is /api to the router.
-    private static final Pattern OPEN = Pattern.compile("/(livez|readyz|actuator/(prometheus|health(/[a-z]+)?))");
+    private static final Pattern OPEN =
+            Pattern.compile("/(livez|readyz|healthz|actuator/(prometheus|health(/[a-z]+)?))");
     private static final Pattern PAGE = Pattern.compile("/(login|([a-z]+/)?[a-z-]+\\.(html|js|css|svg|ico))?"
             + "|/(webjars|_static)/[a-z]+/\\d[\\d.]*/([a-z]+/){0,2}[a-z.]+\\.js");
 

@@ -12,6 +12,7 @@ import org.nonos.mesh.admin.node.CheckJson;
 import org.nonos.mesh.capsule.runner.V8Library;
 import org.nonos.mesh.capsule.sandbox.ChildProcesses;
 import org.nonos.mesh.capsule.sandbox.RunnerPipe;
+import org.nonos.mesh.capsule.sandbox.RuntimeProbe;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
@@ -20,11 +21,14 @@ import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.gateway.service.site.SiteServer;
+import org.nonos.mesh.gateway.service.web.Blocking;
+import org.nonos.mesh.gateway.service.web.health.RuntimeCheck;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
 
 /** Wires the running of capsules. No process starts before one is asked for. */
 @GatewayFeature
@@ -37,6 +41,12 @@ public class RuntimeConfiguration {
         return socket == null
                 ? new ChildProcesses(gatewayIdentity.folder().path().resolve(RuntimeProperties.SCRATCH_FOLDER))
                 : () -> RunnerPipe.connect(socket);
+    }
+
+    @Bean
+    RuntimeCheck gatewayRuntimeCheck(RuntimeProperties properties) {
+        Path socket = properties.runtimeSocket();
+        return timeout -> socket == null ? Mono.empty() : Blocking.call(() -> RuntimeProbe.answers(socket, timeout));
     }
 
     @Bean

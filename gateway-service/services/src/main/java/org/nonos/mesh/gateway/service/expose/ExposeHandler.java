@@ -112,7 +112,8 @@ public final class ExposeHandler implements StreamServices {
         return store.all().stream()
                 .filter(service -> service.id().equals(id))
                 .findFirst()
-                .map(old -> ExposedService.of(id, old.atNode(), old.port(), old.targetPort(), clients).then(service -> Decoded.ok(service.onHost(old.targetHost()))))
+                .map(old -> ExposedService.of(id, old.atNode(), old.port(), old.targetPort(), clients)
+                        .then(service -> Decoded.ok(service.onHost(old.targetHost()))))
                 .orElse(Decoded.refused(
                         "no-such-service",
                         "This node exposes no service with that id. Run mesh expose to list the services."))

@@ -1,7 +1,9 @@
 package org.nonos.mesh.ctl.command.node;
 
-import java.util.List;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.nonos.mesh.admin.node.CheckJson;
 import org.nonos.mesh.admin.node.DiagnosisJson;
 import org.nonos.mesh.admin.node.LayerJson;
@@ -19,7 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "doctor",
         mixinStandardHelpOptions = true,
-        description = "Checks reachability, router and clock, or says why there is no link with a node.",
+        description =
+                "Checks the health, reachability, router and clock of this node. With NODE, explains why it is not connected to that node.",
         footerHeading = "%nExamples:%n",
         footer = {"  mesh doctor", "  mesh doctor NODE"})
 public final class DoctorCommand implements Callable<Integer> {
@@ -27,7 +30,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "NODE", description = "the onion address of another node")
+    @Parameters(arity = "0..1", paramLabel = "NODE", description = "The address of another node.")
     String peer = "";
 
     @Override
@@ -50,11 +53,13 @@ public final class DoctorCommand implements Callable<Integer> {
 
     /** With the layers' findings, such as a port that is taken. */
     private static void print(DiagnosisJson diagnosis, StatusJson status) {
+        print("health", HealthText.headline(status), "");
         diagnosis.checks().forEach(check -> print(check.topic(), check.sentence(), check.remedy()));
-        List<String> said = diagnosis.checks().stream().map(CheckJson::sentence).toList();
+        Set<String> said =
+                diagnosis.checks().stream().map(CheckJson::sentence).collect(Collectors.toCollection(HashSet::new));
         for (LayerJson layer : status.layers()) {
             layer.findings().stream()
-                    .filter(finding -> !said.contains(finding.sentence()))
+                    .filter(finding -> said.add(finding.sentence()))
                     .forEach(finding -> print(layer.name(), finding.sentence(), finding.remedy()));
         }
     }

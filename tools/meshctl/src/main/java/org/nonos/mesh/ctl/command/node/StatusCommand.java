@@ -3,13 +3,17 @@ package org.nonos.mesh.ctl.command.node;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.node.DiskJson;
 import org.nonos.mesh.admin.node.FindingJson;
+import org.nonos.mesh.admin.node.HealthJson;
 import org.nonos.mesh.admin.node.LayerJson;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.node.StatusJson;
 import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.admin.zone.JobJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.JobText;
@@ -17,25 +21,47 @@ import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Shows the node, its layers and what needs attention. */
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
-        description = "Shows the node, its layers and what needs attention.",
+        description = "Says whether the node is healthy and what to do, and then shows its layers.",
         footerHeading = "%nExamples:%n",
-        footer = {"  mesh status", "  mesh status --json"})
+        footer = {"  mesh status", "  mesh status --check", "  mesh status --json"})
 public final class StatusCommand implements Callable<Integer> {
 
     @Mixin
     NodeOptions node = new NodeOptions();
 
+    @Option(
+            names = "--check",
+            description = "Print only the verdict and the problems, and exit with status 1 if the node is not healthy.")
+    boolean check;
+
     @Override
     public Integer call() {
-        return node.ask(NodeApi.status(), answer -> {
-            print(answer);
+        try (NodeClient client = node.connect()) {
+            Answer<StatusJson> answer = client.exchange(NodeApi.status());
+            node.show(System.out, answer, this::print);
+            return check && !HealthJson.of(answer.value().layers()).healthy() ? ExitCode.FAILED : ExitCode.OK;
+        }
+    }
+
+    private void print(StatusJson status) {
+        List<FindingJson> findings = HealthText.findings(status);
+        System.out.println(HealthText.headline(status));
+        findings.stream()
+                .filter(finding -> !HealthText.isNote(finding))
+                .map(HealthText::line)
+                .forEach(System.out::println);
+        if (!check) {
+            System.out.println();
+            printCounters(status);
+            findings.stream().filter(HealthText::isNote).map(HealthText::line).forEach(System.out::println);
             JobText.print(jobs(node), System.out);
-        });
+        }
     }
 
     /** None for the read-only token, a stopped node or an older one. */
@@ -47,7 +73,7 @@ public final class StatusCommand implements Callable<Integer> {
         }
     }
 
-    private static void print(StatusJson answer) {
+    private static void printCounters(StatusJson answer) {
         System.out.println("node      " + answer.onionAddress());
         System.out.println("realm     " + answer.realm() + ", proof cycle " + answer.cycle());
         System.out.println("up        " + Sizes.seconds(answer.uptimeSeconds() * 1000));
@@ -55,6 +81,12 @@ public final class StatusCommand implements Callable<Integer> {
         System.out.println("state     "
                 + (answer.state() == null ? "unknown" : answer.state().root()));
         System.out.println("privacy   " + answer.anonymity());
+        for (DiskJson disk : answer.disks()) {
+            if (disk.sizeBytes() > 0) {
+                System.out.println("disk      " + Sizes.bytes(disk.freeBytes()) + " of " + Sizes.bytes(disk.sizeBytes())
+                        + " free for " + String.join(", ", disk.layers()));
+            }
+        }
         Table layers = new Table("LAYER", "STATE", "FACTS");
         for (LayerJson layer : answer.layers()) {
             String facts = layer.facts().entrySet().stream()
@@ -63,11 +95,5 @@ public final class StatusCommand implements Callable<Integer> {
             layers.row(layer.name(), layer.state(), facts);
         }
         layers.print(System.out, "");
-        for (LayerJson layer : answer.layers()) {
-            for (FindingJson finding : layer.findings()) {
-                System.out.println(
-                        finding.severity() + " " + finding.code() + ": " + finding.sentence() + " " + finding.remedy());
-            }
-        }
     }
 }

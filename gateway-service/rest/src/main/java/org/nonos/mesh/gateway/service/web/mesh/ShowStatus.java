@@ -1,6 +1,5 @@
 package org.nonos.mesh.gateway.service.web.mesh;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -8,22 +7,16 @@ import org.nonos.mesh.admin.node.LayerJson;
 import org.nonos.mesh.admin.node.RootsJson;
 import org.nonos.mesh.admin.node.StatusJson;
 import org.nonos.mesh.admin.peer.PeerJson;
-import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.ThisNode;
+import org.nonos.mesh.gateway.service.web.health.HealthReport;
+import org.nonos.mesh.gateway.service.web.health.HealthService;
 import org.nonos.mesh.gateway.service.web.state.RootsMapper;
-import org.nonos.mesh.local.discovery.DiscoveryGrpc;
-import org.nonos.mesh.local.gateway.GatewayGrpc;
-import org.nonos.mesh.local.gossip.GossipGrpc;
-import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.shared.Empty;
-import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.local.state.StateGrpc;
-import org.nonos.mesh.local.trust.TrustGrpc;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.web.bind.annotation.GetMapping;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
@@ -35,19 +28,17 @@ final class ShowStatus {
 
     private final LayerCalls layers;
     private final ThisNode self;
+    private final HealthService health;
 
-    ShowStatus(LayerCalls layers, ThisNode self) {
+    ShowStatus(LayerCalls layers, ThisNode self, HealthService health) {
+        this.health = health;
         this.layers = layers;
         this.self = self;
     }
 
     @GetMapping("/status")
     Mono<StatusJson> status() {
-        Mono<List<LayerJson>> all = Flux.fromIterable(Arrays.asList(Layer.values()))
-                .flatMapSequential(layer -> status(layer)
-                        .map(status -> LayerMapper.up(layer, status))
-                        .onErrorResume(e -> Mono.just(missing(layer, e))))
-                .collectList();
+        Mono<HealthReport> all = health.report(LayerCalls.QUICK);
         Mono<Optional<RootsJson>> roots = layers.state(StateGrpc.StateStub::roots, EMPTY, LayerCalls.QUICK)
                 .map(answer -> Optional.of(RootsMapper.of(answer)))
                 .onErrorReturn(Optional.empty());
@@ -62,25 +53,12 @@ final class ShowStatus {
                     self.uptimeSeconds(),
                     linked,
                     parts.getT3().size(),
-                    parts.getT1(),
+                    parts.getT1().layers(),
                     parts.getT2().orElse(null),
-                    anonymity(parts.getT1()));
+                    anonymity(parts.getT1().layers()),
+                    parts.getT1().processes(),
+                    parts.getT1().disks());
         });
-    }
-
-    private Mono<LayerStatus> status(Layer layer) {
-        return switch (layer) {
-            case GATEWAY -> layers.gateway(GatewayGrpc.GatewayStub::status, EMPTY);
-            case DISCOVERY -> layers.discovery(DiscoveryGrpc.DiscoveryStub::status, EMPTY, LayerCalls.QUICK);
-            case TRUST -> layers.trust(TrustGrpc.TrustStub::status, EMPTY);
-            case ROUTING -> layers.routing(RoutingGrpc.RoutingStub::status, EMPTY);
-            case GOSSIP -> layers.gossip(GossipGrpc.GossipStub::status, EMPTY);
-            case STATE -> layers.state(StateGrpc.StateStub::status, EMPTY, LayerCalls.QUICK);
-        };
-    }
-
-    private static LayerJson missing(Layer layer, Throwable failure) {
-        return CallFailure.of(failure).isBusy() ? LayerMapper.busy(layer) : LayerMapper.down(layer);
     }
 
     /** In routing's words: those of the weakest circuit that stands, or what one would be like. */

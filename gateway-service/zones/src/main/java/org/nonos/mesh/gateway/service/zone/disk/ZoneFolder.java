@@ -20,8 +20,6 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** A folder that is made when it is first written to, so that a node starts on a full disk. */
 record ZoneFolder(Path path) {
-    /** Left to the rest of the node. */
-    private static final long RESERVED_BYTES = 256L << 20;
 
     /** Names that end so are in no backup. */
     static final String PART = ".part";
@@ -75,7 +73,7 @@ record ZoneFolder(Path path) {
     }
 
     long freeBytes() {
-        return Math.max(0, DiskRoom.freeBytes(path).orElse(Long.MAX_VALUE) - RESERVED_BYTES);
+        return Math.max(0, DiskRoom.freeBytes(path).orElse(Long.MAX_VALUE) - DiskRoom.ZONE_RESERVE_BYTES);
     }
 
     /** Without the cause, whose message names a zone's file. */
