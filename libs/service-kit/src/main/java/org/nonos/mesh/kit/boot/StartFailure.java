@@ -1,15 +1,21 @@
 package org.nonos.mesh.kit.boot;
 
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.kit.store.StoreTrouble;
+import org.nonos.mesh.platform.file.WrongOwner;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -23,6 +29,10 @@ final class StartFailure {
 
     /** With its place not behind it yet. */
     private static final Pattern SETTING_FIRST = Pattern.compile("(mesh\\.[a-z0-9.-]++)(?! \\()(.*)", Pattern.DOTALL);
+
+    /** SQLite, the zone store and the check of permissions report denied access without an exception that says so. */
+    private static final Pattern ABOUT_ACCESS = Pattern.compile(
+            Pattern.quote(StoreTrouble.READ_ONLY.sentence()) + "|chmod |AccessDenied|FileSystemException");
 
     private StartFailure() {}
 
@@ -47,11 +57,33 @@ final class StartFailure {
 
     /** @param environment tells where a setting was written; null when the start failed before there was one */
     static String sentence(Throwable failure, @Nullable ConfigurableEnvironment environment) {
-        String sentence = sentence(failure);
+        String plain = sentence(failure);
+        String sentence = plain
+                + wrongOwner(failure, plain, environment)
+                        .map(cause -> (plain.endsWith(".") ? " " : ". ") + cause)
+                        .orElse("");
         Matcher setting = SETTING_FIRST.matcher(sentence);
         return environment != null && setting.matches()
                 ? setting.group(1) + place(environment, setting.group(1)) + setting.group(2)
                 : sentence;
+    }
+
+    /** Examines the data folder if the failure is about access to something in it, and otherwise the file to which access was denied. */
+    private static Optional<String> wrongOwner(
+            Throwable failure, String sentence, @Nullable ConfigurableEnvironment environment) {
+        List<Path> denied = causes(failure).stream()
+                .filter(AccessDeniedException.class::isInstance)
+                .map(cause -> Path.of(String.valueOf(((AccessDeniedException) cause).getFile())))
+                .toList();
+        boolean aboutAccess =
+                !denied.isEmpty() || ABOUT_ACCESS.matcher(sentence).find();
+        Optional<Path> home = Optional.ofNullable(environment)
+                .filter(_ -> aboutAccess)
+                .map(settings -> MeshProperties.home(settings.getProperty("mesh.data-dir", "")))
+                .filter(folder -> sentence.contains(folder.toString()));
+        return Stream.concat(home.stream(), denied.stream())
+                .flatMap(path -> WrongOwner.explain(path).stream())
+                .findFirst();
     }
 
     private static String place(ConfigurableEnvironment environment, String key) {

@@ -18,9 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.Optional;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreTrouble;
+import org.nonos.mesh.platform.file.WrongOwner;
 import org.nonos.mesh.protocol.secret.SecretText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +63,12 @@ public final class LocalToken {
             }
             return new LocalToken(readUnlessStopped(file));
         } catch (IOException e) {
+            Optional<String> wrongOwner =
+                    Files.exists(file) ? Optional.empty() : WrongOwner.explain(file.resolveSibling(""));
+            if (wrongOwner.isPresent()) {
+                throw new OperatorError(
+                        "local-token-unusable", "the local token cannot be created: " + wrongOwner.get());
+            }
             if (StoreTrouble.of(e, file) == StoreTrouble.FULL) {
                 throw DataFolder.unusable("the local token file " + file + " cannot be written", e, file);
             }
