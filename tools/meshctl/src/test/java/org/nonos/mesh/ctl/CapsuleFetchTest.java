@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,20 @@ class CapsuleFetchTest extends WithFakeNode {
                         + " is unchanged\n");
         assertThat(target).hasContent("from last time");
         assertThat(list(folder)).containsExactly("file");
+    }
+
+    @Test
+    void aDownloadContinuesAfterTheStateLayerHasRestarted() {
+        Path target = folder.resolve("file");
+        byte[] content = new byte[1_000_000];
+        new Random(1).nextBytes(content);
+        node.onceBytesOf(CONTENT, Arrays.copyOf(content, 700_000), content.length)
+                .once(CONTENT, 503, "{\"status\":503,\"code\":\"layer-unavailable\"}")
+                .onBytes(CONTENT, content);
+
+        assertThat(fetch(CAPSULE, "-o", target.toString()).status()).isZero();
+        assertThat(target).hasBinaryContent(content);
+        assertThat(node.rangeBytes()).isBetween(300_000L, content.length - 1L);
     }
 
     @Test

@@ -83,6 +83,13 @@ final class FakeNode implements AutoCloseable {
         return this;
     }
 
+    /** Breaks off once after these bytes, as the gateway does when the state layer stops. */
+    FakeNode onceBytesOf(String target, byte[] bytes, int length) {
+        first.computeIfAbsent(target, _ -> new ConcurrentLinkedQueue<>())
+                .add(new Answer(200, "application/octet-stream", bytes, length));
+        return this;
+    }
+
     FakeNode onBytes(String target, byte[] bytes) {
         answers.put(target, new Answer(200, "application/octet-stream", bytes));
         return this;
@@ -138,7 +145,7 @@ final class FakeNode implements AutoCloseable {
     }
 
     private Answer inRange(Answer whole, String range) {
-        if (range == null || whole.status() != 200) {
+        if (range == null || whole.status() != 200 || whole.length() > whole.body().length) {
             return whole;
         }
         String[] parts = range.split("[=-]", -1);

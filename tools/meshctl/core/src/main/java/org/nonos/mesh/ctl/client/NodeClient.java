@@ -210,7 +210,7 @@ public final class NodeClient implements AutoCloseable {
 
     /** Bytes whose reader learns when the node stops before their end. */
     public Download download(Call<Content> call) {
-        Content content = send(call);
+        Content content = ResumingContent.open(this, call);
         return new Download(url(), content.stream(), content.length(), Download.PATIENCE, content.disposition());
     }
 
