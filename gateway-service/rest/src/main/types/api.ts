@@ -57,7 +57,10 @@ declare namespace Api {
   // The node
   interface Status {
     onionAddress: string; realm: string; cycle: number; links: number; peers: number; layers: Layer[]; anonymity: string; state?: Roots;
+    processes: Process[]; disks: Disk[];
   }
+  interface Process { layers: string[]; cpuPercent: number; memoryBytes: number; memoryLimitBytes: number; heapBytes: number; heapLimitBytes: number }
+  interface Disk { layers: string[]; sizeBytes: number; freeBytes: number; state: string }
   interface Roots { root: string; manifests: number; receipts: number; running: number; peers: { agrees: boolean }[] }
   interface Layer { name: string; state: string; facts: Record<string, string>; findings: Finding[] }
   interface Finding { code: string; severity: string; sentence: string; remedy: string }
@@ -65,7 +68,7 @@ declare namespace Api {
   interface Storage { usedBytes: number; quotaBytes: number; freeBytes: number; freeFloorBytes: number }
   interface NodeEvent { id: number; type: string; atMillis: number; attributes: Record<string, string> }
   interface OperatorEvent extends Omit<NodeEvent, 'id'> { eventId: string; issuer: string; own: boolean; text: string }
-  interface Service { id: string; address: string; port: number; targetPort: number; clients: string[]; state: string }
+  interface Service { id: string; address: string; port: number; targetHost: string; targetPort: number; clients: string[]; state: string }
 
   // The mesh
   interface Topology { self: string; nodes: Node[]; edges: Edge[]; circuits: Path[]; transfers: Transfer[] }

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import './globals.js';
-import { Health } from '../../main/resources/static/health.js';
+import { shortenIds } from '../../main/resources/static/format.js';
+import { findingsOf, Health, needsAttention } from '../../main/resources/static/health.js';
 
 const ANONYMITY = { severity: 'warning', code: 'ROUTING-REDUCED-ANONYMITY' };
 
@@ -21,4 +22,16 @@ test('reduced anonymity is named only if it is the one warning', () => {
 
 test('information is no trouble', () => {
   assert.match(health(1, { severity: 'info' }), /state good.*1 node, and all is well/s);
+});
+
+test('findings are sorted by severity, and one that layers share is listed once', () => {
+  const [note, disk, down] = ['INFO', 'WARNING', 'CRITICAL'].map(severity => ({ severity }));
+  const layers = [{ findings: [note, disk] }, { findings: [{ ...disk }, ANONYMITY, down] }];
+  const findings = findingsOf(/** @type {Api.Status} */ ({ layers }));
+  assert.deepEqual(findings, [down, disk, ANONYMITY, note]);
+  assert.deepEqual(findings.filter(needsAttention), [down, disk]);
+});
+
+test('an event keeps its words, and only its ids are shortened', () => {
+  assert.equal(shortenIds(`no holder delivered the capsule ${'ab'.repeat(32)} in time`), 'no holder delivered the capsule abababab… in time');
 });

@@ -40,3 +40,9 @@ export function day(millis) {
 
 /** @param {number[]} numbers */
 export const sum = numbers => numbers.reduce((a, b) => a + b, 0);
+
+/**
+ * Shortens the hashes and node addresses in a text, and leaves its words whole.
+ * @param {string} text
+ */
+export const shortenIds = text => text.replace(/\b(?:[0-9a-f]{32,}|[a-z2-7]{56}(?:\.onion|\.mesh)?)\b/g, id => `${brief(id)}…`);

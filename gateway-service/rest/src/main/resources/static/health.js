@@ -1,8 +1,24 @@
 import { plural } from './format.js';
 import { html } from './libraries.js';
 
-/** @param {Api.Status} status */
-export const findingsOf = status => status.layers.flatMap(layer => layer.findings);
+/** @param {Api.Finding} finding */
+const rank = finding => ['info', 'warning', 'critical'].indexOf(finding.severity.toLowerCase());
+
+/**
+ * Returns the findings with the most severe first. Layers that share a disk have the same finding, which is listed once.
+ * @param {Api.Status} status
+ */
+export function findingsOf(status) {
+  const all = status.layers.flatMap(layer => layer.findings);
+  return [...new Map(all.map(finding => [JSON.stringify(finding), finding])).values()].sort((a, b) => rank(b) - rank(a));
+}
+
+/**
+ * Every new node has the listed warnings until its mesh has grown. They describe the mesh, and no fault of the node.
+ * @param {Api.Finding} finding
+ */
+export const needsAttention = finding =>
+  rank(finding) > 0 && !['DISCOVERY-NO-PEERS', 'ROUTING-NO-LINKS', 'ROUTING-REDUCED-ANONYMITY'].includes(finding.code);
 
 /**
  * @param {Api.Status} status

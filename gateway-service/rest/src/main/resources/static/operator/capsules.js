@@ -26,7 +26,7 @@ function usage({ usedBytes, quotaBytes, freeBytes, freeFloorBytes }) {
   const maxBytes = Math.min(quotaBytes || Infinity, usedBytes + Math.max(0, freeBytes - freeFloorBytes));
   return html`
     <label id="storage" class="quiet">
-      <meter max=${maxBytes} value=${usedBytes} /> ${size(usedBytes)} of ${size(maxBytes)}; ${size(freeBytes)} free on the disk
+      <meter max=${maxBytes} value=${usedBytes} /> ${size(usedBytes)} of ${size(maxBytes)}; ${size(freeBytes)} free on the disk that holds capsules
     </label>`;
 }
 

@@ -1,14 +1,13 @@
 import { apiUrl } from '../api.js';
-import { time } from '../format.js';
+import { shortenIds, time } from '../format.js';
 import { html, useEffect, useState } from '../libraries.js';
 import { Panel } from '../ui/panel.js';
 
 const MAX_EVENTS = 60;
-const MAX_VALUE_CHARS = 24;
 
 /** @param {Api.NodeEvent} event */
 function row({ id, type, atMillis, attributes }) {
-  const detail = Object.entries(attributes).map(([key, value]) => `${key} ${[...value].slice(0, MAX_VALUE_CHARS).join('')}`).join(', ');
+  const detail = Object.entries(attributes).map(([key, value]) => `${key} ${shortenIds(value)}`).join(', ');
   return html`<li key=${id}><span class="quiet">${time(atMillis)}</span> ${type} <span class="quiet">${detail}</span></li>`;
 }
 

@@ -1,4 +1,4 @@
-import { findingsOf } from '../health.js';
+import { findingsOf, needsAttention } from '../health.js';
 import { html } from '../libraries.js';
 import { Panel } from '../ui/panel.js';
 
@@ -6,7 +6,7 @@ import { Panel } from '../ui/panel.js';
 export function Findings({ status }) {
   const findings = findingsOf(status);
   return findings.length > 0 && html`
-    <${Panel} title="Needs attention">
+    <${Panel} title=${findings.some(needsAttention) ? 'Needs attention' : 'Notes'}>
       <ul id="findings" class="marked">
         ${findings.map(({ severity, sentence, remedy }) => html`<li class=${severity.toLowerCase()}>${sentence}<p class="quiet">${remedy}</p></li>`)}
       </ul>

@@ -14,6 +14,7 @@ import { Peers } from './peers.js';
 import { Picture } from './picture.js';
 import { Radio } from './radio.js';
 import { Receipts } from './receipts.js';
+import { Resources } from './resources.js';
 import { Running } from './running.js';
 import { Services } from './services.js';
 import { Settings } from './settings.js';
@@ -24,10 +25,13 @@ const TOPOLOGY_POLL_MILLIS = 1000;
 /** @param {{status: Api.Status}} props */
 export function OperatorView({ status }) {
   const topology = useAnswer('topology', TOPOLOGY_POLL_MILLIS);
-  return topology && html`
+  // A frozen layer delays the topology, and that is when the operator needs the findings most.
+  if (!topology) return html`<div class="operator"><div class="stack"><${Findings} status=${status} /></div></div>`;
+  return html`
     <div class="operator">
       <div id="wide" class="stack">
         <${Findings} status=${status} />
+        <${Resources} status=${status} />
         <${Radio} />
         <${Picture} topology=${topology} known=${status.peers + 1} />
         <${Traffic} transfers=${topology.transfers} />

@@ -4,10 +4,10 @@ import { Panel } from '../ui/panel.js';
 import { Table } from '../ui/table.js';
 
 /** @param {Api.Service} service */
-const row = ({ id, address, port, targetPort, clients, state }) => html`
+const row = ({ id, address, port, targetHost, targetPort, clients, state }) => html`
   <tr key=${id}>
     <td class="whole">${address}${port === 80 ? '' : `:${port}`}</td>
-    <td>${targetPort}</td>
+    <td>${targetHost && `${targetHost}:`}${targetPort}</td>
     <td>${clients.length ? `${clients.length} named` : 'everyone'}</td>
     <td>${state}</td>
   </tr>`;
@@ -19,8 +19,8 @@ export function Services() {
       ${services.socks ? html`
         <p class="quiet">Programs on this node’s machine reach addresses in the mesh through its proxy:</p>
         <code class="whole">curl --proxy socks5h://${services.socks} ADDRESS.mesh</code>
-        <p class="quiet">Names outside the mesh, and IP addresses, are refused: no way leads out of the mesh.</p>`
-      : html`<p class="quiet">The proxy for programs of this node’s machine does not listen.</p>`}
-      <${Table} id="services" label="Services" columns=${['Address', 'Port here', 'For', 'State']} items=${services.items} row=${row} />
+        <p class="quiet">The proxy refuses IP addresses and names outside the mesh.</p>`
+      : html`<p class="quiet">This node’s SOCKS proxy is not running.</p>`}
+      <${Table} id="services" label="Services" columns=${['Address', 'Target', 'For', 'State']} items=${services.items} row=${row} />
     <//>`;
 }

@@ -46,6 +46,7 @@ class PageIT {
             shows(browser, "document.getElementById('self').textContent", TestMesh.address(fetcher));
             shows(browser, "document.getElementById('live').textContent", "live");
             shows(browser, "document.querySelectorAll('#layers li.up').length", "6");
+            shows(browser, "document.querySelectorAll('#processes meter, #disks meter').length", "2");
             shows(browser, "document.getElementById('capsules').textContent.includes('on-its-way')", "true");
             assertThat(browser.evaluate("location.href")).doesNotContain("token");
 
