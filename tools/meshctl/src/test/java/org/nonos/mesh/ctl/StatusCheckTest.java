@@ -1,0 +1,33 @@
+package org.nonos.mesh.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The first line of {@code mesh status} tells a person how the node is, and the exit status of {@code --check} tells a script. */
+class StatusCheckTest extends WithFakeNode {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            CRITICAL | GATEWAY-LAYER-DOWN   | 2 | 1 | The node is not healthy. This part fails: trust.
+            WARNING  | GATEWAY-LAYER-BUSY   | 2 | 1 | The node is not healthy. This part fails: trust.
+            CRITICAL | GATEWAY-RUNTIME-DOWN | 2 | 1 | The node is not healthy. This part fails: runtime.
+            CRITICAL | TRUST-CORE-FAILED    | 2 | 0 | The node works, but 1 thing needs attention.
+            WARNING  | GATEWAY-DISK-LOW     | 0 | 0 | The node works, but 1 thing needs attention.
+            WARNING  | ROUTING-NO-LINKS     | 0 | 0 | The node is healthy, but it is not connected
+            INFO     | GATEWAY-NO-BBR       | 2 | 0 | The node is healthy. There is nothing to do.
+            """)
+    void onlyCheckTurnsTheVerdictIntoAnExitStatus(
+            String severity, String code, int links, int status, String headline) {
+        node.on("GET status", 200, """
+                {"links":%d,"layers":[{"name":"trust","findings":[{"code":"%s","severity":"%s"}]}]}""".formatted(links, code, severity));
+
+        Ran checked = mesh("status", "--check");
+
+        assertThat(checked.out()).startsWith(headline).doesNotContain("FACTS");
+        assertThat(checked.status()).isEqualTo(status);
+        assertThat(mesh("status", "--check", "--json").status()).isEqualTo(status);
+        assertThat(mesh("status").status()).isZero();
+    }
+}
