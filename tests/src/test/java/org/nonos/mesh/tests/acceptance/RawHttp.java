@@ -7,7 +7,9 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** HTTP written by hand, because a proper client would refuse to send what these tests send. */
 final class RawHttp {
@@ -18,13 +20,27 @@ final class RawHttp {
     private final String token;
 
     RawHttp(TestNode node) throws IOException {
-        base = node.client().url();
-        token = Files.readString(node.folder().resolve("gateway").resolve("admin-token"))
+        this(node.client().url(), node.folder());
+    }
+
+    RawHttp(URI base, Path dataFolder) throws IOException {
+        this.base = base;
+        token = Files.readString(dataFolder.resolve("gateway").resolve("admin-token"))
                 .strip();
     }
 
     /** @param status 0 when the node closed without an answer */
-    record Answer(int status, String contentType, String text) {}
+    record Answer(int status, String contentType, String text) {
+
+        String traceId() {
+            return Pattern.compile("(?im)^X-Trace-Id: ([0-9a-f]{32})$")
+                    .matcher(text)
+                    .results()
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError("The answer has no trace id: " + text))
+                    .group(1);
+        }
+    }
 
     String authorisation() {
         return "Authorization: Bearer " + token + "\r\n";

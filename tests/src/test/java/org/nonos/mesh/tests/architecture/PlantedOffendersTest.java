@@ -50,6 +50,11 @@ class PlantedOffendersTest {
     }
 
     @Test
+    void codeThatReadsATraceIsSeen() {
+        assertThat(offenders(ShellRules.ONLY_TRACING_READS_A_TRACE)).containsOnly("ReadsATrace");
+    }
+
+    @Test
     void threadsAndTimersAreSeen() {
         assertThat(offenders(ConcurrencyRules.startNoThread(DescribedPredicate.alwaysTrue())))
                 .containsOnly("StartsAThread", "StartsByReference", "MakesAPool", "UsesTheCommonPool");

@@ -76,6 +76,20 @@ final class ShellRules {
             "DescriptorContent.points");
 
     @ArchTest
+    static final ArchRule ONLY_TRACING_READS_A_TRACE = noClasses()
+            .that()
+            .haveNameNotMatching(
+                    ".*\\.(kit\\.trace\\..*|kit\\.loop\\.Traced|web\\.TraceFilter|web\\.TracedFlux)(\\$.*)?")
+            .should()
+            .accessTargetWhere(describe(
+                    "a trace is read",
+                    (JavaAccess<?> access) -> access.getTargetOwner()
+                                    .getName()
+                                    .matches(".*\\.TraceContext|org\\.slf4j\\.MDC|io\\.opentelemetry\\..*")
+                            && !access.getName().equals("carry")))
+            .because("code that cannot read a trace id cannot send it to a peer, even inside an encrypted cell");
+
+    @ArchTest
     static final ArchRule SHELLS_HOLD_NO_CORE = noClasses().that(SHELL).should().beAssignableTo(Core.class);
 
     /** A shell may encode what a core gives it. */

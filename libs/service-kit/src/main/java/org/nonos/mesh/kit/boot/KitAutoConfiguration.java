@@ -1,6 +1,9 @@
 package org.nonos.mesh.kit.boot;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,16 +16,20 @@ import org.nonos.mesh.kit.local.LocalServer;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.kit.local.LocalToken;
 import org.nonos.mesh.kit.local.LocalTransport;
+import org.nonos.mesh.kit.local.LogLevelService;
+import org.nonos.mesh.kit.trace.Tracing;
+import org.nonos.mesh.kit.trace.TracingProperties;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 /** What every mesh process has: the local API's server and channels, and the signer. */
 @AutoConfiguration
-@EnableConfigurationProperties({MeshProperties.class, LocalProperties.class})
+@EnableConfigurationProperties({MeshProperties.class, LocalProperties.class, TracingProperties.class})
 public class KitAutoConfiguration {
 
     @Bean
@@ -48,9 +55,15 @@ public class KitAutoConfiguration {
                 .toList();
     }
 
+    @Bean
+    Tracing meshTracing(
+            ObjectProvider<MeterRegistry> meters, TracingProperties settings, ConfigurableEnvironment environment) {
+        return new Tracing(meters.getIfAvailable(SimpleMeterRegistry::new), settings, environment);
+    }
+
     @Bean(destroyMethod = "close")
-    LocalChannels localChannels(LocalTransport transport, Environment environment) {
-        return new LocalChannels(transport, layersHere(environment));
+    LocalChannels localChannels(LocalTransport transport, Environment environment, Tracing tracing) {
+        return new LocalChannels(transport, layersHere(environment), tracing);
     }
 
     /** Layers may have called each other while they were being made. */
@@ -59,14 +72,17 @@ public class KitAutoConfiguration {
             LocalTransport transport,
             LocalChannels channels,
             ObjectProvider<LocalService> services,
-            ServiceResources resources) {
-        return new LocalServer(
-                transport,
-                services.orderedStream()
-                        .map(it -> new LocalService(
-                                it.layer(), () -> resources.addTo(it.layer(), it.service()), it.prompt()))
-                        .toList(),
-                channels::reconnect);
+            ServiceResources resources,
+            Environment environment,
+            Tracing tracing) {
+        List<LocalService> served = new ArrayList<>(services.orderedStream()
+                .map(it -> new LocalService(it.layer(), () -> resources.addTo(it.layer(), it.service()), it.prompt()))
+                .toList());
+        List<Layer> here = layersHere(environment);
+        if (!here.isEmpty()) {
+            served.add(new LocalService(here.getFirst(), new LogLevelService(here)));
+        }
+        return new LocalServer(transport, served, channels::reconnect, tracing);
     }
 
     @Bean

@@ -72,6 +72,8 @@ public final class MeshApplication {
         }
         spring.setDefaultProperties(defaults);
         spring.setRegisterShutdownHook(true);
+        FatalMessage fatal = new FatalMessage(args);
+        spring.addListeners(fatal);
         AtomicReference<@Nullable ConfigurableEnvironment> environment = new AtomicReference<>();
         spring.addListeners((ApplicationEnvironmentPreparedEvent prepared) -> {
             environment.set(prepared.getEnvironment());
@@ -85,7 +87,7 @@ public final class MeshApplication {
             return context;
         } catch (RuntimeException e) {
             String sentence = StartFailure.sentence(e, environment.get());
-            System.err.println("error: " + sentence);
+            System.err.println(fatal.format(sentence));
             System.exit(EXIT_CONFIG);
             throw e;
         }
@@ -144,7 +146,11 @@ public final class MeshApplication {
         defaults.put("logging.level.org.sqlite.SQLiteJDBCLoader", "off");
         // It logs a stack trace for each failed lookup of a stopped service, which ConnectionWatch reports in one line.
         defaults.put("logging.level.io.grpc.internal.ManagedChannelImpl", "error");
-        defaults.put("logging.pattern.console", "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0}: %msg%n");
+        // It logs a stack trace for each batch of spans that is lost, which ReportingExporter reports in one line.
+        defaults.put("logging.level.io.opentelemetry", "off");
+        defaults.put(
+                "logging.pattern.console",
+                "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0}: %msg%replace( traceId=%X{traceId}){'^ traceId=$', ''}%n");
         return defaults;
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.nonos.mesh.kit.trace.Tracing;
 import org.nonos.mesh.protocol.layer.Layer;
 
 /** One channel to each layer of this node, made when first asked for. A layer that is down makes calls fail, not wait. */
@@ -19,16 +20,18 @@ public final class LocalChannels implements AutoCloseable {
 
     private final LocalTransport transport;
     private final List<Layer> here;
+    private final Tracing tracing;
     private final Map<Layer, ManagedChannel> channels = new EnumMap<>(Layer.class);
 
     private final NodeClock clock = new NodeClock();
 
     public LocalChannels(LocalTransport transport) {
-        this(transport, List.of());
+        this(transport, List.of(), new Tracing());
     }
 
     /** @param here the layers that run in this process */
-    public LocalChannels(LocalTransport transport, List<Layer> here) {
+    public LocalChannels(LocalTransport transport, List<Layer> here, Tracing tracing) {
+        this.tracing = tracing;
         this.transport = transport;
         this.here = List.copyOf(here);
     }
@@ -38,8 +41,10 @@ public final class LocalChannels implements AutoCloseable {
     }
 
     private ManagedChannel open(Layer layer) {
-        ManagedChannel channel =
-                transport.channel(layer).intercept(transport.token().client()).build();
+        ManagedChannel channel = transport
+                .channel(layer)
+                .intercept(transport.token().client(), tracing.client(layer))
+                .build();
         if (isRemote(layer)) {
             Executor afterPause =
                     CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);

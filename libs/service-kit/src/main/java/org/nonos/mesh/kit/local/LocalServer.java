@@ -6,6 +6,7 @@ import io.grpc.Server;
 import io.grpc.ServerBuilder;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallExecutorSupplier;
+import io.grpc.ServerInterceptors;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.kit.trace.Tracing;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -29,6 +31,7 @@ public final class LocalServer implements SmartLifecycle {
     private final LocalTransport transport;
     private final List<LocalService> services;
     private final Runnable serving;
+    private final Tracing tracing;
     private @Nullable Server server;
 
     public LocalServer(LocalTransport transport, List<LocalService> services) {
@@ -37,6 +40,12 @@ public final class LocalServer implements SmartLifecycle {
 
     /** @param serving run once calls are taken */
     public LocalServer(LocalTransport transport, List<LocalService> services, Runnable serving) {
+        this(transport, services, serving, new Tracing());
+    }
+
+    /** Creates a server that reports its calls to {@code tracing}. */
+    public LocalServer(LocalTransport transport, List<LocalService> services, Runnable serving, Tracing tracing) {
+        this.tracing = tracing;
         this.serving = serving;
         this.transport = transport;
         this.services = List.copyOf(services);
@@ -46,16 +55,17 @@ public final class LocalServer implements SmartLifecycle {
     public void start() {
         ServerBuilder<?> builder =
                 transport.server().intercept(transport.token().server());
-        services.forEach(service -> builder.addService(service.service()));
+        services.forEach(service ->
+                builder.addService(ServerInterceptors.intercept(service.service(), tracing.server(service.layer()))));
         builder.callExecutor(new PromptCalls());
         try {
             server = builder.build().start();
             serving.run();
-            LOG.debug("local API serves {} layers", services.size());
+            LOG.debug("The local API serves {} gRPC services.", services.size());
         } catch (IOException e) {
             throw new OperatorError(
                     "local-port-taken",
-                    "the local API cannot listen: " + e.getMessage() + "; set mesh.local.port to a free port",
+                    "The local API cannot listen: " + e.getMessage() + ". Set mesh.local.port to a free port.",
                     e);
         }
     }

@@ -60,8 +60,8 @@ public sealed interface LocalTransport {
          */
         public static void shortenAddressCaches() {
             // gRPC reads the first property, and the JDK reads the other two.
-            System.getProperties().putIfAbsent("networkaddress.cache.ttl", "0");
-            System.getProperties().putIfAbsent("sun.net.inetaddr.ttl", "1");
+            System.setProperty("networkaddress.cache.ttl", "0");
+            Security.setProperty("networkaddress.cache.ttl", "1");
             Security.setProperty("networkaddress.cache.negative.ttl", "0");
         }
 

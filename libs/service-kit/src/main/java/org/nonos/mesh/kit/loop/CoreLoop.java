@@ -50,11 +50,11 @@ public final class CoreLoop<I, E> implements AutoCloseable {
     private final EffectHandler<E> handler;
     private final @Nullable Store store;
     private final Findings findings;
-    private final BlockingQueue<I> queue;
+    private final BlockingQueue<Traced<I>> queue;
     private final BlockingQueue<I> questions;
     private final ScheduledExecutorService timer;
     private final Thread thread;
-    private final List<E> postponed = new ArrayList<>();
+    private final List<Traced<E>> postponed = new ArrayList<>();
     private volatile boolean heldUp;
     private volatile boolean running = true;
 
@@ -95,7 +95,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
 
     /** False when the queue is full: the input is dropped, and the caller counts it. For what peers send. */
     public boolean offer(I input) {
-        return running && (asked(input) || queue.offer(input));
+        return running && (asked(input) || queue.offer(Traced.now(input)));
     }
 
     /** A question that is asked while the store refuses does not wait behind what must. */
@@ -110,7 +110,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
     /** Waits up to {@code waitMillis} for room. For what this node itself asks. */
     public boolean offer(I input, long waitMillis) {
         try {
-            return running && (asked(input) || queue.offer(input, waitMillis, TimeUnit.MILLISECONDS));
+            return running && (asked(input) || queue.offer(Traced.now(input), waitMillis, TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -122,7 +122,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
         if (running) {
             timer.schedule(
                     () -> {
-                        if (running && !queue.offer(input)) {
+                        if (running && !queue.offer(Traced.now(input))) {
                             schedule(input, 50);
                         }
                     },
@@ -163,8 +163,8 @@ public final class CoreLoop<I, E> implements AutoCloseable {
     }
 
     private void takeAll() {
-        List<I> inputs = new ArrayList<>(BATCH);
-        List<E> effects = new ArrayList<>();
+        List<Traced<I>> inputs = new ArrayList<>(BATCH);
+        List<Traced<E>> effects = new ArrayList<>();
         while (running) {
             try {
                 inputs.clear();
@@ -175,11 +175,11 @@ public final class CoreLoop<I, E> implements AutoCloseable {
                     inputs.add(queue.take());
                 }
                 queue.drainTo(inputs, BATCH - inputs.size());
-                for (I input : inputs) {
-                    stepSafely(input, effects);
+                for (Traced<I> input : inputs) {
+                    input.handle(it -> stepSafely(it, effects));
                 }
                 if (commit(writesOf(effects))) {
-                    effects.forEach(this::carryOutSafely);
+                    effects.forEach(effect -> effect.handle(this::carryOutSafely));
                     flushSafely();
                 }
             } catch (InterruptedException e) {
@@ -196,10 +196,10 @@ public final class CoreLoop<I, E> implements AutoCloseable {
     }
 
     /** All that the input comes to, or nothing. */
-    private void stepSafely(I input, List<E> effects) {
+    private void stepSafely(I input, List<Traced<E>> effects) {
         int before = effects.size();
         try {
-            core.step(input, new Clocks(clock.getAsLong(), steadyMicros()), effects::add);
+            core.step(input, new Clocks(clock.getAsLong(), steadyMicros()), effect -> effects.add(Traced.now(effect)));
         } catch (RuntimeException e) {
             String kind = input.getClass().getSimpleName();
             LOG.error("{}: input {} failed in the core; it is dropped", name, kind, e);
@@ -237,10 +237,10 @@ public final class CoreLoop<I, E> implements AutoCloseable {
         return name.toUpperCase(Locale.ROOT) + "-" + what;
     }
 
-    private List<Write> writesOf(List<E> effects) {
+    private List<Write> writesOf(List<Traced<E>> effects) {
         List<Write> writes = new ArrayList<>();
-        for (E effect : effects) {
-            writes.addAll(handler.writesOf(effect));
+        for (Traced<E> effect : effects) {
+            writes.addAll(handler.writesOf(effect.value()));
         }
         return writes;
     }
@@ -301,11 +301,11 @@ public final class CoreLoop<I, E> implements AutoCloseable {
             if (asked == null) {
                 return;
             }
-            List<E> effects = new ArrayList<>();
+            List<Traced<E>> effects = new ArrayList<>();
             stepSafely(asked, effects);
-            for (E effect : effects) {
-                if (effect instanceof Answered<?>) {
-                    carryOutSafely(effect);
+            for (Traced<E> effect : effects) {
+                if (effect.value() instanceof Answered<?>) {
+                    carryOutSafely(effect.value());
                 } else {
                     postponed.add(effect);
                 }

@@ -7,6 +7,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.kit.trace.TraceContext;
 import org.nonos.mesh.local.state.ContentPart;
 import org.nonos.mesh.local.state.ContentRequest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
@@ -43,7 +44,7 @@ final class ContentCall implements Runnable {
     public void run() {
         answer.setOnReadyHandler(this::wake);
         answer.setOnCancelHandler(this::wake);
-        Thread.ofVirtual().name("mesh-state-content").start(this::read);
+        Thread.ofVirtual().name("mesh-state-content").start(TraceContext.carry(this::read));
     }
 
     private void wake() {

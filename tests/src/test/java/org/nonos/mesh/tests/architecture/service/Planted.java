@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.nonos.mesh.kit.trace.TraceContext;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -71,6 +72,12 @@ public final class Planted {
     record PrefersTheNewestKey(List<AcceptedKey> keys) {
         Optional<AcceptedKey> newest() {
             return keys.stream().max(Comparator.comparingLong(AcceptedKey::acceptedAtNanos));
+        }
+    }
+
+    record ReadsATrace(TraceContext trace) {
+        String header() {
+            return trace.traceId();
         }
     }
 

@@ -15,6 +15,8 @@ import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.fees.FeesGrpc;
 import org.nonos.mesh.local.gateway.GatewayGrpc;
 import org.nonos.mesh.local.gossip.GossipGrpc;
+import org.nonos.mesh.local.logs.LogLevelRequest;
+import org.nonos.mesh.local.logs.LogsGrpc;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.trust.TrustGrpc;
@@ -109,6 +111,12 @@ public final class LayerCalls {
     /** Asks the discovery layer. */
     public <A, B> Mono<B> discovery(Method<DiscoveryGrpc.DiscoveryStub, A, B> method, A request, Duration deadline) {
         return call(DiscoveryGrpc.newStub(channel(Layer.DISCOVERY)), method, request, deadline);
+    }
+
+    /** Changes a log level in the process that runs this layer. */
+    public Mono<Void> setLogLevel(Layer layer, LogLevelRequest request) {
+        return call(LogsGrpc.newStub(channel(layer)), LogsGrpc.LogsStub::setLevel, request, QUICK)
+                .then();
     }
 
     /** The deadline counts from the subscription. */

@@ -27,6 +27,7 @@ import org.nonos.mesh.gateway.service.web.LateDescription;
 import org.nonos.mesh.gateway.service.web.LoginController;
 import org.nonos.mesh.gateway.service.web.ProblemHandler;
 import org.nonos.mesh.gateway.service.web.ThisNode;
+import org.nonos.mesh.gateway.service.web.TraceFilter;
 import org.nonos.mesh.gateway.service.web.health.HealthController;
 import org.nonos.mesh.gateway.service.web.health.HealthMetrics;
 import org.nonos.mesh.gateway.service.web.health.HealthService;
@@ -39,6 +40,7 @@ import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.RoutingClient;
 import org.nonos.mesh.kit.local.Watch;
+import org.nonos.mesh.kit.trace.Tracing;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -79,6 +81,11 @@ class GatewayWebConfiguration {
         List<String> more = properties.adminHosts();
         more.forEach(host -> hosts.add(host.toLowerCase(Locale.ROOT)));
         return new AdminGuard(gatewayAdminToken, hosts, gatewayRefusals::count);
+    }
+
+    @Bean
+    TraceFilter gatewayTraceFilter(Tracing tracing) {
+        return new TraceFilter(tracing);
     }
 
     @Bean

@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.nonos.mesh.gateway.zone.Mailbox;
 import org.nonos.mesh.gateway.zone.ZoneExecutor;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.kit.trace.TraceContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +40,7 @@ final class ZoneThreads implements ZoneExecutor, AutoCloseable {
     @Override
     public void execute(Runnable work) {
         try {
-            workers.execute(() -> runLogged(work));
+            workers.execute(TraceContext.carry(() -> runLogged(work)));
         } catch (RejectedExecutionException e) {
             throw ZoneFailure.interrupted();
         }

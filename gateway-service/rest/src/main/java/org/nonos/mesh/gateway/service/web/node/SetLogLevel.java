@@ -1,53 +1,65 @@
 package org.nonos.mesh.gateway.service.web.node;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.node.LogLevelJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.kit.local.LogLevelService;
+import org.nonos.mesh.local.logs.LogLevelRequest;
 import org.nonos.mesh.protocol.layer.Layer;
-import org.springframework.boot.logging.LogLevel;
-import org.springframework.boot.logging.LoggingSystem;
-import org.springframework.core.env.Environment;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "how much a layer logs until the next start: `all`, or a layer in the gateway's process")
-final class SetLogLevel {
+@ApiEndpoint(summary = "Sets the log level of one layer, or of `all`, until its service restarts.")
+record SetLogLevel(LayerCalls layers) {
 
-    private final LoggingSystem logging;
-    private final Environment environment;
-
-    SetLogLevel(LoggingSystem logging, Environment environment) {
-        this.logging = logging;
-        this.environment = environment;
-    }
-
-    private static final List<String> LEVELS = List.of("error", "warn", "info", "debug", "trace");
-
-    /** Libraries' loggers are out of reach: they would write headers, and so the token. */
     @PutMapping("/log-levels/{layer}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void set(@PathVariable String layer, @RequestBody LogLevelJson asked) {
+    Mono<Void> set(@PathVariable String layer, @RequestBody LogLevelJson asked) {
         String level = Params.word(Objects.requireNonNullElse(asked.level(), ""));
         String name = Params.word(layer);
-        List<String> here = List.of(
-                environment.getProperty("mesh.layers", Layer.GATEWAY.id()).split(","));
-        if (!LEVELS.contains(level)) {
-            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "level is one of " + String.join(", ", LEVELS) + ".");
-        }
-        if (!name.equals("all") && !here.contains(name)) {
+        if (!LogLevelService.LEVELS.contains(level)) {
             throw CallFailure.badRequest(
-                    ErrorCodes.BAD_REQUEST, "This process logs for: all, " + String.join(", ", here) + ".");
+                    ErrorCodes.BAD_REQUEST,
+                    "The level must be one of " + String.join(", ", LogLevelService.LEVELS) + ".");
         }
-        for (String each : name.equals("all") ? here : List.of(name)) {
-            logging.setLogLevel("org.nonos.mesh." + each, LogLevel.valueOf(level.toUpperCase(Locale.ROOT)));
+        LogLevelRequest request =
+                LogLevelRequest.newBuilder().setLayer(name).setLevel(level).build();
+        if (name.equals(LogLevelService.ALL)) {
+            return setEverywhere(request);
         }
+        Layer chosen = Layer.ofId(name)
+                .orElseThrow(() -> CallFailure.badRequest(
+                        ErrorCodes.BAD_REQUEST,
+                        "The layer must be one of all, " + names(List.of(Layer.values())) + "."));
+        return layers.setLogLevel(chosen, request);
+    }
+
+    /** An operator needs more logs most when a service is down, so the other services change their level anyway. */
+    private Mono<Void> setEverywhere(LogLevelRequest request) {
+        return Flux.fromArray(Layer.values())
+                .flatMapSequential(layer ->
+                        layers.setLogLevel(layer, request).cast(Layer.class).onErrorReturn(layer))
+                .collectList()
+                .filter(missed -> !missed.isEmpty())
+                .flatMap(missed -> Mono.error(new CallFailure(
+                        CallFailure.Kind.UNAVAILABLE,
+                        ErrorCodes.LAYER_UNAVAILABLE,
+                        "These layers did not answer: " + names(missed)
+                                + ". The others have the new log level. Set it again when all services are running.")));
+    }
+
+    private static String names(List<Layer> layers) {
+        return layers.stream().map(Layer::id).collect(Collectors.joining(", "));
     }
 }

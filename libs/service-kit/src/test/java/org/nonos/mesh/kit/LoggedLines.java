@@ -1,0 +1,34 @@
+package org.nonos.mesh.kit;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.LoggerFactory;
+
+/** Collects what one class logs. */
+public final class LoggedLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+
+    public final List<String> lines = new CopyOnWriteArrayList<>();
+    private final Logger logger;
+
+    public LoggedLines(Class<?> source) {
+        logger = (Logger) LoggerFactory.getLogger(source);
+        logger.setLevel(Level.INFO);
+        logger.addAppender(this);
+        start();
+    }
+
+    @Override
+    protected void append(ILoggingEvent event) {
+        lines.add(event.getFormattedMessage());
+    }
+
+    @Override
+    public void close() {
+        logger.detachAppender(this);
+        logger.setLevel(null);
+    }
+}
