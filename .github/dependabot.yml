@@ -15,6 +15,7 @@ updates:
   - package-ecosystem: npm
     directories:
       - /examples/ecash-wallet
+      - /gateway-service/web-mirror/reader
       - /libs/proof/src/test/resources/snarkjs
       - /tests/src/test/resources/vite-app
     schedule:
@@ -25,6 +26,9 @@ updates:
       interval: monthly
     ignore:
       - dependency-name: 'sovereign-mesh/*'
+      # docker-compose.yml says why Grafana 13 does not work there.
+      - dependency-name: grafana/grafana
+        update-types: ['version-update:semver-major']
   - package-ecosystem: github-actions
     directory: /
     schedule:

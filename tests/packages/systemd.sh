@@ -5,7 +5,7 @@
 start_systemd() {
   local image
   image=$(docker build -q --network host -t sovereign-mesh/test-systemd - <<'IMAGE'
-FROM eclipse-temurin:25-jre
+FROM eclipse-temurin:25-jre-noble
 RUN apt-get update -q && apt-get install -y -q --no-install-recommends systemd dbus libpam-systemd procps sudo
 IMAGE
   ) || return

@@ -13,16 +13,17 @@ record WebProxy(Process process, String url) implements AutoCloseable {
     private static final Path RECIPES = Path.of("../packaging").toAbsolutePath();
 
     static WebProxy caddy(Path folder, int port, int listenerPort) throws IOException {
-        Path config = Files.writeString(folder.resolve("Caddyfile"), """
+        String localOptions = """
         {
           admin off
           local_certs
           skip_install_trust
           auto_https disable_redirects
           default_bind 127.0.0.1
-        }
-        import %s
-        """.formatted(RECIPES.resolve("Caddyfile")));
+        """;
+        Path config = Files.writeString(
+                folder.resolve("Caddyfile"),
+                Files.readString(RECIPES.resolve("Caddyfile")).replace("\n{\n", "\n" + localOptions));
         ProcessBuilder command = new ProcessBuilder("caddy", "run", "--config", config.toString());
         command.environment()
                 .putAll(Map.of(

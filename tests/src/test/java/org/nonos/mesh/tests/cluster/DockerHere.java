@@ -17,7 +17,7 @@ public final class DockerHere {
     static final List<String> SERVICES = List.of("gateway", "discovery", "trust", "routing", "gossip", "state");
 
     /** The image that the Dockerfile stands on. Building from jars needs no other. */
-    static final String BASE_IMAGE = "eclipse-temurin:25-jre";
+    static final String BASE_IMAGE = "eclipse-temurin:25-jre-noble";
 
     private static boolean built;
 

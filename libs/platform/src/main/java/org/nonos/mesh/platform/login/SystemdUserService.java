@@ -167,4 +167,10 @@ public final class SystemdUserService implements UserService {
                             + " it starts at login");
         }
     }
+
+    @Override
+    public Optional<String> logoutAdvice() {
+        return Optional.of(
+                "By default, systemd stops the node when you log out. To keep it running, as on a server, run: loginctl enable-linger");
+    }
 }

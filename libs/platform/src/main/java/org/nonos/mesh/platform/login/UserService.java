@@ -45,4 +45,9 @@ public interface UserService {
 
     /** The command that shows the whole log. */
     String logCommand();
+
+    /** Returns advice on keeping the node running after the user logs out, on systems that allow it. */
+    default Optional<String> logoutAdvice() {
+        return Optional.empty();
+    }
 }

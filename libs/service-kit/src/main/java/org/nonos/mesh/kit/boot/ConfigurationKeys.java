@@ -93,6 +93,7 @@ public final class ConfigurationKeys {
         Set<String> others = new HashSet<>();
         // Switches that conditions read, not properties records.
         types.put("mesh.layers", "java.util.List");
+        types.put(DeploymentSettings.KEY, "java.nio.file.Path");
         for (Layer layer : Layer.values()) {
             types.put("mesh." + layer.id() + ".enabled", "java.lang.Boolean");
         }
@@ -134,10 +135,10 @@ public final class ConfigurationKeys {
         return first(known -> known.isNamed(key));
     }
 
-    /** Whether the name belongs to a layer that this process does not run. */
+    /** Whether the name belongs to a layer that this process does not run, or to the proof library if it has none. */
     boolean isOfAbsentLayer(String name) {
-        return Arrays.stream(Layer.values())
-                .map(layer -> "mesh." + layer.id() + ".")
+        return Stream.concat(Arrays.stream(Layer.values()).map(Layer::id), Stream.of("proof"))
+                .map(section -> "mesh." + section + ".")
                 .filter(name.toLowerCase(Locale.ROOT)::startsWith)
                 .anyMatch(section -> settings.keySet().stream()
                         .noneMatch(key -> key.startsWith(section) && !key.equals(section + "enabled")));

@@ -304,4 +304,30 @@ class SettingsOfANodeTest {
                     .isEqualTo(realm);
         }
     }
+
+    @Test
+    void theDeploymentsFileOverridesVariablesAndMayHoldSettingsOfOtherServices() throws IOException {
+        Path file = Files.writeString(
+                home.resolve("shared.properties"),
+                "mesh.realm=küche\nmesh.cycle-seconds=2m\nmesh.proof.groth16.threads=1\nmesh.state.storage.quota-bytes=1G");
+        Map<String, Object> variables = Map.of("MESH_SETTINGSFILE", file.toString(), "MESH_REALM", "nonos");
+
+        MeshProperties read = start(home, new byte[0], variables);
+
+        assertThat(read.realm()).isEqualTo("küche");
+        assertThat(read.cycleSeconds()).isEqualTo(120);
+        assertThat(start(home, new byte[0], variables, "--mesh.realm=typed").realm())
+                .isEqualTo("typed");
+    }
+
+    @Test
+    void theDeploymentsFileMustExistAndIsChecked() throws IOException {
+        Path file = home.resolve("shared.properties");
+
+        assertThatThrownBy(() -> start("", "--mesh.settings-file=" + file))
+                .hasMessageContaining(file + ", which is missing");
+        Files.writeString(file, "mesh.relm=home");
+        assertThatThrownBy(() -> start("", "--mesh.settings-file=" + file))
+                .hasMessageContainingAll("shared.properties", "mesh.realm");
+    }
 }

@@ -27,14 +27,16 @@ import org.springframework.context.annotation.Import;
 
 /** The admin API as a feature: its settings and tokens, and its server where the process has one. */
 @GatewayFeature
-@EnableConfigurationProperties({AdminProperties.class, ProofProperties.class})
+@EnableConfigurationProperties({AdminProperties.class, ProofProperties.class, TokenProperties.class})
 @Import(GatewayWebConfiguration.class)
 public class AdminConfiguration {
 
     /** After the identity: the folder is then locked and checked. */
     @Bean
-    AdminToken gatewayAdminToken(IdentityCustody gatewayIdentity, SecureRandom gatewayRandom) {
-        return AdminToken.open(gatewayIdentity.folder().path(), gatewayRandom);
+    AdminToken gatewayAdminToken(
+            IdentityCustody gatewayIdentity, TokenProperties supplied, SecureRandom gatewayRandom) {
+        return AdminToken.open(
+                gatewayIdentity.folder().path(), supplied.adminTokenFile(), supplied.readTokenFile(), gatewayRandom);
     }
 
     /** After the tokens, which are then on the disk. */

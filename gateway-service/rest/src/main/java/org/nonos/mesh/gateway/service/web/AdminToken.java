@@ -1,15 +1,18 @@
 package org.nonos.mesh.gateway.service.web;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.secret.SecretText;
+import org.nonos.mesh.protocol.text.SavedText;
 
 /** The secret that admin calls show. Made at the first start, 0600, so that this machine's operator finds it by itself. */
 public final class AdminToken {
@@ -20,6 +23,7 @@ public final class AdminToken {
     static final String URL_FILE = "admin-url";
 
     private static final int MIN_CHARS = 32;
+    private static final int MAX_FILE_BYTES = 4096;
 
     private final byte[] token;
     private final byte[] readToken;
@@ -31,7 +35,54 @@ public final class AdminToken {
 
     /** @throws OperatorError when the file is open to others, too short, or cannot be used */
     public static AdminToken open(Path folder, SecureRandom random) {
-        return new AdminToken(read(folder.resolve(FILE), random), read(folder.resolve("read-token"), random));
+        return open(folder, null, null, random);
+    }
+
+    /** Supplied tokens are copied into the folder, because the command line looks for them there. */
+    public static AdminToken open(
+            Path folder, @Nullable Path adminSource, @Nullable Path readSource, SecureRandom random) {
+        Path adminFile = folder.resolve(FILE);
+        Path readFile = folder.resolve("read-token");
+        String admin = adminSource == null ? read(adminFile, random) : supplied(adminSource);
+        String read = readSource == null ? read(readFile, random) : supplied(readSource);
+        if ((adminSource != null || readSource != null) && admin.equals(read)) {
+            throw new OperatorError(
+                    "admin-token-bad",
+                    "The read token equals the admin token, so it would allow every change. Supply two different tokens.");
+        }
+        if (adminSource != null) {
+            replace(adminFile, admin);
+        }
+        if (readSource != null) {
+            replace(readFile, read);
+        }
+        return new AdminToken(admin, read);
+    }
+
+    /** The file's permissions are not checked, because Kubernetes mounts a Secret for the pod's group. */
+    private static String supplied(Path source) {
+        try (InputStream in = Files.newInputStream(source)) {
+            return SavedText.decode(in.readNBytes(MAX_FILE_BYTES))
+                    .asOptional()
+                    .map(String::strip)
+                    .filter(AdminToken::isValid)
+                    .orElseThrow(() -> new OperatorError(
+                            "admin-token-bad",
+                            source + " must hold one token of " + MIN_CHARS
+                                    + " to 256 visible ASCII characters. Make one with: openssl rand -hex 32"));
+        } catch (IOException e) {
+            throw new OperatorError(
+                    "admin-token-bad",
+                    "The token file " + source
+                            + " cannot be read. Check that it exists and that this user may read it.",
+                    e);
+        }
+    }
+
+    private static boolean isValid(String text) {
+        return text.length() >= MIN_CHARS
+                && text.length() <= 256
+                && text.chars().allMatch(c -> c > ' ' && c < 127);
     }
 
     private static String read(Path file, SecureRandom random) {
@@ -41,9 +92,7 @@ public final class AdminToken {
             }
             DataFolder.refuseOpenPermissions(file);
             String text = Files.readString(file, StandardCharsets.US_ASCII).strip();
-            if (text.length() < MIN_CHARS
-                    || text.length() > 256
-                    || !text.chars().allMatch(c -> c > ' ' && c < 127)) {
+            if (!isValid(text)) {
                 throw new OperatorError(
                         "admin-token-bad",
                         file + " must hold " + MIN_CHARS

@@ -31,12 +31,17 @@ final class VisitorLimits {
         this.bytes = new TokenBucket(perSecond, perSecond, steadyMillis.getAsLong());
     }
 
-    /** The last address is the one that the proxy wrote. Requests without one count as one visitor's. */
-    static String visitorOf(List<String> forwardedFor) {
-        String all = String.join(",", forwardedFor);
+    /**
+     * Takes the first of the addresses that the operator's proxies appended, because the visitor can forge any before it. All requests
+     * that lack this address count as one visitor's.
+     */
+    String visitorOf(List<String> forwardedFor) {
+        String[] hops = String.join(",", forwardedFor).split(",", -1);
+        if (hops.length < properties.proxies()) {
+            return "";
+        }
         try {
-            byte[] address = InetAddress.ofLiteral(
-                            all.substring(all.lastIndexOf(',') + 1).strip())
+            byte[] address = InetAddress.ofLiteral(hops[hops.length - properties.proxies()].strip())
                     .getAddress();
             return HexFormat.of().formatHex(address, 0, Math.min(address.length, NETWORK_BYTES));
         } catch (IllegalArgumentException noAddress) {

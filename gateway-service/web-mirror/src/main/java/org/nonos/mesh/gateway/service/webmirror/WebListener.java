@@ -80,7 +80,7 @@ final class WebListener implements AutoCloseable {
     private Mono<Void> handle(HttpServerRequest request, HttpServerResponse response) {
         HEADERS.forEach(response::header);
         response.header("Content-Security-Policy", files.policy());
-        String visitor = VisitorLimits.visitorOf(request.requestHeaders().getAll("X-Forwarded-For"));
+        String visitor = limits.visitorOf(request.requestHeaders().getAll("X-Forwarded-For"));
         if (!limits.enter(visitor)) {
             metrics.count(Outcome.LIMITED);
             return finish(response.header("Retry-After", "1"), Outcome.LIMITED);

@@ -21,6 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maxConnections from the proxy; one visitor may keep an eighth of them busy
  * @param requestsPerSecond of one visitor; a request is for at most 1 MiB
  * @param bytesPerSecond to all visitors together; 0: no limit
+ * @param proxies how many addresses the operator's proxies append to X-Forwarded-For
  */
 @ConfigurationProperties("mesh.gateway.web")
 public record WebMirrorProperties(
@@ -30,7 +31,8 @@ public record WebMirrorProperties(
         @DefaultValue("8650") int port,
         @DefaultValue("256") int maxConnections,
         @DefaultValue("200") int requestsPerSecond,
-        @DefaultValue("0") long bytesPerSecond)
+        @DefaultValue("0") long bytesPerSecond,
+        @DefaultValue("1") int proxies)
         implements FeatureSettings {
     public WebMirrorProperties {
         require(
@@ -44,6 +46,7 @@ public record WebMirrorProperties(
                 "address must be an IP address, such as 127.0.0.1");
         require(port >= 0 && port <= 65_535, "port must be 0 to 65535");
         require(maxConnections >= 8 && maxConnections <= 10_000, "max-connections must be 8 to 10000");
+        require(proxies >= 1 && proxies <= 8, "proxies must be 1 to 8");
         require(requestsPerSecond >= 1, "requests-per-second must be at least 1");
         require(bytesPerSecond == 0 || bytesPerSecond >= 100_000, "bytes-per-second must be 0, or at least 100000");
     }

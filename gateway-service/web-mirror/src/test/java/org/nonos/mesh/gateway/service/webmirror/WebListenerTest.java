@@ -53,7 +53,7 @@ class WebListenerTest {
             new WebListener(properties(0), files("page", "about"), letters, metrics, nowMillis::get, _ -> {});
 
     private static WebMirrorProperties properties(long bytesPerSecond) {
-        return new WebMirrorProperties("https://files.example", "me", "127.0.0.1", 0, 16, 2, bytesPerSecond);
+        return new WebMirrorProperties("https://files.example", "me", "127.0.0.1", 0, 16, 2, bytesPerSecond, 1);
     }
 
     private static ReaderFiles files(String page, String about) {
@@ -192,9 +192,9 @@ class WebListenerTest {
 
     @Test
     void anAddressNeedsHttpsAndAContact() {
-        assertThatThrownBy(() -> new WebMirrorProperties("http://a.example", "me", "::1", 0, 8, 1, 0))
+        assertThatThrownBy(() -> new WebMirrorProperties("http://a.example", "me", "::1", 0, 8, 1, 0, 1))
                 .hasMessageContaining("web.url");
-        assertThatThrownBy(() -> new WebMirrorProperties("https://a.example", " ", "::1", 0, 8, 1, 0))
+        assertThatThrownBy(() -> new WebMirrorProperties("https://a.example", " ", "::1", 0, 8, 1, 0, 1))
                 .hasMessageContaining("web.contact");
     }
 }

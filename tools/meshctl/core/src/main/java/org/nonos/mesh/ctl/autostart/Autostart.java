@@ -54,6 +54,7 @@ public final class Autostart {
             throw new CtlFailure(ExitCode.of(e), e.getMessage() + "\n" + outcome);
         }
         out.println("the node runs, and starts whenever you log in; to undo this, run mesh service remove");
+        service.logoutAdvice().ifPresent(out::println);
     }
 
     private String undo() throws IOException, InterruptedException {
