@@ -12,3 +12,6 @@ scrape_configs:
     metrics_path: /actuator/prometheus
     file_sd_configs:
       - files: [targets/*.yml]
+    # The alerts and dashboards recognise our targets by this label.
+    relabel_configs:
+      - {target_label: application, replacement: sovereign-mesh}

@@ -17,7 +17,7 @@ start_prometheus() {
   mkdir -p targets
   kubectl get endpointslices -l app.kubernetes.io/component=metrics -o json |
     jq '[.items[] | .ports[] as $port | .endpoints[] | {targets: ["\(.addresses[0]):\($port.port)"],
-      labels: {node: .targetRef.name, service: $port.name | ltrimstr("http-")}}]' >targets/pods.yml
+      labels: {namespace: .targetRef.namespace, node: .targetRef.name, service: $port.name | ltrimstr("http-")}}]' >targets/pods.yml
   prometheus --config.file prometheus.yml --web.listen-address 127.0.0.1:9090 >"$CLUSTER_LOGS/prometheus.log" 2>&1 &
   prometheus_pid=$!
 }
@@ -31,7 +31,7 @@ query() { prometheus_api query --data-urlencode "query=$1" | jq -er '.data.resul
 
 # dashboards_have_data PATTERN: waits for data from every dashboard query that matches.
 dashboards_have_data() {
-  jq -r '.. | .expr? // empty | gsub("\\$node"; ".*") | gsub("\\$__rate_interval"; "2m")' "$chart"/files/dashboards/*.json |
+  jq -r '.. | .expr? // empty | gsub("\\$(node|namespace)"; ".*") | gsub("\\$__rate_interval"; "2m")' "$chart"/files/dashboards/*.json |
     grep -E "$1" >queries
   while read -r expression; do eventually query "$expression"; done <queries
 }

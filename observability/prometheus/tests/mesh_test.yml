@@ -6,9 +6,9 @@ tests:
   - name: a service that is gone
     interval: 1m
     input_series:
-      - series: 'up{job="mesh", node="a", service="gossip"}'
+      - series: 'up{application="sovereign-mesh", node="a", service="gossip"}'
         values: '1 1 1 0x10'
-      - series: 'up{job="mesh", node="a", service="state"}'
+      - series: 'up{application="sovereign-mesh", node="a", service="state"}'
         values: '1x14'
       - series: 'up{job="other", service="database"}'
         values: '0x14'
@@ -19,10 +19,11 @@ tests:
       - eval_time: 6m
         alertname: MeshServiceDown
         exp_alerts:
-          - exp_labels: {severity: critical, job: mesh, node: a, service: gossip}
+          - exp_labels: {severity: critical, application: sovereign-mesh, node: a, service: gossip}
             exp_annotations:
-              summary: "gossip of node a has not answered a scrape for two minutes."
-              remedy: "Look at its log. The other services go on without it; GET /api/v1/status says what is missing."
+              summary: "The gossip service of node a has not answered a scrape for two minutes."
+              remedy: "Read the log of that service. The other services keep running, and mesh status says what is missing."
+              runbook_url: docs/reference/alerts.md#meshservicedown
 
   - name: a node alone
     interval: 1m
@@ -42,6 +43,7 @@ tests:
             exp_annotations:
               summary: "Node a has had no link to any peer for ten minutes."
               remedy: "Check that TCP port 40511 and UDP port 40512 are reachable and that the realm is right, or join by an invitation."
+              runbook_url: docs/reference/alerts.md#meshnodealone
 
   - name: dials that fail, few that fail, none at all
     interval: 1m
@@ -64,8 +66,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
-              summary: "More than four of five links that node a dials do not come about."
-              remedy: "Check the node's way out (firewall, NetworkPolicy) and its clock; certificates and beacons are short-lived."
+              summary: "More than 80 % of the outgoing connections of node a fail."
+              remedy: "Check that the firewall or NetworkPolicy allows outgoing connections. Also check the clock, because certificates and beacons expire quickly."
+              runbook_url: docs/reference/alerts.md#meshdialsfail
 
   - name: circuits that fail
     interval: 1m
@@ -85,22 +88,23 @@ tests:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
               summary: "More circuits of node a fail than are built."
-              remedy: "The routing dashboard shows the reasons. Few linked peers or a wrong clock are the usual ones."
+              remedy: "The routing dashboard shows the reasons. Usually the node has too few peers, or its clock is wrong."
+              runbook_url: docs/reference/alerts.md#meshcircuitsfail
 
   - name: a flood of refused inputs, spread over layers
     interval: 1m
     input_series:
-      - series: 'mesh_gateway_refused_total{node="a", reason="rate"}'
+      - series: 'mesh_refusals_total{node="a", layer="gateway"}'
         values: '0+3000x20'
-      - series: 'mesh_discovery_refused_total{node="a", reason="signature"}'
+      - series: 'mesh_refusals_total{node="a", layer="discovery"}'
         values: '0+1200x20'
-      - series: 'mesh_trust_refused_total{node="a", reason="other"}'
+      - series: 'mesh_refusals_total{node="a", layer="trust"}'
         values: '0x20'
-      - series: 'mesh_routing_refused_total{node="a", reason="other"}'
+      - series: 'mesh_refusals_total{node="a", layer="routing"}'
         values: '0x20'
-      - series: 'mesh_gossip_refused_total{node="a", reason="other"}'
+      - series: 'mesh_refusals_total{node="a", layer="gossip"}'
         values: '0x20'
-      - series: 'mesh_state_refused_total{node="a", reason="other"}'
+      - series: 'mesh_refusals_total{node="a", layer="state"}'
         values: '0x20'
     alert_rule_test:
       - eval_time: 5m
@@ -112,7 +116,8 @@ tests:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
               summary: "Node a refuses 70 inputs a second."
-              remedy: "Somebody sends rubbish or too much. The overview shows which layer and why; offending peers are banned for a while by themselves."
+              remedy: "A peer is sending invalid data, or too much. The overview dashboard shows the layer. The node bans such peers for a while without your help."
+              runbook_url: docs/reference/alerts.md#meshmanyrefusals
 
   - name: many bans, and a few
     interval: 1m
@@ -128,7 +133,8 @@ tests:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
               summary: "Node a has 25 peers banned."
-              remedy: "A mesh under attack looks like this, and so does a realm whose nodes run incompatible versions."
+              remedy: "Check that the nodes of the realm run compatible versions. If they do, the mesh is probably under attack."
+              runbook_url: docs/reference/alerts.md#meshpeersbanned
 
   - name: a send queue that does not empty
     interval: 1m
@@ -143,8 +149,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
-              summary: "128MiB wait in node a for its peers' sockets."
-              remedy: "The uplink is slower than what the node is asked to relay, or peers read slowly."
+              summary: "Node a has 128MiB waiting to be sent."
+              remedy: "Check the uplink. Either it is too slow for what the node relays, or the peers read slowly."
+              runbook_url: docs/reference/alerts.md#meshsendqueuefull
 
   - name: receipts that arrive late, and other items whose lateness is allowed
     interval: 1m
@@ -166,7 +173,8 @@ tests:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
               summary: "One receipt in twenty takes longer than half a minute to reach node a."
-              remedy: "Look at the verification backlog and at CPU on the gossip dashboard."
+              remedy: "Look at the verification backlog on the gossip dashboard. If it grows, give the gossip service more CPU."
+              runbook_url: docs/reference/alerts.md#meshgossipslow
 
   - name: evidence that stays unsigned
     interval: 1m
@@ -182,20 +190,21 @@ tests:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
               summary: "The gateway of node a did not sign evidence of its own node."
-              remedy: "Is the gateway up, and do all services of the node share one local token?"
+              remedy: "Check that the gateway is running, and that all services of the node share one local token."
+              runbook_url: docs/reference/alerts.md#meshevidenceunsigned
 
   - name: a full heap; pools without a maximum do not count
     interval: 1m
     input_series:
-      - series: 'jvm_memory_used_bytes{node="a", service="state", area="heap", id="Tenured Gen"}'
+      - series: 'jvm_memory_used_bytes{application="sovereign-mesh", node="a", service="state", area="heap", id="Tenured Gen"}'
         values: '98x20'
-      - series: 'jvm_memory_max_bytes{node="a", service="state", area="heap", id="Tenured Gen"}'
+      - series: 'jvm_memory_max_bytes{application="sovereign-mesh", node="a", service="state", area="heap", id="Tenured Gen"}'
         values: '100x20'
-      - series: 'jvm_memory_max_bytes{node="a", service="state", area="heap", id="Survivor Space"}'
+      - series: 'jvm_memory_max_bytes{application="sovereign-mesh", node="a", service="state", area="heap", id="Survivor Space"}'
         values: '-1x20'
-      - series: 'jvm_memory_used_bytes{node="a", service="trust", area="heap", id="Tenured Gen"}'
+      - series: 'jvm_memory_used_bytes{application="sovereign-mesh", node="a", service="trust", area="heap", id="Tenured Gen"}'
         values: '50x20'
-      - series: 'jvm_memory_max_bytes{node="a", service="trust", area="heap", id="Tenured Gen"}'
+      - series: 'jvm_memory_max_bytes{application="sovereign-mesh", node="a", service="trust", area="heap", id="Tenured Gen"}'
         values: '100x20'
     alert_rule_test:
       - eval_time: 15m
@@ -204,7 +213,8 @@ tests:
           - exp_labels: {severity: warning, node: a, service: state}
             exp_annotations:
               summary: "The heap of state of node a is 98% full."
-              remedy: "Give it more memory (mem_limit in compose, resources in the chart). Every table of a node is bounded; see its limits in the configuration reference."
+              remedy: "Give the service more memory, with mem_limit under Compose or resources in the chart. You can also lower the limits of its tables in the settings."
+              runbook_url: docs/reference/alerts.md#meshheapnearlyfull
 
   - name: a node that nobody agrees with, and one that is catching up
     interval: 1m
@@ -224,7 +234,8 @@ tests:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
               summary: "Node a has not agreed with any linked peer on the state for a quarter of an hour."
-              remedy: "GET /api/v1/state shows the roots. Check the clock and the cycle length, and the fetch failures on the state dashboard."
+              remedy: "Check the clock, the cycle length, and the fetch failures on the state dashboard. GET /api/v1/state shows the roots."
+              runbook_url: docs/reference/alerts.md#meshpeersdisagree
 
   - name: a disk that fills up
     interval: 1m
@@ -240,8 +251,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, node: a}
             exp_annotations:
-              summary: "Node a has 512MiB left where it stores chunks."
-              remedy: "Give the volume more room. With none left the node refuses new capsules and keeps what it has acknowledged."
+              summary: "A volume of node a has only 512MiB left."
+              remedy: "Free some space or enlarge the volume. A full node refuses new capsules and zones, and keeps what it has acknowledged."
+              runbook_url: docs/reference/alerts.md#meshdisknearlyfull
 
   - name: a zone that nobody serves
     interval: 1m
@@ -259,7 +271,8 @@ tests:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
               summary: "Nobody serves a zone that node a has shared."
-              remedy: "mesh zone list names it and mesh zone show says why. Add a mirror with mesh mirror use, or share it again."
+              remedy: "Find the zone with mesh zone list and the reason with mesh zone show. Add a mirror with mesh mirror use, or share the files again."
+              runbook_url: docs/reference/alerts.md#meshzoneunavailable
 
   - name: a mirror that is nearly full, one with room and one that was closed
     interval: 1m
@@ -283,7 +296,8 @@ tests:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
               summary: "Node a has promised more than nine tenths of its mirror quotas."
-              remedy: "A full mirror refuses new zones and versions, and keeps what it has. mesh mirror list shows which quota to raise."
+              remedy: "Run mesh mirror list to see which quota to raise. A full mirror refuses new zones and versions, and keeps what it has."
+              runbook_url: docs/reference/alerts.md#meshmirrornearlyfull
 
   - name: damaged chunks of zones
     interval: 1m
@@ -302,6 +316,7 @@ tests:
             exp_annotations:
               summary: "Node a has found damaged chunks of zones on its disk."
               remedy: "Check the disk that holds the gateway's data folder."
+              runbook_url: docs/reference/alerts.md#meshzonechunksdamaged
 
   - name: refused zones and failed audits, each on another node, and none on a node with old counts
     interval: 1m
@@ -329,7 +344,8 @@ tests:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
               summary: "Node a has refused to mirror a zone for lack of room."
-              remedy: "See mesh mirror list, and raise a quota if you want to store more. Strangers may fill a tenth of theirs a day."
+              remedy: "Run mesh mirror list, and raise a quota if you want to store more. Strangers can fill only a tenth of the open quota each day."
+              runbook_url: docs/reference/alerts.md#meshmirrorrefuseszones
       - eval_time: 20m
         alertname: MeshMirrorStorageFails
         exp_alerts:
@@ -337,20 +353,23 @@ tests:
             exp_annotations:
               summary: "Node e cannot store zones, because its disk is full, read-only or broken."
               remedy: "Check the disk that holds the gateway's data folder, and mesh.gateway.zones.quota-bytes."
+              runbook_url: docs/reference/alerts.md#meshmirrorstoragefails
       - eval_time: 20m
         alertname: MeshMirrorAuditFailed
         exp_alerts:
           - exp_labels: {severity: warning, node: b}
             exp_annotations:
               summary: "A mirror has given node b a false answer about a zone that it should store."
-              remedy: "Repair copies the zone to another open mirror, if there is one. mesh zone list on the owner shows the copies that remain."
+              remedy: "Run mesh zone list on the owner's node to see how many copies remain. The zone is copied to another open mirror automatically, if there is one."
+              runbook_url: docs/reference/alerts.md#meshmirrorauditfailed
       - eval_time: 20m
         alertname: MeshZoneDirectoryFull
         exp_alerts:
           - exp_labels: {severity: warning, node: c}
             exp_annotations:
               summary: "Node c has refused to list a new zone, since its directory is full."
-              remedy: "Raise mesh.gateway.zones.max-heads; each head takes 20 kB of disk."
+              remedy: "Raise mesh.gateway.zones.max-heads. Each record takes 20 kB of disk space."
+              runbook_url: docs/reference/alerts.md#meshzonedirectoryfull
 
   - name: descriptors are flooded
     interval: 1m
@@ -367,6 +386,7 @@ tests:
             exp_annotations:
               summary: "Node a refuses descriptors, so new hidden services may be out of reach."
               remedy: "Raise mesh.gateway.service-limits.max-descriptors. During a flood, share through an invited mirror, which needs no descriptor."
+              runbook_url: docs/reference/alerts.md#meshdescriptorsfull
 
   - name: a web mirror refuses visitors
     interval: 1m
@@ -388,14 +408,16 @@ tests:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
               summary: "A ticket on node a has used up its traffic, so its links do not open in browsers."
-              remedy: "mesh mirror list shows which. Allow more with mesh mirror web, unless it is abuse."
+              remedy: "Find the ticket with mesh mirror list. Unless it is being abused, allow more traffic with mesh mirror web."
+              runbook_url: docs/reference/alerts.md#meshwebbudgetspent
       - eval_time: 25m
         alertname: MeshWebRefusesVisitors
         exp_alerts:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
               summary: "The web mirror of node a keeps turning requests away."
-              remedy: "Check that the proxy sends X-Forwarded-For. Unless it is a flood, raise mesh.gateway.web.max-connections or requests-per-second."
+              remedy: "Check that the proxy sends X-Forwarded-For and that mesh.gateway.web.proxies is right. Unless this is a flood, raise mesh.gateway.web.max-connections or requests-per-second."
+              runbook_url: docs/reference/alerts.md#meshwebrefusesvisitors
 
   - name: a node refuses a new version
     interval: 1m
@@ -414,7 +436,8 @@ tests:
           - exp_labels: {severity: warning, node: a, follow: canary.shop}
             exp_annotations:
               summary: "Node a cannot switch to the wanted version of canary.shop."
-              remedy: "mesh capsule ps on that node gives the reason. Publish a repaired version, or point the label back; any earlier version keeps running."
+              remedy: "Run mesh capsule ps on that node for the reason. Publish a repaired version, or point the label back. Any earlier version keeps running."
+              runbook_url: docs/reference/alerts.md#meshrolloutfailed
       - eval_time: 22m
         alertname: MeshRolloutFailed
         exp_alerts: []
@@ -436,7 +459,207 @@ tests:
           - exp_labels: {severity: warning, node: a, follow: canary.shop}
             exp_annotations:
               summary: "Node a cannot confirm that its version of canary.shop is the newest."
-              remedy: "mesh capsule ps on that node gives the reason and the age. Check its links, and that the publisher's node runs and renews the zone."
+              remedy: "Run mesh capsule ps on that node for the reason. Check that it has peers, and that the publisher's node is running and renews the zone."
+              runbook_url: docs/reference/alerts.md#meshfollowstale
       - eval_time: 22m
         alertname: MeshFollowStale
         exp_alerts: []
+
+  - name: a namesake in another namespace does not hide a node that is alone
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_links{namespace="prod", node="a"}'
+        values: '0x20'
+      - series: 'mesh_gateway_links{namespace="staging", node="a"}'
+        values: '2x20'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: MeshNodeAlone
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: prod, node: a}
+            exp_annotations:
+              summary: "Node a has had no link to any peer for ten minutes."
+              remedy: "Check that TCP port 40511 and UDP port 40512 are reachable and that the realm is right, or join by an invitation."
+              runbook_url: docs/reference/alerts.md#meshnodealone
+
+  - name: a node vanishes, while another is only down
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_links{namespace="prod", node="a"}'
+        values: '2 2 stale'
+      - series: 'up{application="sovereign-mesh", namespace="prod", node="a"}'
+        values: '1 1 stale'
+      - series: 'up{job="shop", namespace="prod", node="a"}'
+        values: '1x20'
+      - series: 'mesh_gateway_links{namespace="staging", node="a"}'
+        values: '2x20'
+      - series: 'mesh_gateway_links{namespace="prod", node="b"}'
+        values: '2 2 stale'
+      - series: 'up{application="sovereign-mesh", namespace="prod", node="b"}'
+        values: '1 1 0x20'
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: MeshNodeVanished
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: prod, node: a}
+            exp_annotations:
+              summary: "Node a has disappeared from Prometheus."
+              remedy: "Check that its pod or its scrape target still exists. If you removed the node on purpose, silence this alert for six hours."
+              runbook_url: docs/reference/alerts.md#meshnodevanished
+
+  - name: a service restarts again and again, also under a new address
+    interval: 1m
+    input_series:
+      - series: 'process_start_time_seconds{application="sovereign-mesh", namespace="prod", node="a", service="state", instance="old"}'
+        values: '1 60 stale'
+      - series: 'process_start_time_seconds{application="sovereign-mesh", namespace="prod", node="a", service="state", instance="new"}'
+        values: '_ _ _ 180 240x10'
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: MeshServiceRestarting
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: prod, node: a, service: state}
+            exp_annotations:
+              summary: "The state service of node a keeps restarting."
+              remedy: "Read the end of its previous log. If that gives no reason, look for OOMKilled in docker inspect or kubectl describe pod, and raise the memory limit."
+              runbook_url: docs/reference/alerts.md#meshservicerestarting
+
+  - name: the runtime is frozen
+    interval: 1m
+    input_series:
+      - series: 'mesh_layer_healthy{namespace="prod", node="a", layer="runtime"}'
+        values: '1 0x10'
+      - series: 'mesh_layer_healthy{namespace="prod", node="a", layer="state"}'
+        values: '1x11'
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: MeshNodeUnhealthy
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: prod, node: a, layer: runtime}
+            exp_annotations:
+              summary: "The runtime layer of node a is not working."
+              remedy: "Run mesh status on that node. It names each problem and its remedy."
+              runbook_url: docs/reference/alerts.md#meshnodeunhealthy
+
+  - name: a scrape configuration lacks the label
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_links{namespace="prod", node="a"}'
+        values: '2x10'
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: MeshTargetUnlabelled
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: prod, node: a}
+            exp_annotations:
+              summary: "Some alerts cannot see node a, because its scrape targets lack a label."
+              remedy: "Add the label application with the value sovereign-mesh to all targets of that node."
+              runbook_url: docs/reference/alerts.md#meshtargetunlabelled
+
+  - name: an exposed program is gone
+    interval: 1m
+    input_series:
+      - series: 'mesh_finding{namespace="prod", node="a", code="GATEWAY-SERVICE-TARGET-DOWN", severity="warning"}'
+        values: '1x10'
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: MeshExposedServiceDown
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: prod, node: a}
+            exp_annotations:
+              summary: "A program that node a exposes does not answer."
+              remedy: "Run mesh status to see which program it is. Start it again, or stop exposing it."
+              runbook_url: docs/reference/alerts.md#meshexposedservicedown
+
+  - name: only the volume with the mirrored zones is nearly full
+    interval: 1m
+    input_series:
+      - series: 'mesh_disk_free_bytes{namespace="prod", node="a", layer="gateway"}'
+        values: '536870912x10'
+      - series: 'mesh_disk_free_bytes{namespace="prod", node="a", layer="state"}'
+        values: '74e9x10'
+      - series: 'mesh_state_disk_free_bytes{namespace="prod", node="a"}'
+        values: '74e9x10'
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: MeshDiskNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: prod, node: a}
+            exp_annotations:
+              summary: "A volume of node a has only 512MiB left."
+              remedy: "Free some space or enlarge the volume. A full node refuses new capsules and zones, and keeps what it has acknowledged."
+              runbook_url: docs/reference/alerts.md#meshdisknearlyfull
+
+  - name: a volume loses a gigabyte an hour
+    interval: 1m
+    input_series:
+      - series: 'mesh_disk_free_bytes{namespace="prod", node="a"}'
+        values: '20e9-17e6x40'
+      - series: 'mesh_disk_size_bytes{namespace="prod", node="a"}'
+        values: '100e9x40'
+    alert_rule_test:
+      - eval_time: 35m
+        alertname: MeshDiskFillingUp
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: prod, node: a}
+            exp_annotations:
+              summary: "A volume of node a will be full within a day."
+              remedy: "Enlarge the volume, or lower the quotas for capsules and mirrored zones. The fleet dashboard shows which volume it is."
+              runbook_url: docs/reference/alerts.md#meshdiskfillingup
+
+  - name: a counter appears with its first events and stays there
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_refused_total{namespace="prod", node="a", reason="descriptor-shelf-full"}'
+        values: '_ _ 40x30'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: MeshDescriptorsFull
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: prod, node: a}
+            exp_annotations:
+              summary: "Node a refuses descriptors, so new hidden services may be out of reach."
+              remedy: "Raise mesh.gateway.service-limits.max-descriptors. During a flood, share through an invited mirror, which needs no descriptor."
+              runbook_url: docs/reference/alerts.md#meshdescriptorsfull
+
+  - name: a node nears its monthly traffic limit
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_traffic_month_bytes{namespace="prod", node="a"}'
+        values: '80x5'
+      - series: 'mesh_gateway_traffic_limit_bytes{namespace="prod", node="a"}'
+        values: '100x5'
+      - series: 'mesh_gateway_traffic_month_bytes{namespace="prod", node="b"}'
+        values: '100x5'
+      - series: 'mesh_gateway_traffic_limit_bytes{namespace="prod", node="b"}'
+        values: '100x5'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: MeshTrafficNearLimit
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: prod, node: a}
+            exp_annotations:
+              summary: "Node a has used 80% of its monthly traffic."
+              remedy: "At 90 % the node stops relaying and serving strangers. Raise mesh.gateway.monthly-traffic-bytes if your contract allows it."
+              runbook_url: docs/reference/alerts.md#meshtrafficnearlimit
+
+  - name: a node reaches its monthly traffic limit
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_traffic_month_bytes{namespace="prod", node="a"}'
+        values: '100x5'
+      - series: 'mesh_gateway_traffic_limit_bytes{namespace="prod", node="a"}'
+        values: '100x5'
+      - series: 'mesh_gateway_traffic_month_bytes{namespace="prod", node="b"}'
+        values: '99x5'
+      - series: 'mesh_gateway_traffic_limit_bytes{namespace="prod", node="b"}'
+        values: '100x5'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: MeshTrafficLimitReached
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: prod, node: a}
+            exp_annotations:
+              summary: "Node a has reached its monthly traffic limit and has closed its links."
+              remedy: "Wait for the next period, or raise mesh.gateway.monthly-traffic-bytes and restart the gateway."
+              runbook_url: docs/reference/alerts.md#meshtrafficlimitreached

@@ -97,7 +97,10 @@ public final class Observability {
     }
 
     private static String withoutVariables(String expression, String rateWindow) {
-        return expression.replace("$__rate_interval", rateWindow).replace("$node", ".*");
+        return expression
+                .replace("$__rate_interval", rateWindow)
+                .replace("$node", ".*")
+                .replace("$namespace", ".*");
     }
 
     static List<Path> files(Path folder, String ending) {

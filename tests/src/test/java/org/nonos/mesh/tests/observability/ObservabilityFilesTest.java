@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,6 +21,7 @@ import org.nonos.mesh.tests.observability.Observability.Query;
 import org.nonos.mesh.tests.observability.PrometheusTools.Run;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ObservabilityFilesTest {
 
@@ -115,8 +117,8 @@ class ObservabilityFilesTest {
     void thereIsAnOverviewAndADashboardPerLayer() {
         assertThat(Observability.dashboardFiles())
                 .map(file -> file.getFileName().toString().replace(".json", ""))
-                .containsExactlyInAnyOrderElementsOf(
-                        Stream.concat(LAYERS.stream(), Stream.of("overview")).toList());
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(LAYERS.stream(), Stream.of("overview", "fleet"))
+                        .toList());
     }
 
     @Test
@@ -208,5 +210,56 @@ class ObservabilityFilesTest {
                 .map(target -> ((Map<?, ?>) target.get("labels")).get("service"))
                 .map(String::valueOf)
                 .containsExactlyElementsOf(LAYERS);
+    }
+
+    @Test
+    void everyAlertHasATestThatFiresAndOneThatStaysSilentOnItsMetrics() {
+        List<JsonNode> cases = Observability.files(Observability.PROMETHEUS.resolve("tests"), ".yml").stream()
+                .flatMap(file -> yaml(file).path("tests").valueStream())
+                .toList();
+        for (JsonNode alert : alerts()) {
+            Set<String> metrics = new Query("", alert.path("expr").asString()).metrics();
+            assertThat(cases.stream()
+                            .filter(test -> metrics.stream()
+                                    .allMatch(test.path("input_series").toString()::contains))
+                            .flatMap(test -> test.path("alert_rule_test").valueStream())
+                            .filter(check -> check.path("alertname").equals(alert.path("alert")))
+                            .map(check -> check.path("exp_alerts").isEmpty() ? "silent" : "fires"))
+                    .as(alert.path("alert").asString())
+                    .contains("silent", "fires");
+        }
+    }
+
+    @Test
+    void everyAlertLinksToItsRemedyInTheManual() throws IOException {
+        String page = Files.readString(METRICS_PAGE.resolveSibling("alerts.md")).replace("`", "");
+        assertThat(alerts()).isNotEmpty().allSatisfy(alert -> {
+            String name = alert.path("alert").asString();
+            assertThat(alert.at("/annotations/runbook_url").asString())
+                    .endsWith("/reference/alerts.md#" + name.toLowerCase(Locale.ROOT));
+            assertThat(page)
+                    .containsSubsequence(
+                            "## " + name + "\n", alert.at("/annotations/remedy").asString());
+        });
+    }
+
+    @Test
+    void noQuerySelectsAnotherApplicationOrMergesNodesOfTwoNamespaces() {
+        assertThat(Stream.concat(Observability.dashboardQueries("5m").stream(), Observability.alertQueries().stream()))
+                .allSatisfy(query -> assertThat(query.expression())
+                        .as(query.where())
+                        .doesNotContainPattern(
+                                "\\b(up|(jvm|process|http_server)_\\w+)\\b(?!\\{application=\"sovereign-mesh\")")
+                        .doesNotContainPattern("(by|on) \\((?!namespace)[^)]*node"));
+    }
+
+    private static List<JsonNode> alerts() {
+        return Observability.alertFiles().stream()
+                .flatMap(file -> yaml(file).findParents("alert").stream())
+                .toList();
+    }
+
+    private static JsonNode yaml(Path file) {
+        return new ObjectMapper().valueToTree(new Yaml().load(Observability.read(file)));
     }
 }
