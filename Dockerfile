@@ -2,7 +2,7 @@
 #
 # The build stage compiles the sources with Maven. Given an image without Maven, it takes the jars that
 # "mvn -DskipTests package" has left in the work tree instead (docs/adr/0007-container-build.md):
-#   docker build --build-arg BUILD_IMAGE=eclipse-temurin:25-jre --build-arg SERVICE=gateway .
+#   docker build --build-arg BUILD_IMAGE=eclipse-temurin:25-jre-noble --build-arg SERVICE=gateway .
 ARG BUILD_IMAGE=maven:3-eclipse-temurin-25
 
 # Knows nothing of SERVICE, so the six images share its one result.
@@ -11,12 +11,13 @@ WORKDIR /src
 COPY . .
 RUN docker/build-layers
 
-FROM eclipse-temurin:25-jre AS base
+FROM eclipse-temurin:25-jre-noble AS base
 RUN groupadd --gid 10001 mesh \
  && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /var/lib/nonos-mesh --shell /usr/sbin/nologin mesh \
  && install -d -m 0700 -o 10001 -g 10001 /var/lib/nonos-mesh /run/nonos-mesh /run/nonos-mesh-runtime \
+ && install -d -m 0700 -o 10001 -g 10001 /data/gateway /data/discovery /data/trust /data/routing /data/gossip /data/state \
  && ln -s /opt/mesh/mesh /usr/local/bin/mesh
-COPY docker/check-mesh docker/*-options docker/healthcheck docker/mesh docker/runtime /opt/mesh/
+COPY docker/check-mesh docker/*-options docker/healthcheck docker/mesh docker/runtime docker/volumes /opt/mesh/
 WORKDIR /opt/mesh
 # What every service is started with, whatever JDK_JAVA_OPTIONS says.
 RUN cat access-options cache-options memory-options >java-options

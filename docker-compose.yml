@@ -1,13 +1,14 @@
 # One node: its six services, each in a container of its own. Only the gateway meets the outside.
 #
-#   docker compose up -d                                      a node (compiles it on first use)
-#   docker compose --profile observability up -d              with Prometheus and Grafana
-#   docker compose --profile web up -d                        with Caddy, for links that open in browsers (docs/web.md)
-#   docker compose exec gateway mesh status                   or another mesh command
+#   docker compose up -d                       starts the node, and compiles it on first use
+#   docker compose exec gateway mesh status    runs a mesh command
 #
-# Reads under docker-compose 1.29 and Compose v2. What can be set from outside is named in docs/compose.md.
+# COMPOSE_PROFILES=observability in .env adds Prometheus and Grafana, and the profile "web" adds Caddy.
+# The node's settings go into settings/mesh.properties. docs/compose.md is the guide. Compose 1.29 and later can read this file.
 
 x-service: &service
+  # Our images are built or loaded here. In a public registry, these names could belong to anybody.
+  pull_policy: never
   restart: unless-stopped
   user: "10001:10001"
   read_only: true
@@ -21,11 +22,15 @@ x-service: &service
     driver: json-file
     options: {max-size: 10m, max-file: "3"}
 
+# Docker forwards the name of a stopped service to the host's DNS, which an internal network cannot reach.
+x-quick-lookups: &quick-lookups ["timeout:1", "attempts:1"]
+
 x-build: &build
   context: .
   dockerfile: Dockerfile
 
 x-settings: &settings
+  MESH_SETTINGSFILE: /etc/nonos-mesh/mesh.properties
   SERVER_ADDRESS: 0.0.0.0
   MESH_REALM: ${MESH_REALM:-nonos}
   MESH_CYCLESECONDS: ${MESH_CYCLE_SECONDS:-60}
@@ -58,6 +63,7 @@ services:
       # Published on the host's loopback address only, see below; Prometheus asks for it by name.
       MESH_GATEWAY_ADMINADDRESS: 0.0.0.0
       MESH_GATEWAY_ADMINHOSTS: gateway
+      MESH_GATEWAY_ADMINNETWORKTRUSTED: "true"
       # Sites and SOCKS. Their URLs contain the port, so it is the same on the host.
       MESH_GATEWAY_SOCKSPORT: ${MESH_SITE_PORT:-40513}
       MESH_GATEWAY_SOCKSFORHOST: "true"
@@ -79,6 +85,7 @@ services:
     volumes:
       - gateway:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh
+      - ./settings:/etc/nonos-mesh:ro,z
       - runtime:/run/nonos-mesh-runtime:ro
 
   # Runs capsules: no key, no token, no network.
@@ -92,7 +99,10 @@ services:
     network_mode: none
     mem_limit: 1g
     healthcheck:
-      test: ["CMD", "test", "-S", "/run/nonos-mesh-runtime/socket"]
+      test: ["CMD", "/opt/mesh/runtime", "check"]
+      interval: 15s
+      timeout: 15s
+      retries: 3
     volumes:
       - runtime:/run/nonos-mesh-runtime
 
@@ -107,9 +117,11 @@ services:
       <<: *settings
       MESH_DISCOVERY_UNICASTTARGETS: ${MESH_UNICAST_TARGETS:-}
     networks: [local]
+    dns_opt: *quick-lookups
     volumes:
       - discovery:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh:ro
+      - ./settings:/etc/nonos-mesh:ro,z
 
   trust:
     <<: *service
@@ -121,9 +133,11 @@ services:
     environment:
       <<: [*settings, *proof-settings]
     networks: [local]
+    dns_opt: *quick-lookups
     volumes:
       - trust:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh:ro
+      - ./settings:/etc/nonos-mesh:ro,z
 
   routing:
     <<: *service
@@ -135,9 +149,11 @@ services:
     environment:
       <<: *settings
     networks: [local]
+    dns_opt: *quick-lookups
     volumes:
       - routing:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh:ro
+      - ./settings:/etc/nonos-mesh:ro,z
 
   gossip:
     <<: *service
@@ -149,9 +165,11 @@ services:
     environment:
       <<: [*settings, *proof-settings]
     networks: [local]
+    dns_opt: *quick-lookups
     volumes:
       - gossip:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh:ro
+      - ./settings:/etc/nonos-mesh:ro,z
 
   state:
     <<: *service
@@ -163,9 +181,30 @@ services:
     environment:
       <<: [*settings, *proof-settings]
     networks: [local]
+    dns_opt: *quick-lookups
     volumes:
       - state:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh:ro
+      - ./settings:/etc/nonos-mesh:ro,z
+
+  # Backs up and restores the six volumes. It runs only for "docker compose run".
+  volumes:
+    <<: *service
+    image: sovereign-mesh/gateway:${MESH_VERSION:-0.3.0}
+    profiles: [tools]
+    restart: "no"
+    entrypoint: [/opt/mesh/volumes]
+    network_mode: none
+    healthcheck: {disable: true}
+    # Its output contains the identity key.
+    logging: {driver: none}
+    volumes:
+      - gateway:/data/gateway
+      - discovery:/data/discovery
+      - trust:/data/trust
+      - routing:/data/routing
+      - gossip:/data/gossip
+      - state:/data/state
 
   caddy:
     image: caddy:2.11.2
@@ -236,7 +275,8 @@ services:
     networks: [operator]
     ports: ["127.0.0.1:${MESH_GRAFANA_PORT:-3000}:3000/tcp"]
     volumes:
-      - ./observability/grafana/provisioning:/etc/grafana/provisioning:ro
+      - ./observability/grafana/provisioning/dashboards:/etc/grafana/provisioning/dashboards:ro
+      - ./observability/grafana/provisioning/datasources:/etc/grafana/provisioning/datasources:ro
       - ./observability/grafana/dashboards:/etc/nonos-mesh/dashboards:ro
       - grafana:/var/lib/grafana
     healthcheck:
@@ -249,8 +289,13 @@ networks:
   # The node's own: no way out of it.
   local:
     internal: true
-  # Where peers are met.
-  peers: {}
+  # Where peers are met. Without IPv6 here, Docker would show all IPv6 peers and visitors under one address.
+  peers:
+    enable_ipv6: true
+    ipam:
+      config:
+        # Docker chooses no IPv6 subnet by itself before version 27.
+        - subnet: ${MESH_IPV6_SUBNET:-fd6d:6573:6800::/64}
   # Prometheus and Grafana.
   operator: {}
 

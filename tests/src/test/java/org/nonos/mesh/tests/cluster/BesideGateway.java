@@ -9,7 +9,7 @@ import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.images.builder.Transferable;
 
 /**
- * A program of the operator's in a container that shares the network of a gateway's container, as docs/compose.md says:
+ * A program of the operator's in a container that shares the network of a gateway's container:
  * what it serves on 127.0.0.1 can be exposed, and the SOCKS port is there for it.
  */
 final class BesideGateway implements AutoCloseable {

@@ -73,7 +73,11 @@ class ComposeFileTest {
         for (String name : map(COMPOSE.get("services")).keySet()) {
             boolean ours = DockerHere.SERVICES.contains(name) || name.equals("runtime");
             assertThat(service(name).get("profiles"))
-                    .isEqualTo(ours ? null : List.of(name.equals("caddy") ? "web" : "observability"));
+                    .isEqualTo(
+                            ours
+                                    ? null
+                                    : List.of(Map.of("caddy", "web", "volumes", "tools")
+                                            .getOrDefault(name, "observability")));
         }
     }
 
@@ -103,7 +107,7 @@ class ComposeFileTest {
 
     @Test
     void everySettingFromOutsideIsDocumented() throws IOException {
-        String deploy = Files.readString(DockerHere.REPOSITORY.resolve("docs/compose.md"));
+        String deploy = Files.readString(DockerHere.REPOSITORY.resolve("docs/reference/deployment.md"));
         TreeSet<String> settings = new TreeSet<>();
         Pattern.compile("\\$\\{(MESH_[A-Z0-9_]+)")
                 .matcher(Files.readString(DockerHere.REPOSITORY.resolve("docker-compose.yml")))
@@ -153,5 +157,21 @@ class ComposeFileTest {
                         "MESH_WEB_URL",
                         map(service("gateway").get("environment")).get("MESH_GATEWAY_WEB_URL"));
         assertThat(service("gateway").get("ports")).asString().doesNotContain("8650");
+    }
+
+    @Test
+    void noRegistryIsAskedForOurImages() {
+        assertThat(map(COMPOSE.get("services")).keySet())
+                .map(ComposeFileTest::service)
+                .filteredOn(service -> service.get("image").toString().startsWith("sovereign-mesh/"))
+                .isNotEmpty()
+                .allSatisfy(service -> assertThat(service).containsEntry("pull_policy", "never"));
+    }
+
+    @Test
+    void aBackupReachesNeitherANetworkNorDockersLog() {
+        assertThat(service("volumes"))
+                .containsEntry("network_mode", "none")
+                .containsEntry("logging", Map.of("driver", "none"));
     }
 }

@@ -74,6 +74,7 @@ final class NodeCluster implements AutoCloseable {
                 "MESH_JOINT_NETWORK",
                 jointNetwork));
         environment.put("MESH_SITE_PORT", String.valueOf(FreePorts.tcp()));
+        environment.put("MESH_IPV6_SUBNET", "fd6d:6573:6800:%x::/64".formatted(adminPort));
         List<File> files = List.of(
                 DockerHere.REPOSITORY.resolve("docker-compose.yml").toFile(),
                 Path.of("src/test/resources/cluster/joint.yml").toAbsolutePath().toFile());
