@@ -9,6 +9,8 @@ image:
   repository: sovereign-mesh
   # Empty: the chart's appVersion.
   tag: ""
+  # Digests by service, as in {gateway: "sha256:…"}. A digest overrides the tag.
+  digests: {}
   pullPolicy: IfNotPresent
   pullSecrets: []
 
@@ -31,6 +33,12 @@ identity:
     existingSecret: ""
     key: passphrase
 
+# With this Secret, all nodes accept the same tokens. If a key is set to "", each node keeps its own token of that kind.
+tokens:
+  existingSecret: ""
+  adminKey: admin-token
+  readKey: read-token
+
 discovery:
   # Nodes outside this release to send our beacon to, as host:port. None is needed.
   unicastTargets: []
@@ -47,12 +55,13 @@ follows:
   # The action "start" also takes public, listed, allow and probe.
   entries: []
 
-# Further settings for all six services, as environment variables (docs/compose.md says how they are named). A service
+# Further settings for all six services, as environment variables (docs/reference/node.md says how they are named). A service
 # refuses a setting that it does not know, so what only one layer knows goes to services.<layer>.config.
 config: {}
 
 # javaOptions: flags for the JVM in place of the image's own; empty keeps those.
 # config: further settings of this service only.
+# Each service also takes extraEnv, extraEnvFrom and extraVolumeMounts.
 services:
   gateway:
     javaOptions: ""
@@ -116,6 +125,8 @@ tmpSize: 128Mi
 service:
   type: ClusterIP
   port: 8640
+  # With the type NodePort or LoadBalancer, this fixes the port on the machines. With 0, Kubernetes chooses it.
+  nodePort: 0
   annotations: {}
 
 clusterDomain: cluster.local
@@ -139,6 +150,8 @@ web:
   annotations: {}
   # Who may reach the listener: NetworkPolicyPeer objects, such as the ingress controller. Empty: anybody.
   from: []
+  # How many addresses the proxies append to X-Forwarded-For. Google's load balancer appends 2.
+  proxies: 1
 
 # One service per node for links from outside the cluster.
 externalLinks:
@@ -147,6 +160,8 @@ externalLinks:
   # The public address of each node's service, in the order of the pods: 203.0.113.7, "[2001:db8::7]" or a host name,
   # with :PORT unless that is 40511. The node advertises it, and writes it into its tickets.
   endpoints: []
+  # Fixed node ports, in the order of the pods. Kubernetes chooses the ports of any further pods.
+  nodePorts: []
   annotations: {}
 
 probes:
@@ -178,14 +193,37 @@ serviceMonitor:
   labels: {}
   # The alerts, as a PrometheusRule with the same labels.
   rules: false
+  # The web address of your copy of the folder docs. Each alert links to its remedy there.
+  manualUrl: ""
   # The dashboards, as a ConfigMap for Grafana's sidecar.
   dashboards: false
+  # These follow the chart's own relabelings, which set the labels application, node and service.
+  relabelings: []
+  metricRelabelings: []
 
 serviceAccount:
   create: true
   # Empty: the release's full name.
   name: ""
   annotations: {}
+
+# These are added to every pod, and are written as in a pod's specification. The variables go to all six services.
+extraContainers: []
+extraInitContainers: []
+extraVolumes: []
+extraEnv: []
+extraEnvFrom: []
+
+# Both are merged over defaults that meet the Pod Security level "restricted". Where the cluster assigns ids, set the three ids to null.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+securityContext: {}
+
+# The StatefulSet's strategy. By default, Kubernetes replaces one pod at a time.
+updateStrategy: {}
 
 podAnnotations: {}
 podLabels: {}

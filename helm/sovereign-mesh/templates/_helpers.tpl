@@ -1,5 +1,5 @@
 {{- define "mesh.name" -}}
-{{- default .Chart.Name .Values.nameOverride | trunc 40 | trimSuffix "-" -}}
+{{- default .Chart.Name .Values.nameOverride | lower | trunc 40 | trimSuffix "-" -}}
 {{- end -}}
 
 {{/* At most 40 characters, so that "-peers", "-node-123" and a pod's ordinal still fit in a DNS label. */}}
@@ -45,6 +45,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version }}
 {{- $repository = printf "%s/%s" .root.Values.image.registry $repository -}}
 {{- end -}}
 {{- printf "%s:%s" $repository (default .root.Chart.AppVersion .root.Values.image.tag) -}}
+{{- with get (.root.Values.image.digests | default dict) .service }}@{{ . }}{{ end -}}
 {{- end -}}
 
 {{/* HTTP port of each service; the local gRPC port is 1000 above it. */}}
@@ -120,6 +121,12 @@ state: 8645
 {{- $name := include "mesh.fullname" .root -}}
 {{- $namespace := .root.Release.Namespace -}}
 {{- $_ := set $settings "MESH_GATEWAY_ADMINADDRESS" "0.0.0.0" -}}
+{{- if and .root.Values.networkPolicy.enabled (eq .root.Values.service.type "ClusterIP") (or (not .root.Values.ingress.host) .root.Values.ingress.tlsSecret) -}}
+{{- $_ := set $settings "MESH_GATEWAY_ADMINNETWORKTRUSTED" "true" -}}
+{{- end -}}
+{{- range $kind, $key := include "mesh.tokenKeys" .root | fromYaml -}}
+{{- $_ := set $settings (printf "MESH_GATEWAY_%sTOKENFILE" (upper $kind)) (printf "/run/secrets/tokens/%s" $kind) -}}
+{{- end -}}
 {{- $hosts := list "$(POD_IP)" "ip:*" .root.Values.ingress.host -}}
 {{- range $host := list $name (printf "$(POD_NAME).%s-peers" $name) -}}
 {{- $qualified := printf "%s.%s" $host $namespace -}}
@@ -139,6 +146,7 @@ state: 8645
 {{- $_ := set $settings "MESH_GATEWAY_WEB_URL" "${WEB_$(POD_NAME):}" -}}
 {{- $_ := set $settings "MESH_GATEWAY_WEB_CONTACT" (required "web.contact must tell visitors where to report abuse" .root.Values.web.contact) -}}
 {{- $_ := set $settings "MESH_GATEWAY_WEB_ADDRESS" "0.0.0.0" -}}
+{{- $_ := set $settings "MESH_GATEWAY_WEB_PROXIES" (.root.Values.web.proxies | default 1) -}}
 {{- end -}}
 {{- /* All pods have one template, so each gets every endpoint, and the node picks that of its pod's name. */ -}}
 {{- range $ordinal, $endpoint := .root.Values.externalLinks.endpoints -}}
@@ -174,12 +182,33 @@ periodSeconds: {{ .root.Values.probes.periodSeconds }}
 timeoutSeconds: {{ .root.Values.probes.timeoutSeconds }}
 {{- end -}}
 
+{{/* The keys of the Secret with the tokens, by the kind of token. */}}
+{{- define "mesh.tokenKeys" -}}
+{{- if (.Values.tokens).existingSecret -}}
+{{- $keys := dict -}}
+{{- range $kind := list "admin" "read" -}}
+{{- with dig (printf "%sKey" $kind) (printf "%s-token" $kind) $.Values.tokens -}}
+{{- $_ := set $keys $kind . -}}
+{{- end -}}
+{{- end -}}
+{{- if not $keys -}}
+{{- fail "tokens.adminKey and tokens.readKey are both empty. Set one of them, or remove tokens.existingSecret." -}}
+{{- end -}}
+{{- toYaml $keys -}}
+{{- end -}}
+{{- end -}}
+
+{{/* The ids are repeated here because --reuse-values from an earlier chart leaves podSecurityContext unset. */}}
+{{- define "mesh.podSecurity" -}}
+{{- $own := .Values.podSecurityContext | default (dict "runAsUser" 10001 "runAsGroup" 10001 "fsGroup" 10001) -}}
+{{- /* The policy "Always" would open the permissions of the identity key at every start, and the node refuses such a key. */ -}}
+{{- $defaults := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") -}}
+{{- mergeOverwrite $defaults $own | toYaml -}}
+{{- end -}}
+
 {{- define "mesh.containerSecurity" -}}
-allowPrivilegeEscalation: false
-readOnlyRootFilesystem: true
-runAsNonRoot: true
-capabilities:
-  drop: [ALL]
+{{- $defaults := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "runAsNonRoot" true "capabilities" (dict "drop" (list "ALL")) -}}
+{{- mergeOverwrite $defaults (.Values.securityContext | default dict) | toYaml -}}
 {{- end -}}
 
 {{/* Bytes of a size such as 20GB, 20G or 1.5Ti. Units with an i are binary, as in Kubernetes and in the node's settings. */}}

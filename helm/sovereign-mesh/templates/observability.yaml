@@ -10,7 +10,8 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  {{- .Files.Get "files/alerts.yml" | nindent 2 }}
+  {{- $manual := .Values.serviceMonitor.manualUrl | default "docs" | trimSuffix "/" }}
+  {{- .Files.Get "files/alerts.yml" | replace "`docs`" (printf "`%s`" $manual) | nindent 2 }}
 {{- end }}
 {{- if .Values.serviceMonitor.dashboards }}
 ---

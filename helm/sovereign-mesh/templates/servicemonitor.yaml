@@ -25,5 +25,14 @@ spec:
           replacement: {{ $service }}
         - sourceLabels: [__meta_kubernetes_pod_name]
           targetLabel: node
+        - targetLabel: application
+          replacement: sovereign-mesh
+        {{- with $.Values.serviceMonitor.relabelings }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      {{- with $.Values.serviceMonitor.metricRelabelings }}
+      metricRelabelings:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
     {{- end }}
 {{- end }}

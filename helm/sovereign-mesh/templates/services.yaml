@@ -42,6 +42,12 @@ spec:
     - name: admin
       port: {{ .Values.service.port }}
       targetPort: http-gateway
+      {{- with .Values.service.nodePort }}
+      {{- if eq $.Values.service.type "ClusterIP" }}
+      {{- fail "service.nodePort needs service.type NodePort or LoadBalancer." }}
+      {{- end }}
+      nodePort: {{ . }}
+      {{- end }}
 ---
 # What Prometheus scrapes: the six services of every node.
 apiVersion: v1
@@ -89,5 +95,8 @@ spec:
     - name: link
       port: 40511
       targetPort: link
+      {{- if lt $ordinal (len ($root.Values.externalLinks.nodePorts | default list)) }}
+      nodePort: {{ index $root.Values.externalLinks.nodePorts $ordinal }}
+      {{- end }}
 {{- end }}
 {{- end }}

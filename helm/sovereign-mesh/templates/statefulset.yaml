@@ -14,6 +14,10 @@ spec:
   serviceName: {{ include "mesh.fullname" . }}-peers
   # Nodes are equals: none waits for another.
   podManagementPolicy: Parallel
+  {{- with .Values.updateStrategy }}
+  updateStrategy:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
   selector:
     matchLabels:
       {{- include "mesh.selectorLabels" . | nindent 6 }}
@@ -42,17 +46,11 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        # "Always" would open the permissions of the identity key at every start, and the node refuses such a key.
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      {{- if .Values.persistence.enabled }}
-      # Left to the kubelet, the services' folders would belong to root on a volume that ignores fsGroup.
+        {{- include "mesh.podSecurity" . | nindent 8 }}
+      {{- if or .Values.persistence.enabled .Values.extraInitContainers }}
       initContainers:
+        {{- if .Values.persistence.enabled }}
+        # Left to the kubelet, the services' folders would belong to root on a volume that ignores fsGroup.
         - name: volume
           {{- include "mesh.scriptContainer" . | nindent 10 }}
           command:
@@ -61,16 +59,36 @@ spec:
             - |
               for service in {{ keys $ports | sortAlpha | join " " }}; do
                 mkdir -p /data/$service && test -w /data/$service && continue
-                echo "User 10001 cannot write to this pod's volume. If it ignores fsGroup, as hostPath and NFS do," \
-                  "run on its machine: chown -R 10001:10001 FOLDER. The pod then starts by itself."
+                echo "User $(id -u) cannot write to this pod's volume. If it ignores fsGroup, as hostPath and NFS do," \
+                  "run on its machine: chown -R $(id -u):$(id -g) FOLDER. The pod then starts by itself."
                 exit 1
               done
+              [ "$PAUSED_POD" = "$POD_NAME" ] || exit 0
+              echo "This node is paused for a backup or a restore. To start it, delete the ConfigMap {{ include "mesh.fullname" . }}-pause and then this pod."
+              trap 'exit 1' TERM
+              sleep infinity &
+              wait
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: PAUSED_POD
+              valueFrom:
+                configMapKeyRef:
+                  name: {{ include "mesh.fullname" . }}-pause
+                  key: pod
+                  optional: true
           # These add nothing to the pod's, and meet the same quotas.
           resources:
             {{- toYaml .Values.services.discovery.resources | nindent 12 }}
           volumeMounts:
             - name: data
               mountPath: /data
+        {{- end }}
+        {{- with .Values.extraInitContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       {{- end }}
       containers:
         {{- range $service, $values := .Values.services }}
@@ -88,10 +106,25 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            {{- /* Server-side apply refuses a name that occurs twice, so only the last definition of each is kept. */}}
+            {{- $extraEnv := concat ($root.Values.extraEnv | default list) ($values.extraEnv | default list) }}
+            {{- $extra := dict }}
+            {{- range $index, $variable := $extraEnv }}{{ $_ := set $extra $variable.name $index }}{{ end }}
+            {{- range $index, $variable := $extraEnv }}
+            {{- if eq $index (get $extra $variable.name) }}
+            - {{ toJson $variable }}
+            {{- end }}
+            {{- end }}
             {{- range $name, $value := fromYaml (include "mesh.settings" (dict "root" $root "service" $service "values" $values)) }}
+            {{- if not (hasKey $extra $name) }}
             - name: {{ $name }}
               value: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }}
             {{- end }}
+            {{- end }}
+          {{- with concat ($root.Values.extraEnvFrom | default list) ($values.extraEnvFrom | default list) }}
+          envFrom:
+            {{- toYaml . | nindent 12 }}
+          {{- end }}
           ports:
             - name: http-{{ $service }}
               containerPort: {{ $port }}
@@ -116,7 +149,7 @@ spec:
           resources:
             {{- toYaml $values.resources | nindent 12 }}
           securityContext:
-            {{- include "mesh.containerSecurity" . | nindent 12 }}
+            {{- include "mesh.containerSecurity" $root | nindent 12 }}
           volumeMounts:
             - name: data
               mountPath: /var/lib/nonos-mesh
@@ -138,16 +171,34 @@ spec:
               mountPath: /run/secrets/follows
               readOnly: true
             {{- end }}
+            {{- if ($root.Values.tokens).existingSecret }}
+            - name: tokens
+              mountPath: /run/secrets/tokens
+              readOnly: true
+            {{- end }}
+            {{- end }}
+            {{- with $values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
             {{- end }}
         {{- end }}
         - name: runtime
           {{- include "mesh.scriptContainer" . | nindent 10 }}
           command: [/opt/mesh/runtime]
+          # Each probe starts a small JVM, so it runs seldom.
+          livenessProbe:
+            exec:
+              command: [/opt/mesh/runtime, check]
+            initialDelaySeconds: {{ .Values.probes.startupSeconds }}
+            periodSeconds: 30
+            timeoutSeconds: 30
           resources:
             {{- toYaml .Values.runtime.resources | nindent 12 }}
           volumeMounts:
             - name: runtime
               mountPath: /run/nonos-mesh-runtime
+        {{- with .Values.extraContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         - name: runtime
           emptyDir:
@@ -176,6 +227,20 @@ spec:
           secret:
             secretName: {{ required "follows.existingSecret must name a Secret that holds each zone's link under the zone's name" .Values.follows.existingSecret | quote }}
             defaultMode: 0440
+        {{- end }}
+        {{- with include "mesh.tokenKeys" . | fromYaml }}
+        - name: tokens
+          secret:
+            secretName: {{ $.Values.tokens.existingSecret | quote }}
+            defaultMode: 0440
+            items:
+              {{- range $kind, $key := . }}
+              - key: {{ $key | quote }}
+                path: {{ $kind }}
+              {{- end }}
+        {{- end }}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
         {{- end }}
         {{- if not .Values.persistence.enabled }}
         - name: data

@@ -27,7 +27,8 @@ metadata:
   labels:
     {{- include "mesh.labels" . | nindent 4 }}
   annotations:
-    {{- toYaml (.Values.web.annotations | default dict) | nindent 4 }}
+    {{- /* An access log would record which visitor read which zone. */}}
+    {{- mergeOverwrite (dict "nginx.ingress.kubernetes.io/enable-access-log" "false") (.Values.web.annotations | default dict) | toYaml | nindent 4 }}
 spec:
   {{- with .Values.web.className }}
   ingressClassName: {{ . }}

@@ -27,11 +27,7 @@ spec:
       {{- toYaml . | nindent 6 }}
   {{- end }}
   securityContext:
-    runAsNonRoot: true
-    runAsUser: 10001
-    runAsGroup: 10001
-    seccompProfile:
-      type: RuntimeDefault
+    {{- include "mesh.podSecurity" . | nindent 4 }}
   containers:
     - name: test
       {{- include "mesh.scriptContainer" . | nindent 6 }}

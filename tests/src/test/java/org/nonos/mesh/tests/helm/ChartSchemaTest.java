@@ -21,37 +21,43 @@ class ChartSchemaTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    {replica: 3}                                    | replica
-                    {replicas: -1}                                  | replicas
-                    {replicas: "three"}                             | replicas
-                    {realm: ""}                                     | realm
-                    {cycleSeconds: 1}                               | cycleSeconds
-                    {image: {pullPolicy: Sometimes}}                | pullPolicy
-                    {image: {tag: "a tag"}}                         | tag
-                    {config: {mesh.realm: x}}                       | mesh.realm
-                    {config: {MESH_REALM: [5]}}                     | MESH_REALM
-                    {services: {gateway: {memory: 5Gi}}}            | memory
-                    {services: {radio: {resources: {}}}}            | radio
-                    {services: {state: null}}                       | state
-                    {mirror: {quota: 20}}                           | quota
-                    {mirror: {quota: plenty}}                       | quota
-                    {persistence: {size: large}}                    | size
-                    {persistence: {accessModes: []}}                | accessModes
-                    {persistence: {local: [{path: /srv}]}}          | hostname
-                    {service: {port: 70000}}                        | port
-                    {service: {type: ExternalName}}                 | type
-                    {discovery: {unicastTargets: ["no-port"]}}      | unicastTargets
-                    {externalLinks: {endpoints: ["http://a/"]}}     | endpoints
-                    {podDisruptionBudget: {maxUnavailable: many}}   | maxUnavailable
-                    {networkPolicy: {egressTo: [{cidr: anywhere}]}} | cidr
-                    {serviceMonitor: {interval: 15}}                | interval
-                    {probes: {startupSeconds: 0}}                   | startupSeconds
-                    {identity: {passphrase: {value: secret}}}       | value
-                    {proof: {groth16: {enabled: "yes"}}}            | enabled
-                    {proof: {groth16: {depth: 21}}}                 | depth
-                    {proof: {groth16: {depth: null}}}               | depth
-                    {proof: {plonk: {}}}                            | plonk
-                    """)
+            {replica: 3}                                    | replica
+            {replicas: -1}                                  | replicas
+            {replicas: "three"}                             | replicas
+            {realm: ""}                                     | realm
+            {cycleSeconds: 1}                               | cycleSeconds
+            {image: {pullPolicy: Sometimes}}                | pullPolicy
+            {image: {tag: "a tag"}}                         | tag
+            {config: {mesh.realm: x}}                       | mesh.realm
+            {config: {MESH_REALM: [5]}}                     | MESH_REALM
+            {services: {gateway: {memory: 5Gi}}}            | memory
+            {services: {radio: {resources: {}}}}            | radio
+            {services: {state: null}}                       | state
+            {mirror: {quota: 20}}                           | quota
+            {mirror: {quota: plenty}}                       | quota
+            {persistence: {size: large}}                    | size
+            {persistence: {accessModes: []}}                | accessModes
+            {persistence: {local: [{path: /srv}]}}          | hostname
+            {service: {port: 70000}}                        | port
+            {service: {type: ExternalName}}                 | type
+            {discovery: {unicastTargets: ["no-port"]}}      | unicastTargets
+            {externalLinks: {endpoints: ["http://a/"]}}     | endpoints
+            {podDisruptionBudget: {maxUnavailable: many}}   | maxUnavailable
+            {networkPolicy: {egressTo: [{cidr: anywhere}]}} | cidr
+            {serviceMonitor: {interval: 15}}                | interval
+            {probes: {startupSeconds: 0}}                   | startupSeconds
+            {identity: {passphrase: {value: secret}}}       | value
+            {proof: {groth16: {enabled: "yes"}}}            | enabled
+            {proof: {groth16: {depth: 21}}}                 | depth
+            {proof: {groth16: {depth: null}}}               | depth
+            {image: {digests: {gateway: latest}}}           | digests
+            {externalLinks: {nodePorts: [30001, 30001]}}    | nodePorts
+            {service: {nodePort: 30001}}                    | service.type
+            {extraContainers: [{image: web}]}               | name
+            {updateStrategy: {type: Recreate}}              | updateStrategy
+            {tokens: {admin: secret}}                       | admin
+            {proof: {plonk: {}}}                            | plonk
+            """)
     void wrongValueIsRefusedAndNamed(String values, String named) throws IOException {
         Path file = Files.writeString(folder.resolve("values.yaml"), values);
 
