@@ -21,7 +21,7 @@ says() {
 }
 
 eventually() {
-  local output deadline=$((SECONDS + 600))
+  local output deadline=$((SECONDS + ${eventually_seconds:-600}))
   until output=$("$@" 2>&1); do
     ((SECONDS < deadline)) || fail "$*: $output"
     sleep 2
@@ -37,7 +37,7 @@ ready() {
   kubectl rollout status "statefulset/$1" --timeout 15m >/dev/null
   for pod in $(kubectl get pods -l "app.kubernetes.io/instance=$1" -o 'jsonpath={.items[*].metadata.name}'); do
     kubectl wait --for condition=Ready "pod/$pod" --timeout 10m >/dev/null
-    is "0 0 0 0 0 0 0" field "pod/$pod" '.status.containerStatuses[*].restartCount'
+    says '^0( 0){6,}$' field "pod/$pod" '.status.containerStatuses[*].restartCount'
     field "pod/$pod" .status.podIP >"$pod.address"
     echo "Authorization: Bearer $(kubectl exec "$pod" -- cat /var/lib/nonos-mesh/gateway/admin-token)" >"$pod.token"
     # Each container is ready by itself, before the gateway has reconnected to it.

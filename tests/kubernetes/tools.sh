@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Checks for the programs that tests/kubernetes/cluster needs, and puts those from conda-forge on the PATH.
 
-missing() { echo "error: the cluster needs $1; see docs/kubernetes.md" >&2 && exit 69; }
+missing() { echo "error: the cluster needs $1; see tests/kubernetes/README.md" >&2 && exit 69; }
 
 [ "$(id -u)" = 0 ] || missing root
 for program in catatonit containerd ctr curl ip iptables jq nft openssl ps runc /usr/lib/cni/bridge; do
