@@ -6,7 +6,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.TreeSet;
 import org.nonos.mesh.ctl.client.NodeClient;
 
 /** What a running node says of itself in its metrics. */
@@ -46,17 +45,6 @@ public final class Figures {
                 .filter(line -> line.contains(label))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .sum();
-    }
-
-    /** Names of the mesh's own metrics, as Prometheus stores them; the largest value of a timer or a distribution goes with it. */
-    TreeSet<String> meshMetrics() throws IOException {
-        TreeSet<String> names = new TreeSet<>();
-        scrape().lines()
-                .filter(line -> line.startsWith("# TYPE mesh_"))
-                .map(line -> line.split(" ")[2])
-                .filter(name -> !name.endsWith("_max"))
-                .forEach(names::add);
-        return names;
     }
 
     /** Bytes on the heap that a full collection leaves. */

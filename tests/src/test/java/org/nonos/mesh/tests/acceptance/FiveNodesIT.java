@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -29,6 +26,7 @@ import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.admin.receipt.ReceiptApi;
 import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.tests.observability.FollowedLabel;
+import org.nonos.mesh.tests.reference.MetricsReference;
 import tools.jackson.databind.JsonNode;
 
 /** The main job, once through: five nodes, none configured with an address of another. */
@@ -215,21 +213,12 @@ class FiveNodesIT {
     @Test
     @Order(99)
     void everyMetricThatANodeShowsIsDocumentedAndEveryDocumentedMetricIsShown(TestMesh mesh) throws IOException {
-        TreeSet<String> documented = new TreeSet<>();
-        Matcher cell = Pattern.compile("(?m)^\\| `(mesh_[a-z_]+)` \\|")
-                .matcher(Files.readString(Path.of("..", "docs", "reference", "metrics.md")));
-        while (cell.find()) {
-            documented.add(cell.group(1));
-        }
-        TreeSet<String> shown = new TreeSet<>();
+        List<String> scrapes = new ArrayList<>();
         try (FollowedLabel _ = FollowedLabel.on(mesh.node(3).client())) {
             for (TestNode node : mesh.nodes()) {
-                shown.addAll(new Figures(node.client()).meshMetrics());
+                scrapes.add(new Figures(node.client()).scrape());
             }
         }
-        assertThat(documented).containsAll(shown);
-        // A reason for failed builds appears with the first failure.
-        shown.add("mesh_routing_build_failures_total");
-        assertThat(shown).containsAll(documented);
+        MetricsReference.checkOrWrite(scrapes);
     }
 }

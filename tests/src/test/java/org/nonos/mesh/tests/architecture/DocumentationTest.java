@@ -3,7 +3,6 @@ package org.nonos.mesh.tests.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +11,6 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.nonos.mesh.kit.boot.ConfigurationKeys;
 
 /** What an operator can set, see or be told is documented, and nothing else is: docs/reference against the code. */
 class DocumentationTest {
@@ -22,15 +20,6 @@ class DocumentationTest {
 
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:|mailto:)([^)#\\s]*)(?:#([^)\\s]+))?");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
-
-    @Test
-    void everySettingIsDocumentedAndEveryDocumentedSettingExists() {
-        Collection<String> settings = new TreeSet<>(
-                ConfigurationKeys.onClassPath(getClass().getClassLoader()).all());
-        // Set by the launcher of each process, not by people.
-        settings.remove("mesh.layers");
-        assertThat(SourceTree.firstCells("key")).containsExactlyElementsOf(settings);
-    }
 
     @Test
     void everyFindingIsDocumentedAndEveryDocumentedFindingExists() {

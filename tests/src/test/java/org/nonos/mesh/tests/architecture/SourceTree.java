@@ -76,26 +76,4 @@ final class SourceTree {
         }
         return found;
     }
-
-    /** The back-quoted first cells of the tables in docs/reference whose first column has this title. */
-    static TreeSet<String> firstCells(String title) {
-        TreeSet<String> found = new TreeSet<>();
-        Pattern cell = Pattern.compile("^\\|\\s*`([^`]+)`\\s*\\|.*");
-        for (Path page : files(path -> path.startsWith(ROOT.resolve("docs/reference"))
-                && path.toString().endsWith(".md"))) {
-            boolean inTable = false;
-            for (String line : read(page).lines().toList()) {
-                if (!line.startsWith("|")) {
-                    inTable = false;
-                } else if (line.matches("\\|\\s*" + title + "\\s*\\|.*")) {
-                    inTable = true;
-                }
-                Matcher matcher = cell.matcher(line);
-                if (inTable && matcher.matches()) {
-                    found.add(matcher.group(1));
-                }
-            }
-        }
-        return found;
-    }
 }

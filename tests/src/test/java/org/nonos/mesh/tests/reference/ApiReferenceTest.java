@@ -1,4 +1,4 @@
-package org.nonos.mesh.gateway.service.web;
+package org.nonos.mesh.tests.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,8 +8,6 @@ import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +20,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -38,15 +37,13 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Every endpoint and every object that one takes or gives has its row in docs/reference/rest.md, and nothing else has one.
- * What a failure says is missing can be copied into the page as it is.
+ * Generates the tables of endpoints and objects in docs/reference/rest.md. The explanations of fields are written in the
+ * page, in parentheses after a field's name, and are kept for as long as the field exists.
  */
 class ApiReferenceTest {
 
-    private static final Path REFERENCE = Path.of("../docs/reference/rest.md");
-
-    /** Explanations are in parentheses behind the name. */
-    private static final Pattern EXPLANATION = Pattern.compile("\\([^()]*\\)");
+    /** An explanation may contain one further level of parentheses, as a Markdown link does. */
+    private static final Pattern FIELD = Pattern.compile("(\\w+)(?: \\((?:[^()]++|\\([^()]*\\))*\\))?");
 
     static final List<Method> ENDPOINTS = endpoints();
 
@@ -68,43 +65,34 @@ class ApiReferenceTest {
     }
 
     @Test
-    void everyEndpointHasItsRow() throws IOException {
-        assertThat(rows("method and path"))
-                .containsExactlyInAnyOrderElementsOf(
-                        ENDPOINTS.stream().map(ApiReferenceTest::row).toList());
-    }
-
-    @Test
-    void everyObjectHasItsRowWithAllOfItsFields() throws IOException {
-        Map<String, String> documented = new TreeMap<>();
-        for (String row : rows("object")) {
-            String[] cells = row.substring(2, row.length() - 2).split(" \\| ", 2);
-            documented.put(cells[0], fieldNames(cells[1]));
-        }
-        Map<String, String> given = new TreeMap<>();
+    void thePageHasEveryEndpointAndEveryObjectWithItsFields() throws IOException {
+        Map<String, List<String>> objects = new TreeMap<>();
         ENDPOINTS.forEach(endpoint -> {
-            collect(endpoint.getGenericReturnType(), given);
-            body(endpoint).ifPresent(body -> collect(body.getParameterizedType(), given));
+            collect(endpoint.getGenericReturnType(), objects);
+            body(endpoint).ifPresent(body -> collect(body.getParameterizedType(), objects));
         });
-        assertThat(documented).containsExactlyEntriesOf(given);
+        ReferencePage page = ReferencePage.named("rest.md");
+        Map<String, List<String>> written = page.rows("object");
+        page.replaceRows(
+                "method and path", ENDPOINTS.stream().map(ApiReferenceTest::row).toList());
+        page.replaceRows(
+                "object",
+                objects.keySet().stream()
+                        .map(name -> List.of(
+                                name,
+                                explained(
+                                        objects.get(name),
+                                        written.getOrDefault(name, List.of("")).getLast())))
+                        .toList());
+        page.checkOrWrite();
     }
 
-    /** The rows of the table whose first column has this title. */
-    static List<String> rows(String title) throws IOException {
-        return Files.readAllLines(REFERENCE).stream()
-                .dropWhile(line -> !line.startsWith("| " + title + " |"))
-                .skip(2)
-                .takeWhile(line -> line.startsWith("|"))
-                .toList();
-    }
-
-    private static String fieldNames(String cell) {
-        String names = cell;
-        for (String before = ""; !before.equals(names); ) {
-            before = names;
-            names = EXPLANATION.matcher(names).replaceAll("");
-        }
-        return Arrays.stream(names.split(",")).map(String::strip).collect(Collectors.joining(", "));
+    private static String explained(List<String> fields, String written) {
+        Map<String, String> explanations = new TreeMap<>();
+        FIELD.matcher(written).results().forEach(field -> explanations.put(field.group(1), field.group()));
+        return fields.stream()
+                .map(field -> explanations.getOrDefault(field, field))
+                .collect(Collectors.joining(", "));
     }
 
     /** Method, path and the names of the parameters. */
@@ -118,10 +106,12 @@ class ApiReferenceTest {
         return mapping.method()[0] + " " + mapping.path()[0] + (query.isEmpty() ? "" : "?" + query);
     }
 
-    private static String row(Method endpoint) {
-        return "| `" + signature(endpoint) + "` | "
-                + taken(endpoint) + " | " + answer(endpoint) + " | "
-                + endpoint.getDeclaringClass().getAnnotation(ApiEndpoint.class).summary() + " |";
+    private static List<String> row(Method endpoint) {
+        return List.of(
+                ReferencePage.code(signature(endpoint)),
+                taken(endpoint),
+                answer(endpoint),
+                endpoint.getDeclaringClass().getAnnotation(ApiEndpoint.class).summary());
     }
 
     private static String taken(Method endpoint) {
@@ -162,14 +152,14 @@ class ApiReferenceTest {
     }
 
     /** All records within a type, with the names of their fields. */
-    private static void collect(Type type, Map<String, String> found) {
+    private static void collect(Type type, Map<String, List<String>> found) {
         if (type instanceof ParameterizedType generic) {
             Arrays.stream(generic.getActualTypeArguments()).forEach(each -> collect(each, found));
         } else if (type instanceof Class<?> known && known.isRecord()) {
-            String fields = Arrays.stream(known.getRecordComponents())
+            List<String> fields = Arrays.stream(known.getRecordComponents())
                     .map(RecordComponent::getName)
-                    .collect(Collectors.joining(", "));
-            String before = found.put(name(known), fields);
+                    .toList();
+            List<String> before = found.put(name(known), fields);
             assertThat(before).as("two objects are called %s", name(known)).isIn(null, fields);
             if (before == null) {
                 Arrays.stream(known.getRecordComponents()).forEach(part -> collect(part.getGenericType(), found));

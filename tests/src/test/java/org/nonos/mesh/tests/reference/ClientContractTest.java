@@ -1,4 +1,4 @@
-package org.nonos.mesh.gateway.service.web;
+package org.nonos.mesh.tests.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -70,9 +70,9 @@ class ClientContractTest {
         }
 
         assertThat(constants)
-                .containsExactlyInAnyOrderElementsOf(ApiReferenceTest.rows("code").stream()
-                        .flatMap(row -> Arrays.stream(
-                                row.split("\\|")[1].replaceAll("[` ]", "").split(",")))
+                .containsExactlyInAnyOrderElementsOf(ReferencePage.named("rest.md").rows("code").keySet().stream()
+                        .flatMap(codes ->
+                                Arrays.stream(codes.replaceAll("[` ]", "").split(",")))
                         .toList());
     }
 
