@@ -23,7 +23,7 @@ function uploadChanged(chosen, now) {
 test('an upload that broke off names a changed file, and no other', async () => {
   whenSent(request => request.onerror());
   await assert.rejects(uploadChanged('a', 'ab'), /log has changed/);
-  await assert.rejects(uploadChanged('a', 'a'), /broke off/);
+  await assert.rejects(uploadChanged('a', 'a'), /was interrupted/);
 });
 
 test('a stalled upload ends if a file has changed', async context => {

@@ -2,7 +2,7 @@
 
 const ROOT = 'api/v1/';
 const PAGE_HEADER = 'X-Mesh-Page';
-const NO_ANSWER = 'The node does not answer. Check that it runs, and try again.';
+const NO_ANSWER = 'The node does not answer. Check that it is running, and try again.';
 export const PAGE_ITEMS = 200;
 let admin = false;
 
@@ -82,7 +82,7 @@ export function upload(path, body, { signal, onProgress, title, endMarker } = {}
     request.responseType = 'json';
     request.upload.onprogress = event => onProgress?.(event.loaded);
     request.onload = () => request.status < 300 ? resolve(request.response) : reject(new ApiError(request.status, request.response));
-    request.onerror = () => reject(new Error('The upload broke off. Check that the node runs and has room, and that no file has changed; for very many files, use the mesh command.'));
+    request.onerror = () => reject(new Error('The upload was interrupted. Check that the node is running and has free disk space, and that no file has changed. For very many files, use the mesh command.'));
     request.onabort = () => reject(signal?.reason);
     signal?.addEventListener('abort', () => request.abort());
     request.send(body);

@@ -17,7 +17,7 @@ export const Login = () => html`
     <h1><img src="icon.svg" alt="" width="28" height="28" />Sovereign Mesh</h1>
     <section>
       <h2>This page needs the node’s token</h2>
-      <p>On the machine that runs the node, <code>mesh page</code> prints an address that signs in by itself.
+      <p>On the machine that runs the node, <code>mesh page</code> prints an address that signs you in automatically.
         Or paste the token from <code>gateway/admin-token</code> in the node’s data folder.</p>
       <${Form} readOnly label="Sign in" work=${signIn}><${Field} label="Token" name="token" type="password" required /><//>
     </section>

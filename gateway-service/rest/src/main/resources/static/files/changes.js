@@ -31,7 +31,7 @@ async function refuseChanged(files, signal) {
   for (const file of files) {
     signal?.throwIfAborted();
     if (!await hasItsLength(file).catch(() => false)) {
-      throw new Error(`${file.name} has changed or gone since it was chosen, so the upload was discarded. Choose it again.`);
+      throw new Error(`${file.name} has changed or been removed since it was chosen, so the upload was discarded. Choose it again.`);
     }
   }
 }

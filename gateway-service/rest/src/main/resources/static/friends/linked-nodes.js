@@ -19,8 +19,8 @@ export function LinkedNodes({ self }) {
   const others = peers?.filter(peer => !peer.linked).length;
   return html`
     <${Panel} id="linked" title="Connected nodes"
-      hint="Yours is node ${brief(self)}.${others ? ` It knows of ${plural(others, 'other')} besides these.` : ''}">
+      hint="Your own node is ${brief(self)}.${others ? ` It knows of ${plural(others, 'other')} besides these.` : ''}">
       <${List} items=${peers?.filter(peer => peer.linked)} row=${row}
-        empty="None yet. Nodes in one local network find each other; all others need an invitation." />
+        empty="No node is connected yet. Nodes on the same local network find each other automatically, and all others need an invitation." />
     <//>`;
 }

@@ -14,7 +14,7 @@ async function explain({ onionAddress: address, shortName, channel, bytesIn, byt
     <${Facts} of=${{
       address,
       link: `${link.sentence} ${link.remedy}`,
-      'heard of by': channel,
+      'discovered through': channel,
       traffic: `${size(bytesIn ?? 0)} in, ${size(bytesOut ?? 0)} out`,
       trust: `${trust.verdict}, ${trust.score.toFixed(2)}`,
     }} />

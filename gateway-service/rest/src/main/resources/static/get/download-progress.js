@@ -23,7 +23,7 @@ export function DownloadProgress({ read }) {
   switch (state) {
     case 'done': return html`<p role="status" class="state good">Done. It is in your browser’s downloads.</p>`;
     case 'cancelled': return html`<p role="status" class="state">Cancelled.</p>`;
-    case 'failed': return html`<p role="alert" class="note bad"><strong>The download broke off</strong>${failure}</p>`;
+    case 'failed': return html`<p role="alert" class="note bad"><strong>The download was interrupted</strong>${failure}</p>`;
     default: return html`
       <${Progress} label="Downloading" doneBytes=${sentBytes} totalBytes=${read.bytes} onCancel=${() => send('DELETE', `${path}/download`)} />`;
   }

@@ -47,8 +47,8 @@ export async function lookUp(target, signal) {
     case 'folder':
       return { ...found, detail: contentSize(read), url: apiUrl(`reads/${read.readId}/download?name=${encodeURIComponent(title)}`) };
     case 'labels':
-      return { ...found, detail: `No files. Its labels: ${Object.keys(read.labels).join(', ') || 'none'}` };
+      return { ...found, detail: `This link has no files. Its labels: ${Object.keys(read.labels).join(', ') || 'none'}` };
     default:
-      return { ...found, detail: `A ${read.kind}, not files: ${read.target}` };
+      return { ...found, detail: `This is a ${read.kind}, so it has no files to download: ${read.target}` };
   }
 }

@@ -25,7 +25,7 @@ async function makeTicket({ note, gigabytes, address, traffic }) {
     ${made.warning && html`<p class="state warn">${made.warning}</p>`}
     <p>It is shown only once. Whoever has it can store ${size(quotaBytes)} here, by pasting it under Mirrors on their own page.</p>
     <${SecretText} text=${made.ticket} noun="ticket" />
-    ${made.address && html`<p class="quiet">It leads to ${made.address}, as do the links made with it. A firewall must admit that TCP port.</p>`}`);
+    ${made.address && html`<p class="quiet">The ticket and the links made with it point to ${made.address}. Your firewall must allow that TCP port.</p>`}`);
 }
 
 /** @param {Api.Grant} grant */
@@ -33,13 +33,13 @@ function row(grant) {
   const { grantId, quotaBytes, usedBytes, zones, webBytes, webSentBytes } = grant;
   const title = grantTitle(grant);
   const revoked = quotaBytes === 0;
-  const traffic = webBytes ? `; to browsers ${size(webSentBytes)} of ${size(webBytes)} this month` : '';
+  const traffic = webBytes ? `; browsers have downloaded ${size(webSentBytes)} of ${size(webBytes)} this month` : '';
   return html`
     <${Item} key=${grantId} icon="mirror" title=${title} aside=${plural(zones, 'share')}
       detail=${revoked ? `Revoked; ${size(usedBytes)} still stored` : `${size(usedBytes)} of ${size(quotaBytes)}${traffic}`}>
       <${ConfirmedAction} label=${revoked ? 'Delete' : 'Revoke'} about="the ${revoked ? 'copies' : 'space'} for ${title}"
         work=${() => send('DELETE', `mirror/grants/${grantId}?purge=${revoked}`)}
-        consequence=${revoked ? 'Links without another copy may stop working.' : 'Nothing new is stored. What is here stays until it expires.'} />
+        consequence=${revoked ? 'Links without another copy may stop working.' : 'No new shares will be accepted. Shares that are already stored stay until they expire.'} />
     <//>`;
 }
 
@@ -50,7 +50,7 @@ export const Grants = ({ grants }) => html`
       <${Field} label="For whom (optional)" name="note" maxlength="200" />
       <${Field} label="Public address (optional)" name="address" maxlength="200" />
       <${Field} label="Space in GB" name="gigabytes" type="number" min="0.001" max="1000000" step="any" defaultValue="5" short required />
-      <${Field} label="GB a month to browsers (optional)" name="traffic" type="number" min="0" max="1000000" step="any" />
+      <${Field} label="Monthly GB for browsers (optional)" name="traffic" type="number" min="0" max="1000000" step="any" />
     <//>
     <${List} items=${grants} row=${row} empty="You offer no space. A ticket gives a friend some of your disk." />
   <//>`;

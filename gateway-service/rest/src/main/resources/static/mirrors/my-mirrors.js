@@ -13,7 +13,7 @@ import { PasteField } from '../ui/paste-field.js';
 async function addTicket({ ticket }) {
   /** @type {Api.Mirror} */
   const { reached } = await send('POST', 'mirrors', { ticket });
-  return reached ? 'Added. Your shares are copied to it.' : 'Added. It does not answer now, so your node tries again later.';
+  return reached ? 'Added. Your shares will be copied to this mirror.' : 'Added. The mirror does not answer now, so your node will try again later.';
 }
 
 /** @param {Api.Mirror} mirror */
@@ -30,7 +30,7 @@ const row = mirror => html`
   <//>`;
 
 export const MyMirrors = () => html`
-  <${Panel} id="my-mirrors" title="My mirrors" hint="They keep encrypted copies online while this machine is off. Your node may dial them, which shows them your IP address.">
+  <${Panel} id="my-mirrors" title="My mirrors" hint="Mirrors keep encrypted copies of your shares online while this machine is off. Your node may connect to them, which shows them your IP address.">
     <${Form} label="Use ticket" work=${addTicket}><${PasteField} label="A friend’s ticket" name="ticket" placeholder="mesh-ticket:…" /><//>
-    <${List} ...${useList('mirrors')} row=${row} empty="No tickets yet. Ask a friend whose node is always on for one." />
+    <${List} ...${useList('mirrors')} row=${row} empty="You have no mirrors yet. Ask for a ticket from a friend whose node is always online." />
   <//>`;

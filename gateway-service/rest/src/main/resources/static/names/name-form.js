@@ -13,7 +13,7 @@ export function NameForm({ link }) {
     const put = replace => send('PUT', `names/${encodeURIComponent(name)}?replace=${replace}`, { target: link ?? target });
     await put(false).catch(async error => {
       if (!(error instanceof ApiError && error.code === 'conflict')) throw error;
-      const consequence = html`<p>This name is in use. Your node would forget the link that it stands for.</p>`;
+      const consequence = html`<p>This name is in use. If you replace it, your node forgets the link that it refers to now.</p>`;
       if (!await showDialog(`Replace ${name}?`, consequence, { id: 'question', confirm: 'Replace' })) throw new Error('Choose another name.');
       await put(true);
     });

@@ -10,7 +10,7 @@ function describe({ state, name, mirrors, expiresAtMillis, sentBytes, totalBytes
   switch (state) {
     case 'mirrored': return ['good', `${plural(mirrors.length, 'copy', 'copies')} ${until}${name ? ', renewed while this node runs' : ''}`];
     case 'local': return ['warn', `Online while this node runs${name ? '' : `, ${until}`}`];
-    case 'waiting': return ['warn', 'This update waits for a mirror'];
+    case 'waiting': return ['warn', 'This update is waiting for a mirror'];
     case 'placing': return ['', totalBytes ? `Copying to a mirror: ${size(sentBytes)} of ${size(totalBytes)}` : 'Going online…'];
     case 'unavailable': return ['bad', 'Not online yet: neither this node nor a mirror serves it'];
     case 'labels': return ['', `No files; its labels last ${until}`];

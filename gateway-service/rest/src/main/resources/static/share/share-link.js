@@ -10,7 +10,7 @@ import { Availability } from './availability.js';
 const READERS = {
   internet: 'Anybody who has the link can get it.',
   ipv6: 'Only people with IPv6 can get it, and only if no firewall is in the way.',
-  overlay: 'Only people who run the same overlay, such as Tor, can get it.',
+  overlay: 'Only people who use the same overlay network, such as Tor, can get it.',
   local: 'Nobody outside this network can reach this link.',
   mesh: 'Only people whose node is in your mesh can get it.',
 };
@@ -21,7 +21,7 @@ async function invite({ zoneId }) {
   const zone = await send('POST', `zones/${zoneId}/invite`);
   showDialog('A link for people outside your mesh', html`
     <${ShareLink} zone=${zone} inviting />
-    ${zone.link.includes('invite=') && html`<p class="quiet">It reveals this node’s id and addresses, and admits newcomers for seven days.</p>`}`);
+    ${zone.link.includes('invite=') && html`<p class="quiet">It reveals this node’s id and addresses, and new readers can connect with it for seven days.</p>`}`);
 }
 
 /** @param {Api.Zone} zone */

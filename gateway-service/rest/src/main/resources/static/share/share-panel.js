@@ -42,7 +42,7 @@ export function SharePanel({ zones = [] }) {
   const choose = (chosen, includeSecrets = false) => run(async signal => {
     setStep({});
     setChecked(0);
-    if (chosen.length === 0) throw new Error('There are no files in that; choose another folder.');
+    if (chosen.length === 0) throw new Error('There are no files in that folder. Choose another folder.');
     setStep({ roots: chosen, selection: await select(chosen, { includeSecrets, signal, onProgress: setChecked }) });
   });
   const dragging = useDrop(busy ? undefined : choose);

@@ -4,6 +4,6 @@ import { Panel } from './panel.js';
 /** Stands in for a view that holds links. */
 export const AdminOnly = () => html`
   <${Panel} title="You are signed in with the read-only token">
-    <p>It sees no links, names or files, and changes nothing. <a href="#operator">See how the node is doing</a>, or
+    <p>With this token, you cannot see links, names or files, or change anything. <a href="#operator">See how the node is doing</a>, or
       run <code>mesh page</code> on the node’s machine to sign in with the admin token.</p>
   <//>`;

@@ -4,7 +4,7 @@ import { Facts } from './facts.js';
 /** @param {Api.AttachedProof} proof */
 function verdict({ state, problem, trusted }) {
   if (state === 'missing') return 'The publisher attached a proof. This node will get and check it when it fetches the capsule.';
-  if (state === 'refused') return `The attached proof shows nothing: ${problem}.`;
+  if (state === 'refused') return `The attached proof cannot be relied on: ${problem}.`;
   const holds = state === 'bound' ? 'The proof holds for these bytes.' : 'The proof holds. This node will compare it with the bytes when it fetches them.';
   return trusted
     ? `${holds} This node’s settings trust its key or program.`

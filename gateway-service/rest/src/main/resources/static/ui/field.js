@@ -4,7 +4,7 @@ import { html } from '../libraries.js';
 export const NAME_INPUT = {
   pattern: '[a-zA-Z0-9]([a-zA-Z0-9\\-]*[a-zA-Z0-9])?',
   maxlength: 32,
-  title: 'Letters a to z, digits and inner hyphens',
+  title: 'Use the letters a to z, digits and hyphens, with no hyphen at the start or end',
 };
 
 /**
