@@ -196,7 +196,7 @@ class PageSharingIT {
         visit(friend);
         user.press("nav", "Mirrors");
         user.submit("[name=note]", "<em>Alice");
-        user.sees("dialog", "A ticket for <em>Alice", "its address is private", "It leads to 127.0.0.1");
+        user.sees("dialog", "A ticket for <em>Alice", "its address is private", "point to 127.0.0.1");
         user.review("ticket");
         String ticket = user.text("dialog code");
         visit(owner);

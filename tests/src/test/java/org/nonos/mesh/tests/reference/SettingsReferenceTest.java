@@ -82,6 +82,10 @@ class SettingsReferenceTest {
         if (!value.equals("0") || !owner.endsWith("Limits")) {
             return value;
         }
+        if (key.endsWith("memory-bytes")) {
+            // These defaults depend on the size of the heap.
+            return "";
+        }
         // The gateway's limits declare no default, because their constructors replace a zero with it.
         Class<?> type = Class.forName(owner);
         String accessor = Conventions.attributeNameToPropertyName(key.substring(key.lastIndexOf('.') + 1));

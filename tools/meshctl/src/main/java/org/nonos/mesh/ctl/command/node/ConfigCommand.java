@@ -55,7 +55,12 @@ public final class ConfigCommand {
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "LEVEL", description = "The new log level: error, warn, info, debug or trace.")
                     String level,
-            @Option(names = "--layer", paramLabel = "LAYER", defaultValue = "all") String layer) {
+            @Option(
+                            names = "--layer",
+                            paramLabel = "LAYER",
+                            defaultValue = "all",
+                            description = "The layer whose log level is changed (default: all).")
+                    String layer) {
         return node.change("set until the next start", NodeApi.setLogLevel(layer, level));
     }
 }
