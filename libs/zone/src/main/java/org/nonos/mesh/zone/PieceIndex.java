@@ -15,9 +15,14 @@ final class PieceIndex {
     private final FileIndex index;
     private final Chunker chunker;
     private final PieceTable pieces;
+
+    /** Finds the content tag of a previous file by the hash of its pieces. */
+    private final PieceTable tags;
+
     private final long indexedBytes;
     private long expectedPosition;
     private boolean inPlace;
+    private long matchingTag;
 
     /** @param kept the numbers of the entries that are not read */
     PieceIndex(FileIndex index, BitSet kept, long keptBytes, RandomGenerator random) throws IOException {
@@ -27,6 +32,7 @@ final class PieceIndex {
         this.chunker = new Chunker((int) Math.max(MIN_AVERAGE_PIECE_BYTES, indexedBytes / (PieceTable.MAX_PIECES / 2)));
         this.pieces = new PieceTable(
                 indexedBytes / chunker.minBytes() + index.root.entryCount() - kept.cardinality(), random);
+        this.tags = new PieceTable(index.root.entryCount() - kept.cardinality(), random);
         for (EntryCursor each = new EntryCursor(index); indexedBytes > 0 && each.hasEntry(); ) {
             boolean skipped = kept.get(each.number());
             EntryCursor.Stored file = each.take();
@@ -36,6 +42,10 @@ final class PieceIndex {
                         new ContentStream(index, file.start(), file.entry().bytes()),
                         file.entry().bytes(),
                         pieces::add);
+                byte[] hash = pieces.endFile();
+                if (file.entry().bytes() > 0) {
+                    tags.put(hash, 0, hash.length, file.attributes().contentTag());
+                }
             }
         }
     }
@@ -52,7 +62,7 @@ final class PieceIndex {
         }
         expectedPosition = earlierStart;
         pieces.expect(earlierStart);
-        return chunker.split(in, length, (buffer, offset, count) -> {
+        long read = chunker.split(in, length, (buffer, offset, count) -> {
             OptionalLong found = pieces.find(buffer, offset, count);
             inPlace &= found.isPresent() && found.getAsLong() == expectedPosition;
             expectedPosition += count;
@@ -62,10 +72,18 @@ final class PieceIndex {
                 content.reuse(index, found.getAsLong(), count);
             }
         });
+        byte[] hash = pieces.endFile();
+        matchingTag = tags.find(hash, 0, hash.length).orElse(0);
+        return read;
     }
 
     /** Whether the last {@link #write} found all of its bytes in a row from its {@code earlierStart}. */
     boolean wasInPlace() {
         return inPlace;
+    }
+
+    /** Returns the tag of a previous file, under any path, that has the content of the last {@link #write}, or 0 if there is none. */
+    long matchingTag() {
+        return matchingTag;
     }
 }

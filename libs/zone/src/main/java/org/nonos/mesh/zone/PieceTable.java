@@ -16,6 +16,7 @@ final class PieceTable {
     private final byte[] salt;
 
     private final MessageDigest digest = Hashes.newSha256();
+    private final MessageDigest sequence = Hashes.newSha256();
     private final long[] highHashes;
     private final long[] lowHashes;
     private final long[] positions;
@@ -50,14 +51,19 @@ final class PieceTable {
 
     /** Adds the next piece of the previous version's content. */
     void add(byte[] buffer, int offset, int length) {
+        put(buffer, offset, length, nextPosition);
+        nextPosition += length;
+    }
+
+    /** Adds bytes for which {@link #find} is to return the given value. */
+    void put(byte[] buffer, int offset, int length, long value) {
+        ByteBuffer hash = hash(buffer, offset, length);
         if (size == positions.length) {
             return;
         }
-        ByteBuffer hash = hash(buffer, offset, length);
         highHashes[size] = hash.getLong(0);
         lowHashes[size] = hash.getLong(Long.BYTES);
-        positions[size++] = nextPosition;
-        nextPosition += length;
+        positions[size++] = value;
         int slot = slotOf(hash);
         if (slots[slot] == 0) {
             slots[slot] = size;
@@ -75,6 +81,11 @@ final class PieceTable {
         return OptionalLong.of(positions[piece]);
     }
 
+    /** Returns a hash of all pieces that were added or searched since the last call, which identifies a whole file. */
+    byte[] endFile() {
+        return sequence.digest();
+    }
+
     private int slotOf(ByteBuffer hash) {
         int slot = Math.floorMod(hash.getLong(0), slots.length);
         while (slots[slot] != 0 && !matches(slots[slot] - 1, hash)) {
@@ -90,6 +101,8 @@ final class PieceTable {
     private ByteBuffer hash(byte[] buffer, int offset, int length) {
         digest.update(salt);
         digest.update(buffer, offset, length);
-        return ByteBuffer.wrap(digest.digest());
+        byte[] hash = digest.digest();
+        sequence.update(hash);
+        return ByteBuffer.wrap(hash);
     }
 }

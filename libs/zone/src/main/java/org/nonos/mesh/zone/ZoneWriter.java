@@ -112,10 +112,12 @@ public final class ZoneWriter {
         beginStep();
         requireRoom(entry);
         Optional<EntryCursor.Stored> same = writeContent(entry, in);
-        AttributeRow row = same.map(it -> it.attributes().contentTag())
-                .filter(tag -> tag != 0 && drawn.contentTag() != 0)
-                .map(tag -> new AttributeRow(drawn.attributes(), tag))
-                .orElse(drawn);
+        // A renamed file keeps its tag, so that a follower can move its copy instead of downloading it.
+        long movedTag = previous.isPresent() && entry.bytes() > 0
+                ? previous.get().pieces().matchingTag()
+                : 0;
+        long tag = same.map(it -> it.attributes().contentTag()).orElse(movedTag);
+        AttributeRow row = tag != 0 && drawn.contentTag() != 0 ? new AttributeRow(drawn.attributes(), tag) : drawn;
         if (same.filter(it -> it.entry().equals(entry) && it.attributes().equals(row))
                 .isPresent()) {
             unchangedCount++;

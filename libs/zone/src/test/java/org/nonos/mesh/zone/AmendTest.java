@@ -88,6 +88,7 @@ class AmendTest {
         ZoneWriter.Result second = writer.finish();
 
         assertThat(second.addedBytes()).isEqualTo(65_536);
+        assertThat(tag(second, "b")).isEqualTo(tag(first, "z"));
         assertHas(packs.open(second), "b", 300_000, 3);
         assertThat(ZoneChanges.between(packs.open(first), packs.open(second))).isEqualTo(new ZoneChanges(1, 0, 1));
     }
@@ -171,5 +172,19 @@ class AmendTest {
                 AttributeRow.decodePage(
                         new ByteWriter().u8(0).u63(1L << 40).i64(0).toArray(), 1),
                 "bad-attributes");
+    }
+
+    @Test
+    void swappedFilesTakeTheirTagsAlongButAPrefixGetsANewOne() throws IOException {
+        ZoneWriter.Result first = threeFiles(50_000);
+        ZoneWriter writer = keeping(first);
+        add(writer, "a", 50_000, 3);
+        add(writer, "n", 90_000, 2);
+        add(writer, "z", 50_000, 1);
+        ZoneWriter.Result second = writer.finish();
+
+        assertThat(tag(second, "a")).isEqualTo(tag(first, "z"));
+        assertThat(tag(second, "z")).isEqualTo(tag(first, "a"));
+        assertThat(tag(second, "n")).isNotIn(0L, tag(first, "a"), tag(first, "m"));
     }
 }
