@@ -8,6 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -168,6 +171,28 @@ class UpdateIT {
         assertThat(copy.resolve("quiet")).hasContent("2");
         assertThat(copy.resolve("new")).doesNotExist();
         assertThat(upload(false)).isEqualTo(2);
+    }
+
+    @Test
+    void aDatabaseArrivesIntactWhileOnlyItsLogIsBusy() throws Exception {
+        try (Connection writer = DriverManager.getConnection("jdbc:sqlite:" + source.resolve("app.db"));
+                Statement sql = writer.createStatement()) {
+            sql.executeUpdate(
+                    "pragma journal_mode=wal; create table t(v); create index i on t(v); pragma wal_checkpoint(truncate); insert into t values (1)");
+            upload(false);
+            sql.executeUpdate(
+                    "create table u(v); insert into t values (randomblob(90000)); pragma wal_checkpoint(truncate); insert into t values (3)");
+            upload(false, source.resolve("app.db-wal"));
+        }
+        follow();
+
+        assertThat(Files.size(copy.resolve("app.db"))).isLessThan(90_000);
+        try (Connection reader = DriverManager.getConnection("jdbc:sqlite:" + copy.resolve("app.db"));
+                Statement sql = reader.createStatement();
+                var row = sql.executeQuery(
+                        "select integrity_check || (select count(*) from t) from pragma_integrity_check")) {
+            assertThat(row.getString(1)).isEqualTo("ok1");
+        }
     }
 
     @Test

@@ -37,20 +37,22 @@ public final class JobReport implements AutoCloseable {
         return report;
     }
 
-    public synchronized void succeeded(String version) {
+    public void succeeded(String version) {
+        succeeded(version, "");
+    }
+
+    /** @param remaining says what the version lacks; it is shown as the job's problem */
+    public synchronized void succeeded(String version, String remaining) {
         if (status.kept()) {
             new JobFolder(node.data()).succeeded(job, version);
         }
-        set(version, System.currentTimeMillis(), "");
+        set(version, System.currentTimeMillis(), remaining);
     }
 
     /** Returns whether the problem is new. */
     public synchronized boolean failed(String problem) {
         String before = status.problem();
-        set(
-                status.version(),
-                status.succeededAtMillis(),
-                problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_CHARS)));
+        set(status.version(), status.succeededAtMillis(), problem);
         return !before.equals(status.problem());
     }
 
@@ -62,7 +64,14 @@ public final class JobReport implements AutoCloseable {
     }
 
     private void set(String version, long succeededAtMillis, String problem) {
-        status = new JobJson(job.id(), job.kind(), job.subject(), status.kept(), version, succeededAtMillis, problem);
+        status = new JobJson(
+                job.id(),
+                job.kind(),
+                job.subject(),
+                status.kept(),
+                version,
+                succeededAtMillis,
+                problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_CHARS)));
         report();
     }
 

@@ -4,6 +4,8 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,7 @@ import org.apache.commons.io.FilenameUtils;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.file.LockFiles;
 import org.nonos.mesh.ctl.view.NameNotes;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
@@ -53,6 +57,7 @@ public final class FolderSelection {
     final SortedSet<String> dataFolders = new TreeSet<>();
     final Map<String, Integer> folderModes = new HashMap<>();
     final boolean includeSecrets;
+    final SkippedEntries skipped;
 
     private final SelectionRules options;
     private final Deque<FolderLink> links = new ArrayDeque<>();
@@ -60,9 +65,13 @@ public final class FolderSelection {
     /** What is left out where it lies is left out behind a link too. */
     private final Map<Path, Omission> omittedPaths = new HashMap<>();
 
+    /** No link is followed into these, because their exclusions may be unknown. */
+    private final Set<Path> skippedPaths = new HashSet<>();
+
     private final Set<String> unmatchedExcludes;
 
-    private FolderSelection(List<String> excludes, boolean includeSecrets) {
+    private FolderSelection(List<String> excludes, boolean includeSecrets, boolean watching) {
+        this.skipped = new SkippedEntries(watching);
         this.options = checked(() -> SelectionRules.of(excludes, includeSecrets));
         this.unmatchedExcludes = new LinkedHashSet<>(excludes);
         this.includeSecrets = includeSecrets;
@@ -75,13 +84,19 @@ public final class FolderSelection {
      *     and for a bad pattern
      */
     public static FolderSelection of(Path folder, List<String> excludes, boolean includeSecrets) throws IOException {
+        return of(folder, excludes, includeSecrets, false);
+    }
+
+    /** @param watching see {@link ReadPolicy#watching} */
+    static FolderSelection of(Path folder, List<String> excludes, boolean includeSecrets, boolean watching)
+            throws IOException {
         if (NodeSecrets.isDataFolder(folder)) {
             throw new CheckFailure(
                     ExitCode.FAILED,
                     done -> folder + " is a node's data folder, which is never " + done
                             + "; mesh backup makes a private copy of it");
         }
-        FolderSelection selection = new FolderSelection(excludes, includeSecrets);
+        FolderSelection selection = new FolderSelection(excludes, includeSecrets, watching);
         selection.walk(folder.toRealPath(), "", selection.options, List.of());
         selection.followLinks(folder.toRealPath());
         excludes.forEach(pattern -> selection.refuseShellPath(folder, pattern));
@@ -94,9 +109,9 @@ public final class FolderSelection {
     }
 
     /** Files and folders under their own names, as if they lay in one folder. */
-    public static FolderSelection ofSeveral(List<Path> paths, List<String> excludes, boolean includeSecrets)
+    static FolderSelection ofSeveral(List<Path> paths, List<String> excludes, boolean includeSecrets, boolean watching)
             throws IOException {
-        FolderSelection selection = new FolderSelection(excludes, includeSecrets);
+        FolderSelection selection = new FolderSelection(excludes, includeSecrets, watching);
         Map<String, Path> byName = new HashMap<>();
         for (Path path : paths) {
             Path absolute = path.toAbsolutePath().normalize();
@@ -112,14 +127,57 @@ public final class FolderSelection {
                         other + " and " + path
                                 + " have the same name; rename one, or share the folders that hold them");
             }
-            selection.visit(name, path.toRealPath(), enter(selection.options, parent, ""), List.of());
-            selection.followLinks(path.toRealPath());
+            selection.attempt(
+                    name,
+                    absolute,
+                    () -> selection.visit(name, path.toRealPath(), enter(selection.options, parent, ""), List.of()));
+            if (!selection.links.isEmpty()) {
+                selection.followLinks(path.toRealPath());
+            }
         }
         paths.stream()
                 .map(path -> path.toAbsolutePath().resolve("..").normalize())
                 .distinct()
                 .forEach(parent -> excludes.forEach(pattern -> selection.refuseShellPath(parent, pattern)));
         return selection;
+    }
+
+    /** Returns a test for whether a share of these paths leaves out a folder, given by its real path. The folder need not exist yet. */
+    public static Predicate<Path> excludedFolders(List<Path> paths, List<String> excludes, boolean includeSecrets) {
+        SelectionRules options = checked(() -> SelectionRules.of(excludes, includeSecrets));
+        return folder -> paths.stream().noneMatch(path -> reaches(path, paths.size() > 1, options, folder));
+    }
+
+    private static boolean reaches(Path shared, boolean oneOfSeveral, SelectionRules options, Path folder) {
+        try {
+            Path at = shared.toRealPath();
+            if (!folder.startsWith(at) || folder.equals(at)) {
+                return folder.equals(at);
+            }
+            SelectionRules rules = oneOfSeveral
+                    ? enter(options, shared.toAbsolutePath().resolve("..").normalize(), "")
+                    : options;
+            String prefix = oneOfSeveral ? nameOf(shared) + "/" : "";
+            for (Path part : at.relativize(folder)) {
+                rules = enter(rules, at, prefix);
+                at = at.resolve(part);
+                if (rules.exclusion(prefix + part, SystemPaths.text(at), true).isPresent()) {
+                    return false;
+                }
+                prefix += part + "/";
+            }
+            return true;
+        } catch (IOException | CtlFailure | PatternException e) {
+            // The share does not get there either, and reports why.
+            return false;
+        }
+    }
+
+    boolean isFolderOrOmitted(String name) {
+        return folders.contains(name)
+                || omitted.containsKey(name)
+                || omitted.containsKey(name + "/")
+                || skipped.contains(name);
     }
 
     static String nameOf(Path path) {
@@ -129,8 +187,34 @@ public final class FolderSelection {
     private void walk(Path folder, String prefix, SelectionRules inherited, List<Path> followed) throws IOException {
         SelectionRules rules = enter(inherited, folder, prefix);
         for (Path path : children(folder)) {
-            visit(prefix + path.getFileName(), path, rules, followed);
+            String name = prefix + path.getFileName();
+            attempt(name, path, () -> visit(name, path, rules, followed));
         }
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /** In a watch, a failure holds back only this entry. A folder fails before any of its entries is selected. */
+    private void attempt(String name, Path path, Step step) throws IOException {
+        try {
+            step.run();
+            return;
+        } catch (IOException e) {
+            if (!skipped.areTolerated()) {
+                throw e;
+            }
+            skipped.hold(
+                    name,
+                    e instanceof AccessDeniedException
+                            ? "this user may not read it; change its permissions, or exclude it"
+                            : FileTrouble.sentence(e));
+        } catch (CtlFailure e) {
+            skipped.holdOrThrow(name, e);
+        }
+        skippedPaths.add(path);
     }
 
     private void visit(String name, Path path, SelectionRules rules, List<Path> followed) throws IOException {
@@ -150,6 +234,12 @@ public final class FolderSelection {
     private void add(String name, Path path, SelectionRules rules, List<Path> followed) throws IOException {
         BasicFileAttributes attributes =
                 Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        Optional<String> oddity = oddity(name, attributes);
+        if (oddity.isPresent() && skipped.areTolerated()) {
+            skipped.leaveOut(name, "it" + oddity.get());
+            skippedPaths.add(path);
+            return;
+        }
         refuseOdd(name, path, attributes);
         if (attributes.isSymbolicLink()) {
             links.add(new FolderLink(name, path, rules, followed));
@@ -157,6 +247,8 @@ public final class FolderSelection {
             files.put(name, FileVersion.of(path));
         } else if (NodeSecrets.isDataFolder(path)) {
             dataFolders.add(name);
+            skipped.leaveOut(name, "it is a node's data folder; move it away, or exclude it");
+            skippedPaths.add(path);
         } else {
             folders.add(name);
             folderModes.put(name, FileVersion.of(path).mode());
@@ -169,14 +261,15 @@ public final class FolderSelection {
         Set<String> problems = new LinkedHashSet<>();
         int maxEntries = files.size() + folders.size() + MAX_LINKED_ENTRIES;
         for (FolderLink link = links.poll(); link != null && problems.size() < MAX_LISTED_LINKS; link = links.poll()) {
-            link.problem(root).ifPresent(problems::add);
+
             if (files.size() + folders.size() + links.size() > maxEntries) {
-                problems.add("its links repeat more than " + Sizes.count(MAX_LINKED_ENTRIES) + " files and folders");
-                break;
+                throw new CtlFailure(
+                        ExitCode.FAILED,
+                        "the folder cannot be read, because its links repeat more than "
+                                + Sizes.count(MAX_LINKED_ENTRIES)
+                                + " files and folders; leave them out with --exclude");
             }
-            if (problems.isEmpty()) {
-                follow(link);
-            }
+            followOrReport(link, root, problems);
         }
         if (!problems.isEmpty()) {
             throw new CheckFailure(
@@ -187,9 +280,26 @@ public final class FolderSelection {
         }
     }
 
+    private void followOrReport(FolderLink link, Path root, Set<String> problems) throws IOException {
+        attempt(link.name(), link.path(), () -> {
+            Optional<String> problem = link.problem(root);
+            if (problem.isPresent() && skipped.areTolerated()) {
+                skipped.leaveOut(link.name(), problem.get() + "; replace it with a copy, or exclude it");
+            } else if (problem.isPresent()) {
+                problems.add(problem.get());
+            } else if (problems.isEmpty()) {
+                follow(link);
+            }
+        });
+    }
+
     private void follow(FolderLink link) throws IOException {
         Path target = link.path().toRealPath();
         for (Path path = target; path != null; path = path.getParent()) {
+            if (skippedPaths.contains(path)) {
+                skipped.hold(link.name(), "it is a link into " + path + ", which cannot be shared");
+                return;
+            }
             Omission omission = omittedPaths.get(path);
             if (omission != null) {
                 omitted.put(link.name() + (Files.isDirectory(target) ? "/" : ""), omission);
@@ -202,13 +312,18 @@ public final class FolderSelection {
     private static List<Path> children(Path folder) throws IOException {
         try (Stream<Path> paths = Files.list(folder)) {
             return paths.sorted().toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 
     private Optional<Omission> omission(Path path, String name, boolean folder, SelectionRules rules) {
         options.matchingOptions(name, folder).forEach(unmatchedExcludes::remove);
         return checked(() -> rules.exclusion(name, SystemPaths.text(path), folder))
-                .map(Omission::of);
+                .map(Omission::of)
+                .or(() -> skipped.areTolerated() && LockFiles.matches(path)
+                        ? Optional.of(Omission.LOCK_FILE)
+                        : Optional.empty());
     }
 
     /** A file that cannot be read is an error, since it may protect something. */
@@ -268,13 +383,17 @@ public final class FolderSelection {
     }
 
     static void refuseOdd(String name, Path path, BasicFileAttributes attributes) {
+        oddity(name, attributes).ifPresent(it -> {
+            throw new CtlFailure(ExitCode.FAILED, path + it);
+        });
+    }
+
+    private static Optional<String> oddity(String name, BasicFileAttributes attributes) {
         if (attributes.isOther()) {
-            throw new CtlFailure(
-                    ExitCode.FAILED, path + " is a device, a pipe or a socket; leave it out with --exclude");
+            return Optional.of(" is a device, a pipe or a socket; leave it out with --exclude");
         }
-        if (name.contains("\\") || name.contains("\ufffd")) {
-            throw new CtlFailure(
-                    ExitCode.FAILED, path + " has a backslash in its name, or is not named in UTF-8; rename it");
-        }
+        return name.contains("\\") || name.contains("\ufffd")
+                ? Optional.of(" has a backslash in its name, or is not named in UTF-8; rename it")
+                : Optional.empty();
     }
 }

@@ -9,6 +9,7 @@ public enum Omission {
     WORKING_FOLDER(Exclusion.WORKING_FOLDER, "a working folder of mesh"),
     EXCLUDE_OPTION(Exclusion.EXCLUDE_OPTION, "--exclude"),
     IGNORE_FILE(Exclusion.IGNORE_FILE, SelectionRules.IGNORE_FILE),
+    LOCK_FILE("lock-file", "a lock or swap file"),
     SECRET(Exclusion.SECRET, "may be secret; --include-secrets includes it");
 
     /** For JSON. */
@@ -17,7 +18,11 @@ public enum Omission {
     final String reason;
 
     Omission(Exclusion exclusion, String reason) {
-        this.code = exclusion.code();
+        this(exclusion.code(), reason);
+    }
+
+    Omission(String code, String reason) {
+        this.code = code;
         this.reason = reason;
     }
 

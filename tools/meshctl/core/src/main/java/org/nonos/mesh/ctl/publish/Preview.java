@@ -36,7 +36,7 @@ public record Preview(String name, long length, SortedMap<String, Long> files, S
             out.println("leaving out .git");
         }
         omitted.forEach((file, why) -> {
-            if (why == Omission.SECRET) {
+            if (why == Omission.SECRET || why == Omission.LOCK_FILE) {
                 out.println("leaving out " + describe(file, why));
             }
         });

@@ -14,10 +14,15 @@ import org.nonos.mesh.protocol.wire.Hashes;
  * @param rescan also read the files that the cache knows
  * @param times whether modification times are shared
  * @param busy real paths of files that are not read: they keep what the zone has, and are left out if it has nothing
+ * @param watching whether lock files are left out, and an entry that cannot be shared is reported instead of failing the share
  */
-public record ReadPolicy(Optional<Path> cache, boolean rescan, boolean times, Set<Path> busy) {
+public record ReadPolicy(Optional<Path> cache, boolean rescan, boolean times, Set<Path> busy, boolean watching) {
 
     public static final ReadPolicy EVERYTHING = new ReadPolicy(Optional.empty(), true, true, Set.of());
+
+    public ReadPolicy(Optional<Path> cache, boolean rescan, boolean times, Set<Path> busy) {
+        this(cache, rescan, times, busy, false);
+    }
 
     /** Where a data folder has the cache of the zone of that name. */
     public static Path cacheOf(Path dataFolder, String name) {
@@ -26,7 +31,8 @@ public record ReadPolicy(Optional<Path> cache, boolean rescan, boolean times, Se
                 .resolve(Hashes.domain("share-cache", name.getBytes(UTF_8)).hex());
     }
 
-    public ReadPolicy withBusy(Set<Path> paths) {
-        return new ReadPolicy(cache, rescan, times, Set.copyOf(paths));
+    /** Returns this policy for one round of a watch. */
+    public ReadPolicy forWatch(Set<Path> busyPaths) {
+        return new ReadPolicy(cache, rescan, times, Set.copyOf(busyPaths), true);
     }
 }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -44,13 +46,17 @@ public record ScannedFolder(
         SortedMap<String, Omission> omitted = new TreeMap<>(selection.omitted);
         List<String> secrets = new ArrayList<>();
         selection.dataFolders.forEach(name -> secrets.add(name + "/ is a node's data folder"));
-        Iterator<ScannedFile> scanned =
-                scanAll(List.copyOf(some.values()), known, progress).iterator();
+        Iterator<Optional<ScannedFile>> scanned =
+                scanAll(some, selection.skipped, known, progress).iterator();
         for (Map.Entry<String, FileVersion> each : some.entrySet()) {
-            ScannedFile file = scanned.next();
+            ScannedFile file = scanned.next().orElse(null);
+            if (file == null) {
+                continue;
+            }
             if (file.nodeSecret().isPresent()) {
-                secrets.add(
-                        each.getKey() + " contains " + file.nodeSecret().get().describe());
+                String finding = " contains " + file.nodeSecret().get().describe();
+                secrets.add(each.getKey() + finding);
+                selection.skipped.hold(each.getKey(), "it" + finding + "; move it away, or exclude it");
             } else if (CredentialFiles.isSecret(
                             FolderSelection.nameOf(file.version().path()), file.privateKey())
                     && !selection.includeSecrets) {
@@ -59,22 +65,38 @@ public record ScannedFolder(
                 files.put(each.getKey(), file);
             }
         }
-        if (!secrets.isEmpty()) {
+        if (!secrets.isEmpty() && !selection.skipped.areTolerated()) {
             throw refusal(secrets);
         }
         return new ScannedFolder(files, selection.folders, omitted);
     }
 
-    private static List<ScannedFile> scanAll(List<FileVersion> files, KnownSecrets known, LongConsumer progress) {
+    /** Returns this content without the files that turned out to be held back after they were read. */
+    ScannedFolder without(Set<String> held) {
+        SortedMap<String, ScannedFile> rest = new TreeMap<>(files);
+        rest.keySet().removeAll(held);
+        return new ScannedFolder(rest, folders, omitted);
+    }
+
+    private static List<Optional<ScannedFile>> scanAll(
+            SortedMap<String, FileVersion> files, SkippedEntries skipped, KnownSecrets known, LongConsumer progress) {
         AtomicLong total = new AtomicLong();
-        return Parallel.map(files, Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()), file -> {
-            AtomicLong reported = new AtomicLong();
-            return ScannedFile.scan(file, known, read -> {
-                synchronized (total) {
-                    progress.accept(total.addAndGet(read - reported.getAndSet(read)));
-                }
-            });
-        });
+        return Parallel.map(
+                List.copyOf(files.entrySet()),
+                Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()),
+                file -> {
+                    AtomicLong reported = new AtomicLong();
+                    try {
+                        return Optional.of(ScannedFile.scan(file.getValue(), known, read -> {
+                            synchronized (total) {
+                                progress.accept(total.addAndGet(read - reported.getAndSet(read)));
+                            }
+                        }));
+                    } catch (CtlFailure e) {
+                        skipped.holdOrThrow(file.getKey(), e);
+                        return Optional.empty();
+                    }
+                });
     }
 
     private static CtlFailure refusal(List<String> secrets) {

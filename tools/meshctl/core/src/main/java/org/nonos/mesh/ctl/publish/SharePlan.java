@@ -31,6 +31,9 @@ final class SharePlan {
     /** Holds an entry's place in the cache, and matches nothing. */
     private static final Bytes32 UNKNOWN = Bytes32.ZERO;
 
+    /** With this suffix, a folder's name sorts after everything in that folder. */
+    private static final String END_OF_FOLDER = "/" + Character.toString(Character.MAX_CODE_POINT);
+
     final Optional<Bytes32> base;
     final List<KeptRange> kept = new ArrayList<>();
     final SortedMap<String, FileVersion> sentFiles = new TreeMap<>();
@@ -44,30 +47,38 @@ final class SharePlan {
     private final int options;
     private int expectedNumber = -1;
 
-    /** @param folders with their modes */
+    /**
+     * @param folders with their modes
+     * @param held the names that keep what the zone has at and below them
+     * @param now a time before any of the files is read
+     */
     SharePlan(
             Map<String, FileVersion> files,
             Map<String, Integer> folders,
             boolean includeSecrets,
             ReadPolicy policy,
-            ShareCache cache) {
+            ShareCache cache,
+            Set<String> held,
+            Instant now) {
         this.base = cache.base();
         this.options = (includeSecrets ? 1 : 0) | (policy.times() ? 2 : 0);
         for (int i = 0; i < cache.entries().size(); i++) {
             numbers.put(cache.entries().get(i), i);
         }
         numbers.remove(UNKNOWN);
-        Instant now = Instant.now();
-        for (String name : Stream.concat(folders.keySet().stream(), files.keySet().stream())
+
+        for (String name : Stream.of(folders.keySet(), files.keySet(), held)
+                .flatMap(Set::stream)
+                .distinct()
                 .sorted(ZoneEntry.PATH_ORDER)
                 .toList()) {
             FileVersion file = files.get(name);
-            if (file == null) {
-                addFolder(name, Objects.requireNonNull(folders.get(name)));
-            } else if (policy.busy().contains(file.path())) {
+            if (held.contains(name)) {
                 hashes.put(name, UNKNOWN);
-                kept.add(new KeptRange(name, name));
+                kept.add(new KeptRange(name, name + END_OF_FOLDER));
                 expectedNumber = -1;
+            } else if (file == null) {
+                addFolder(name, Objects.requireNonNull(folders.get(name)));
             } else if (!keepIfKnown(
                     name, policy.cache().isEmpty() || file.isAmbiguousAt(now) ? UNKNOWN : hash(name, file))) {
                 sentFiles.put(name, file);

@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -40,7 +42,7 @@ public final class SharedFiles implements AutoCloseable {
     private Checked checked;
 
     /** @param content the files that the plan sends */
-    private record Checked(SharePlan plan, ScannedFolder content) {}
+    private record Checked(SharePlan plan, ScannedFolder content, SkippedEntries skipped) {}
 
     /** Reads the files that the cache does not know. */
     @FunctionalInterface
@@ -67,17 +69,26 @@ public final class SharedFiles implements AutoCloseable {
             List<Path> paths, List<String> excludes, boolean includeSecrets, Source.Checks checks, ReadPolicy policy)
             throws IOException {
         FolderSelection selection = paths.size() == 1
-                ? FolderSelection.of(paths.getFirst(), excludes, includeSecrets)
-                : FolderSelection.ofSeveral(paths, excludes, includeSecrets);
+                ? FolderSelection.of(paths.getFirst(), excludes, includeSecrets, policy.watching())
+                : FolderSelection.ofSeveral(paths, excludes, includeSecrets, policy.watching());
         selection.warnOfUnmatchedExcludes(System.err);
         selection.warnOfNames();
+        SkippedEntries skipped = selection.skipped;
+        DatabaseCheck databases = new DatabaseCheck(selection.files, selection::isFolderOrOmitted, skipped);
+        databases.holdBusy(policy.busy());
         Checker checker = cache -> {
-            SharePlan plan = new SharePlan(selection.files, selection.folderModes, includeSecrets, policy, cache);
+            Instant now = Instant.now();
+            Function<Set<String>, SharePlan> planner = held ->
+                    new SharePlan(selection.files, selection.folderModes, includeSecrets, policy, cache, held, now);
+            SharePlan plan = planner.apply(skipped.held());
             checks.room()
                     .accept(plan.sentFiles.values().stream()
                             .mapToLong(FileVersion::bytes)
                             .sum());
-            return new Checked(plan, ScannedFolder.scan(selection, plan.sentFiles, checks.known(), checks.progress()));
+            ScannedFolder content = ScannedFolder.scan(selection, plan.sentFiles, checks.known(), checks.progress());
+            databases.verify(content.files().keySet());
+            Set<String> held = skipped.held();
+            return new Checked(held.isEmpty() ? plan : planner.apply(held), content.without(held), skipped);
         };
         return new SharedFiles(paths, policy, checker, null);
     }
@@ -105,8 +116,13 @@ public final class SharedFiles implements AutoCloseable {
         FolderSelection.refuseOdd(name, named, Files.readAttributes(stored, BasicFileAttributes.class));
         NameNotes.warnSender(Stream.of(name));
         FileVersion version = FileVersion.of(stored);
+        SkippedEntries skipped = new SkippedEntries(policy.watching());
+        DatabaseCheck database = new DatabaseCheck(Map.of(name, version), _ -> true, skipped);
+        database.holdBusy(policy.busy());
+        database.verify(Set.of(name));
         return cache -> {
-            SharePlan plan = new SharePlan(Map.of(name, version), Map.of(), true, policy, cache);
+            SharePlan plan =
+                    new SharePlan(Map.of(name, version), Map.of(), true, policy, cache, skipped.held(), Instant.now());
             SortedMap<String, ScannedFile> files = new TreeMap<>();
             if (!plan.sentFiles.isEmpty()) {
                 checks.room().accept(version.bytes());
@@ -114,13 +130,18 @@ public final class SharedFiles implements AutoCloseable {
                 NodeSecrets.refuse(named, file.nodeSecret());
                 files.put(name, file);
             }
-            return new Checked(plan, new ScannedFolder(files, new TreeSet<>(), new TreeMap<>()));
+            return new Checked(plan, new ScannedFolder(files, new TreeSet<>(), new TreeMap<>()), skipped);
         };
     }
 
     /** Says what its pages will not be allowed to load. */
     public void warnOfOutsideResources(PrintStream out) throws IOException {
         OutsideResources.warn(checked.content(), out);
+    }
+
+    /** Returns the entries that a watch cannot share in this round. */
+    public SkippedEntries skipped() {
+        return checked.skipped();
     }
 
     /** Of the files that are sent. */

@@ -12,23 +12,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.nonos.mesh.ctl.file.LockFiles;
+import org.nonos.mesh.platform.file.FileTrees;
 
 /** Feeds a {@link Settling} with the changes below some paths. Where the system gives no events, it asks for a rescan each minute. */
 public final class FileEvents implements AutoCloseable {
     private static final long CHECK_MILLIS = 500;
     private static final long POLL_MILLIS = 60_000;
 
+    /** An attempt that fails takes all of the user's watches for a moment, so it is seldom repeated. */
+    private static final long REGISTER_RETRY_MILLIS = 600_000;
+
     private final List<Path> roots;
     private final Settling settling;
     private final LongSupplier clock;
     private final Map<Path, List<?>> stamps = new HashMap<>();
-    private final Map<Path, DirectoryWatcher> watchers = new HashMap<>();
-    private final AtomicBoolean polls = new AtomicBoolean();
+    private final Map<Path, Running> watchers = new HashMap<>();
+
+    /** The roots that could not be watched, each with the time of the next attempt. */
+    private final Map<Path, Long> polled = new HashMap<>();
+
+    private volatile Predicate<Path> excluded = _ -> false;
+    private final WatchedTree tree = new WatchedTree(folder -> excluded.test(folder));
     private volatile Set<Path> ignored = Set.of();
     private volatile boolean overflowed;
+    private boolean outdated;
     private long checkAtMillis;
 
     public FileEvents(List<Path> roots, Settling settling, LongSupplier clock) {
@@ -37,9 +49,25 @@ public final class FileEvents implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Changes of these real paths, and below them, cause no round. */
+    /** Sets which folders need no watch. Call it before the first {@link #check}, and whenever the exclusions may have changed. */
+    public void exclude(Predicate<Path> folders) {
+        excluded = folders;
+    }
+
+    /** Takes the real paths that a scan has left out. Changes at and below them cause no round, and the watches are adjusted. */
     public void ignore(Set<Path> paths) {
+        boolean surplus = paths.stream()
+                .anyMatch(it -> !ignored.contains(it)
+                        && !tree.hasPassedOver(it)
+                        && FileTrees.isRealFolder(it)
+                        && roots.stream().anyMatch(root -> it.startsWith(real(root))));
         ignored = paths;
+        outdated |= tree.lacksFolders() || surplus;
+    }
+
+    /** Returns whether some folders give no events, and are scanned once a minute instead. */
+    public boolean isPolling() {
+        return !polled.isEmpty();
     }
 
     /** Call it often. It notices a root that was replaced, mounted or unmounted, and changes of roots that are files. */
@@ -50,21 +78,23 @@ public final class FileEvents implements AutoCloseable {
         }
         checkAtMillis = now + CHECK_MILLIS + roots.size();
         // The lost events may have announced new folders.
-        boolean registerAgain = overflowed;
+        boolean registerAgain = overflowed || outdated;
+        outdated = false;
         overflowed = false;
         for (Path root : roots) {
             List<?> stamp = stampOf(root);
             List<?> before = stamps.put(root, stamp);
             // A watcher ends when its root is deleted, whose successor may have the same inode.
-            boolean ended = watchers.containsKey(root) && watchers.get(root).isClosed();
-            if (registerAgain || ended || !stamp.equals(before)) {
+            boolean ended =
+                    watchers.containsKey(root) && watchers.get(root).end().isDone();
+            if (registerAgain || ended || now >= polled.getOrDefault(root, Long.MAX_VALUE) || !stamp.equals(before)) {
                 register(root);
                 if (before != null) {
                     settling.changed(real(root), false, clock.getAsLong());
                 }
             }
         }
-        if (polls.get()) {
+        if (isPolling()) {
             settling.rescanAt(now + POLL_MILLIS);
         }
     }
@@ -73,7 +103,9 @@ public final class FileEvents implements AutoCloseable {
         try {
             BasicFileAttributes it = Files.readAttributes(root, BasicFileAttributes.class);
             String key = String.valueOf(it.fileKey());
-            return it.isDirectory() ? List.of(key) : List.of(key, it.size(), it.lastModifiedTime());
+            return it.isDirectory()
+                    ? List.of(key, Files.isReadable(root), Files.isExecutable(root))
+                    : List.of(key, it.size(), it.lastModifiedTime());
         } catch (IOException gone) {
             return List.of();
         }
@@ -89,37 +121,41 @@ public final class FileEvents implements AutoCloseable {
     }
 
     private void register(Path root) throws IOException {
-        DirectoryWatcher old = watchers.remove(root);
+        Running old = watchers.remove(root);
         if (old != null) {
-            old.close();
+            old.watcher().close();
         }
-        if (Files.isDirectory(root)) {
-            Listener listener = new Listener(real(root));
-            try {
-                DirectoryWatcher watcher = DirectoryWatcher.builder()
-                        .path(listener.root)
-                        .fileHashing(false)
-                        .listener(listener)
-                        .build();
-                watchers.put(root, watcher);
-                watcher.watchAsync(Thread.ofPlatform().name("mesh-watch").daemon()::start)
-                        .whenComplete((_, failure) -> {
-                            if (failure != null) {
-                                fallBack();
-                            }
-                        });
-            } catch (IOException e) {
-                fallBack();
-            }
+        polled.remove(root);
+        tree.reset(real(root));
+        if (Files.isDirectory(root) && !start(root)) {
+            polled.put(root, clock.getAsLong() + REGISTER_RETRY_MILLIS);
         }
     }
 
-    private void fallBack() {
-        if (!polls.getAndSet(true)) {
-            System.err.println(
-                    "warning: not all folders can be watched, so they are checked once a minute; on Linux, raise fs.inotify.max_user_watches");
+    private boolean start(Path root) {
+        Listener listener = new Listener(real(root));
+        try {
+            DirectoryWatcher watcher = DirectoryWatcher.builder()
+                    .path(listener.root)
+                    .fileHashing(false)
+                    .fileTreeVisitor(tree)
+                    .listener(listener)
+                    .build();
+            // The library registers the folders before it returns. After a failure it keeps the watches that it got.
+            CompletableFuture<Void> running =
+                    watcher.watchAsync(Thread.ofPlatform().name("mesh-watch").daemon()::start);
+            if (running.isCompletedExceptionally()) {
+                watcher.close();
+                return false;
+            }
+            watchers.put(root, new Running(watcher, running));
+            return true;
+        } catch (IOException e) {
+            return false;
         }
     }
+
+    private record Running(DirectoryWatcher watcher, CompletableFuture<Void> end) {}
 
     private final class Listener implements DirectoryChangeListener {
         private final Path root;
@@ -132,9 +168,10 @@ public final class FileEvents implements AutoCloseable {
         public void onEvent(DirectoryChangeEvent event) {
             if (event.eventType() == DirectoryChangeEvent.EventType.OVERFLOW) {
                 lost();
-            } else if (Stream.iterate(event.path(), Objects::nonNull, Path::getParent)
-                    .takeWhile(it -> !it.equals(root))
-                    .noneMatch(ignored::contains)) {
+            } else if (!LockFiles.matches(event.path())
+                    && Stream.iterate(event.path(), Objects::nonNull, Path::getParent)
+                            .takeWhile(it -> !it.equals(root))
+                            .noneMatch(ignored::contains)) {
                 settling.changed(
                         event.path(), event.eventType() == DirectoryChangeEvent.EventType.DELETE, clock.getAsLong());
             }
@@ -153,8 +190,8 @@ public final class FileEvents implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (DirectoryWatcher watcher : watchers.values()) {
-            watcher.close();
+        for (Running running : watchers.values()) {
+            running.watcher().close();
         }
     }
 }

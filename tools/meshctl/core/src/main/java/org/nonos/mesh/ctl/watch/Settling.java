@@ -2,6 +2,8 @@ package org.nonos.mesh.ctl.watch;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -69,6 +71,15 @@ public final class Settling {
             active.pollFirstEntry();
             rescanAt(nowMillis);
         }
+    }
+
+    /** Returns the paths that have been changing for so long that rounds no longer wait for them. */
+    public synchronized List<Path> longBusy() {
+        return active.entrySet().stream()
+                .filter(it -> it.getValue().lastMillis() - it.getValue().firstMillis() >= BUSY_MILLIS)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     /** If a round is to begin now, the paths that it must not read. Times count from 0, at which the first is due. */

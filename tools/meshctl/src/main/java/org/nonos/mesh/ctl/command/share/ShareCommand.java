@@ -1,6 +1,8 @@
 package org.nonos.mesh.ctl.command.share;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -157,6 +159,9 @@ public final class ShareCommand implements Callable<Integer> {
 
     @Option(names = "--dry-run", description = "List what would be shared, and share nothing.")
     boolean dryRun;
+
+    /** The warnings of the first round, which a watch does not repeat. */
+    private List<String> skipped = List.of();
 
     @Override
     public Integer call() throws IOException {
@@ -325,8 +330,20 @@ public final class ShareCommand implements Callable<Integer> {
             NodeClient client, ShareSource source, OnDemandNode running, ShareOutcome outcome) throws IOException {
         ShareOptions options = options(source, true);
         Set<Path> busy = new HashSet<>();
+        for (Path path : source.paths()) {
+            // A running watch waits for a missing path, but at the start it is probably mistyped.
+            if (watch && Files.notExists(path)) {
+                throw FileTrouble.reading(path, new NoSuchFileException(path.toString()));
+            }
+        }
         while (true) {
-            try (SharedFiles files = scan(source, includeSecrets, policy(source).withBusy(busy))) {
+            try (SharedFiles files =
+                    scan(source, includeSecrets, watch ? policy(source).forWatch(busy) : policy(source))) {
+                skipped = files.skipped().describe();
+                if ((fresh || source.isSingleFile()) && !files.skipped().held().isEmpty()) {
+                    throw new CtlFailure(ExitCode.FAILED, "nothing was shared, because " + String.join(". ", skipped));
+                }
+                skipped.forEach(it -> System.err.println("warning: " + it));
                 Preview.printOmitted(files.preview("").omitted(), System.err);
                 files.warnOfOutsideResources(System.err);
                 running.awaitPeers();
@@ -377,6 +394,7 @@ public final class ShareCommand implements Callable<Integer> {
                             node,
                             watched,
                             report,
+                            skipped,
                             (round, policy) -> scan(round.source(), round.includeSecrets(), policy),
                             source -> options(source, false))
                     .run();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.nonos.mesh.admin.zone.ChangesJson;
 import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.admin.zone.ShareOptions;
@@ -21,9 +22,11 @@ import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.job.JobEnded;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.job.Watch;
+import org.nonos.mesh.ctl.job.WatchStatus;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.publish.CheckFailure;
 import org.nonos.mesh.ctl.publish.FileChanged;
+import org.nonos.mesh.ctl.publish.FolderSelection;
 import org.nonos.mesh.ctl.publish.ReadPolicy;
 import org.nonos.mesh.ctl.publish.ShareSource;
 import org.nonos.mesh.ctl.publish.SharedFiles;
@@ -31,6 +34,7 @@ import org.nonos.mesh.ctl.view.ChangeText;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.watch.FileEvents;
 import org.nonos.mesh.ctl.watch.Settling;
+import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.zone.selection.SelectionRules;
 
 /** Shares the files of a {@link Watch} whenever they have changed and settled. A round that fails is reported and tried again. */
@@ -38,11 +42,13 @@ final class ShareWatch {
     private static final long TICK_MILLIS = 100;
     private static final long FIRST_RETRY_MILLIS = 5_000;
     private static final long MAX_RETRY_MILLIS = 300_000;
+    private static final int MAX_RESTARTS = 16;
 
     private final NodeOptions node;
     private final Watch watch;
     private final String name;
     private final JobReport report;
+    private final WatchStatus status;
     private final BiFunction<Watch.Round.Share, ReadPolicy, SharedFiles> scanner;
     private final Function<ShareSource, ShareOptions> options;
     private final Polling polling = Polling.every(TICK_MILLIS);
@@ -54,12 +60,14 @@ final class ShareWatch {
             NodeOptions node,
             Watch watch,
             JobReport report,
+            List<String> printed,
             BiFunction<Watch.Round.Share, ReadPolicy, SharedFiles> scanner,
             Function<ShareSource, ShareOptions> options) {
         this.node = node;
         this.watch = watch;
         this.name = watch.name();
         this.report = report;
+        this.status = new WatchStatus(name, report, printed);
         this.scanner = scanner;
         this.options = options;
     }
@@ -67,15 +75,22 @@ final class ShareWatch {
     /** Ends when the link is withdrawn, or the zone is shared from elsewhere. */
     int run() throws IOException {
         try {
-            List<Path> paths;
+            Watch.Round.Share first;
             try (NodeClient client = node.connect()) {
-                paths = round(client).source().paths();
+                first = round(client);
             }
+            List<Path> paths = first.source().paths();
             try (FileEvents events = new FileEvents(paths, settling, polling::elapsedMillis)) {
+                events.exclude(excludedFolders(first));
                 System.err.println("watching the files of " + name);
                 while (true) {
                     events.check();
                     Optional<Set<Path>> busy = settling.take(polling.elapsedMillis());
+                    status.observe(
+                            settling.longBusy().stream()
+                                    .map(it -> nameOf(it, paths))
+                                    .toList(),
+                            events.isPolling());
                     if (busy.isPresent()) {
                         attempt(busy.get(), events);
                     } else if (polling.elapsedMillis() - checkedAtMillis >= JobApi.REPORT_INTERVAL.toMillis()) {
@@ -91,6 +106,37 @@ final class ShareWatch {
             report.failed(String.valueOf(e.getMessage()));
             throw e;
         }
+    }
+
+    private Predicate<Path> excludedFolders(Watch.Round.Share round) {
+        return FolderSelection.excludedFolders(
+                        round.source().paths(), round.source().excludes(), round.includeSecrets())
+                .or(FileEvents.real(node.data)::equals);
+    }
+
+    /** Returns the name that a real path has in the zone. */
+    private static String nameOf(Path path, List<Path> roots) {
+        for (Path root : roots) {
+            Path real = FileEvents.real(root);
+            if (path.startsWith(real) && !path.equals(real)) {
+                return (roots.size() == 1 ? "" : root.getFileName() + "/") + SystemPaths.relative(real, path);
+            }
+        }
+        return String.valueOf(path.getFileName());
+    }
+
+    /** Returns the real paths whose changes do not matter. */
+    private Set<Path> ignored(SharedFiles files, List<Path> roots) {
+        Set<Path> ignored = new HashSet<>(Set.of(FileEvents.real(node.data)));
+        Set<String> omitted = files.preview("").omitted().keySet();
+        for (Path root : roots) {
+            Path real = FileEvents.real(root);
+            String prefix = roots.size() == 1 ? "" : root.getFileName() + "/";
+            omitted.stream()
+                    .filter(it -> it.startsWith(prefix) && !it.endsWith(SelectionRules.IGNORE_FILE))
+                    .forEach(it -> ignored.add(real.resolve(it.substring(prefix.length()))));
+        }
+        return ignored;
     }
 
     private Watch.Round.Share round(NodeClient client) {
@@ -118,61 +164,71 @@ final class ShareWatch {
 
     private void attempt(Set<Path> busy, FileEvents events) throws IOException {
         try (NodeClient client = node.connect()) {
-            report.succeeded(share(client, round(client), busy, events).version());
-            retryMillis = FIRST_RETRY_MILLIS;
+            shareWhatIsQuiet(client, new HashSet<>(busy), events);
         } catch (JobEnded e) {
             throw e;
-        } catch (FileChanged e) {
-            settling.changed(e.path(), false, polling.elapsedMillis());
-            settling.rescanAt(polling.elapsedMillis());
         } catch (CtlFailure e) {
-            String problem = String.valueOf(CheckFailure.ofShare(e).getMessage());
-            if (report.failed(problem)) {
-                System.err.println(
-                        "warning: " + name + " is not up to date, and the update will be retried later: " + problem);
-            }
-            settling.rescanAt(polling.elapsedMillis() + retryMillis);
-            retryMillis = Math.min(2 * retryMillis, MAX_RETRY_MILLIS);
+            status.failed(String.valueOf(CheckFailure.ofShare(e).getMessage()));
+            retryLater();
         }
     }
 
-    private ZoneJson share(NodeClient client, Watch.Round.Share round, Set<Path> busy, FileEvents events)
+    private void retryLater() {
+        settling.rescanAt(polling.elapsedMillis() + retryMillis);
+        retryMillis = Math.min(2 * retryMillis, MAX_RETRY_MILLIS);
+    }
+
+    /** A file that changes during the upload is held back for the rest of this round, so that it cannot stop the others again. */
+    private void shareWhatIsQuiet(NodeClient client, Set<Path> busy, FileEvents events) throws IOException {
+        for (int restarts = 0; ; restarts++) {
+            try {
+                share(client, round(client), busy, events);
+                return;
+            } catch (FileChanged e) {
+                if (!busy.add(e.path()) || restarts == MAX_RESTARTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void share(NodeClient client, Watch.Round.Share round, Set<Path> busy, FileEvents events)
             throws IOException {
         ShareSource source = round.source();
         try (SharedFiles files = scanner.apply(
                 round,
-                new ReadPolicy(Optional.of(ReadPolicy.cacheOf(node.data, name)), false, !source.noTimes(), busy))) {
-            Set<Path> ignored = new HashSet<>(Set.of(FileEvents.real(node.data)));
-            if (source.paths().size() == 1) {
-                Path root = FileEvents.real(source.paths().getFirst());
-                files.preview("").omitted().keySet().stream()
-                        .filter(it -> !it.endsWith(SelectionRules.IGNORE_FILE))
-                        .forEach(it -> ignored.add(root.resolve(it)));
-            }
-            events.ignore(ignored);
+                new ReadPolicy(
+                        Optional.of(ReadPolicy.cacheOf(node.data, name)), false, !source.noTimes(), busy, true))) {
+            events.exclude(excludedFolders(round));
+            events.ignore(ignored(files, source.paths()));
             // The scan may have taken minutes.
             if (!round(client).equals(round)) {
                 throw new CtlFailure(
                         ExitCode.TRY_LATER, "another command changed the zone's exclusions during this update");
             }
             ZoneJson zone = new ShareUpload(node, client)
-                    .run(files, source, options.apply(source), stored -> print(stored, busy.size()))
+                    .run(files, source, options.apply(source), this::print)
                     .value();
             if (zone.knownState() == ZoneJson.State.WAITING
                     || zone.knownState() == ZoneJson.State.UNAVAILABLE
                     || zone.incomplete()) {
                 throw new CtlFailure(ExitCode.TRY_LATER, PeerText.plain(String.join(" ", zone.warnings())));
             }
-            return zone;
+            status.shared(zone.version(), files.skipped().describe());
+            if (files.skipped().held().isEmpty()) {
+                retryMillis = FIRST_RETRY_MILLIS;
+            } else {
+                // Not every obstacle causes an event when it ends.
+                retryLater();
+            }
         }
     }
 
-    private void print(ZoneJson stored, int busy) {
+    private void print(ZoneJson stored) {
         ChangesJson changes = stored.changes();
         if (changes != null && !changes.identical()) {
             System.err.println(name + " " + stored.version() + ": "
-                    + ChangeText.of(changes.added(), changes.changed(), changes.removed())
-                    + (busy == 0 ? "" : "; " + ChangeText.files(busy) + " still being written"));
+                    + ChangeText.of(changes.added(), changes.changed(), changes.removed()));
         }
     }
 }
