@@ -182,12 +182,17 @@ public final class Destination {
 
     /** Atomically. Whoever could not read or write the old file cannot do so with the new one. */
     static void replace(Path file, Path old) throws IOException {
+        inheritRestrictions(file, old);
+        DurableFiles.rename(file, old);
+    }
+
+    /** Takes away the permissions that the old file does not give. */
+    static void inheritRestrictions(Path file, Path old) throws IOException {
         if (Files.isRegularFile(old, NOFOLLOW_LINKS)) {
             int allowed = UnixModes.of(old);
             // Whoever could read it may execute it.
             UnixModes.set(file, UnixModes.of(file) & (allowed | ((allowed & 0444) >> 2)));
         }
-        DurableFiles.rename(file, old);
     }
 
     private static List<Path> children(Path folder) throws IOException {

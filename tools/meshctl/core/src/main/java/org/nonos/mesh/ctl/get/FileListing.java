@@ -7,6 +7,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,12 +16,7 @@ import java.util.Set;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import org.nonos.mesh.admin.zone.ReadJson;
-import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.zone.ZoneEntry;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * One version of a followed folder.
@@ -44,6 +41,9 @@ record FileListing(
 
     /** The version has this path, but what is there is the user's. */
     static final String FOREIGN = "foreign";
+
+    /** The content id after an update that had to skip some paths. It matches no version, so the next round tries them again. */
+    static final String INCOMPLETE = "incomplete";
 
     private static final int BUFFER_BYTES = 64 * 1024;
 
@@ -73,19 +73,32 @@ record FileListing(
     }
 
     static FileListing read(Path file) {
-        try {
-            return Files.exists(file) ? JsonMapper.shared().readValue(file, FileListing.class) : EMPTY;
-        } catch (JacksonException e) {
-            throw new CtlFailure(ExitCode.CONFIG, file + " is damaged; follow into a new folder");
-        }
+        return StateFile.read(file, FileListing.class, EMPTY);
     }
 
     void write(Path file) throws IOException {
-        Path part = file.resolveSibling("listing.part");
-        Files.write(part, JsonMapper.shared().writeValueAsBytes(this));
-        DurableFiles.sync(part);
-        DurableFiles.rename(part, file);
-        FileSync.all(List.of(Objects.requireNonNull(file.getParent())));
+        StateFile.write(file, this);
+    }
+
+    /** Returns this listing with what the earlier one says of some paths, which an update has left alone. */
+    FileListing reverting(Set<String> names, FileListing earlier, String newContentId) {
+        Set<String> stillAdopted = new HashSet<>(adopted);
+        names.stream().filter(earlier.adopted::contains).forEach(stillAdopted::add);
+        return new FileListing(
+                zoneId,
+                version,
+                newContentId,
+                revert(entries, names, earlier.entries),
+                revert(origins, names, earlier.origins),
+                revert(stamps, names, earlier.stamps),
+                stillAdopted);
+    }
+
+    private static Map<String, String> revert(
+            Map<String, String> values, Set<String> names, Map<String, String> earlier) {
+        Map<String, String> result = new HashMap<>(values);
+        names.forEach(name -> result.compute(name, (_, _) -> earlier.get(name)));
+        return result;
     }
 
     /** Each folder before what it contains. */

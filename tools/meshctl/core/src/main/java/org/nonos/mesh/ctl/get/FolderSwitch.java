@@ -1,10 +1,14 @@
 package org.nonos.mesh.ctl.get;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -24,11 +28,24 @@ final class FolderSwitch {
     /** What was moved as a whole, with all that it contains. */
     private final Set<Path> moved = new HashSet<>();
 
+    /** The paths that stay as they were, and that a later pass must try again. */
+    private final Set<String> postponed = new HashSet<>();
+
+    private final Set<String> parentsOfPostponed = new HashSet<>();
+    private final Set<Path> unwritable = new TreeSet<>();
+
+    /** The paths whose files have moved to other paths. */
+    private final Set<String> vacated = new HashSet<>();
+
+    private final Runnable beforeStep;
+    private boolean missedMoves;
     private int added;
     private int changed;
     private int removed;
 
-    FolderSwitch(LocalTree tree, ReplacedFiles replaced, Consumer<String> onKept) {
+    /** @param beforeStep throws if the switch must stop, as when its disk has gone */
+    FolderSwitch(LocalTree tree, ReplacedFiles replaced, Consumer<String> onKept, Runnable beforeStep) {
+        this.beforeStep = beforeStep;
         this.tree = tree;
         this.replaced = replaced;
         this.onKept = onKept;
@@ -38,26 +55,92 @@ final class FolderSwitch {
     FollowOutcome run(FileListing next) throws IOException {
         Staging staging = tree.staging();
         staging.endDownload();
+        Moves moves = Moves.gather(tree, beforeStep);
+        moves.byTarget().values().forEach(it -> vacated.add(it.source()));
+        postponed.addAll(moves.failed());
+        missedMoves = !moves.failed().isEmpty();
         List<String> staged = staging.names();
         if (Files.exists(tree.root())) {
             for (String name : tree.listing().paths().reversed()) {
-                removeIfObsolete(name, next.entries().get(name));
+                attempt(name, () -> removeIfObsolete(name, next.entries().get(name)));
             }
         } else if (Files.exists(staging.content())) {
-            move(staging.content(), tree.root());
+            move("", staging.content(), tree.root());
         }
         for (String name : staged) {
-            place(name);
+            attempt(name, () -> place(name));
         }
+        beforeStep.run();
+        int unplaced = saveUnplaced(moves);
         FileSync.all(touchedFolders);
         return new FollowOutcome(
                 true,
                 added,
                 changed,
-                removed,
+                removed + vacated.size(),
                 kept,
                 tree.listing().equals(FileListing.EMPTY) ? new TreeSet<>(next.adopted()) : Set.of(),
-                replaced.finish(tree.listing().version()));
+                replaced.finish(tree.listing().version()),
+                moves.byTarget().size() - unplaced,
+                unwritable);
+    }
+
+    Set<String> postponed() {
+        return postponed;
+    }
+
+    /** Returns whether a file that was to be moved must be downloaded after all. */
+    boolean hasMissedMoves() {
+        return missedMoves;
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /** A folder that this user may not write delays only its own entries. */
+    private void attempt(String name, Step step) throws IOException {
+        beforeStep.run();
+        try {
+            step.run();
+        } catch (FileSystemException e) {
+            Path folder = tree.root().resolve(LocalTree.parentOf(name));
+            if (!isLocked(folder)) {
+                throw e;
+            }
+            unwritable.add(folder);
+            postpone(name);
+        }
+    }
+
+    static boolean isLocked(Path folder) {
+        return Files.isDirectory(folder) && !(Files.isWritable(folder) && Files.isExecutable(folder));
+    }
+
+    /** This is checked before a copy is saved, so that failing rounds do not pile copies up. */
+    private static void requireWritableFolder(Path file) throws AccessDeniedException {
+        if (!Files.isWritable(Objects.requireNonNull(file.getParent()))) {
+            throw new AccessDeniedException(file.toString());
+        }
+    }
+
+    private void postpone(String name) {
+        postponed.add(name);
+        parentsOfPostponed.add(LocalTree.parentOf(name));
+    }
+
+    /** A gathered file whose new path turned out to be blocked stays recoverable under its old name. */
+    private int saveUnplaced(Moves moves) throws IOException {
+        int count = 0;
+        for (Map.Entry<String, Moves.Move> move : moves.byTarget().entrySet()) {
+            Path left = tree.staging().content().resolve(move.getKey());
+            if (Files.exists(left)) {
+                replaced.take(move.getValue().source(), left);
+                count++;
+            }
+        }
+        return count;
     }
 
     private void removeIfObsolete(String name, @Nullable String successor) throws IOException {
@@ -69,12 +152,16 @@ final class FolderSwitch {
         }
         Path path = tree.root().resolve(name);
         if (tree.isRemovable(name) && (!Files.isDirectory(path) || PathUtils.isEmptyDirectory(path))) {
-            if (!Files.isDirectory(path)) {
-                replaced.save(name, path);
+            if (Files.isDirectory(path)) {
+                Files.delete(path);
+            } else {
+                requireWritableFolder(path);
+                replaced.take(name, path);
                 removed++;
             }
-            Files.delete(path);
             touchedFolders.add(path.getParent());
+        } else if (parentsOfPostponed.contains(name)) {
+            postpone(name);
         } else if (successor == null) {
             keep(name);
         }
@@ -83,11 +170,13 @@ final class FolderSwitch {
     private void place(String name) throws IOException {
         Path from = tree.staging().content().resolve(name);
         Path to = tree.root().resolve(name);
-        if (moved.contains(to.getParent())) {
-            countMoved(to);
+        if (postponed.contains(name) || postponed.contains(LocalTree.parentOf(name))) {
+            postpone(name);
+        } else if (moved.contains(to.getParent())) {
+            countMoved(name, to);
         } else if (tree.isInside(name)) {
             if (!tree.has(name)) {
-                move(from, to);
+                move(name, from, to);
             } else if (!tree.equalsStaged(name)) {
                 replaceIfOurs(name, from, to);
             }
@@ -100,21 +189,24 @@ final class FolderSwitch {
             keep(name);
             return;
         }
+        requireWritableFolder(to);
         replaced.save(name, to);
         Destination.replace(from, to);
         touchedFolders.add(to.getParent());
         changed++;
     }
 
-    private void move(Path from, Path to) throws IOException {
+    private void move(String name, Path from, Path to) throws IOException {
         DurableFiles.move(from, to);
         touchedFolders.add(to.getParent());
-        countMoved(to);
+        countMoved(name, to);
     }
 
-    private void countMoved(Path path) {
+    private void countMoved(String name, Path path) {
         if (Files.isDirectory(path)) {
             moved.add(path);
+        } else if (vacated.remove(name)) {
+            changed++;
         } else {
             added++;
         }

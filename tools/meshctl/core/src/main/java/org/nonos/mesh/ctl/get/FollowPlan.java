@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,11 +17,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.file.Databases;
 import org.nonos.mesh.ctl.view.NameNotes;
 import org.nonos.mesh.platform.name.NameMapping;
 import org.nonos.mesh.platform.name.NameRules;
@@ -45,14 +49,24 @@ final class FollowPlan {
     /** What stays in place, and has the version's content. */
     private final Set<String> staying = new HashSet<>();
 
-    FollowPlan(LocalTree tree, Map<String, LocalTree.State> states) {
+    private final Map<String, Moves.Move> moves = new TreeMap<>();
+    private final boolean mayMove;
+
+    /** @param mayMove whether files that the folder has under other paths are moved instead of downloaded */
+    FollowPlan(LocalTree tree, Map<String, LocalTree.State> states, boolean mayMove) {
+        this.mayMove = mayMove;
         this.tree = tree;
         this.current = tree.listing();
         this.states = states;
     }
 
-    /** The download is durable when it returns. Of what stays in place, times and modes are updated. */
-    FileListing prepare(ReadJson read, VersionSource source) throws IOException, InterruptedException {
+    /**
+     * The download is durable when it returns. Of what stays in place, times and modes are updated.
+     *
+     * @param checkDisk runs after each wait for the network, and throws if another disk is in place by then
+     */
+    FileListing prepare(ReadJson read, VersionSource source, Runnable checkDisk)
+            throws IOException, InterruptedException {
         Staging staging = tree.staging();
         Optional<List<EntryJson>> listed = source.entries();
         List<Substitute> substitutes = new ArrayList<>();
@@ -60,16 +74,24 @@ final class FollowPlan {
         NameMapping mapping = new NameMapping(rules, substitutes::add);
         listed.orElse(List.of()).forEach(entry -> localPaths.put(entry.path(), mapping.next(entry.path())));
         current.entries().keySet().forEach(name -> spellings.put(rules.key(name), name));
+        if (mayMove) {
+            findMoves(listed.orElse(List.of()));
+        }
         Part part = listed.map(all -> Part.of(
                         read,
                         all,
-                        all.stream().filter(this::isNeeded).map(EntryJson::path).collect(Collectors.toSet()),
+                        all.stream()
+                                .filter(this::isNeeded)
+                                .map(this::pathToDownload)
+                                .collect(Collectors.toSet()),
                         localPaths))
                 .orElseGet(() -> Part.whole(read));
+        checkDisk.run();
         staging.prepare(part.id());
         if (part.entries() > 0) {
             source.download(part, staging);
         }
+        checkDisk.run();
         List<String> staged = staging.names();
         for (String name : staged) {
             addStaged(name);
@@ -83,14 +105,76 @@ final class FollowPlan {
         substitutes.stream()
                 .filter(it -> !current.entries().containsKey(it.localPath()))
                 .forEach(NameNotes::saved);
-        return new FileListing(
-                String.valueOf(read.zoneId()),
-                String.valueOf(read.version()),
-                read.contentId(),
-                entries,
-                origins,
-                stamps,
-                adopted);
+        Moves.plan(staging, moves);
+        List<String> occupants = new ArrayList<>();
+        for (String name : staged) {
+            occupants.add(currentSpelling(name));
+        }
+        return new EditedDatabases(tree, staying)
+                .leaveAlone(
+                        occupants,
+                        new FileListing(
+                                String.valueOf(read.zoneId()),
+                                String.valueOf(read.version()),
+                                read.contentId(),
+                                entries,
+                                origins,
+                                stamps,
+                                adopted));
+    }
+
+    private void findMoves(List<EntryJson> listed) throws IOException {
+        Map<String, Deque<String>> spare = spareFiles(listed);
+        for (EntryJson entry : listed) {
+            Deque<String> sources = spare.get(contentOf(entry) + entry.bytes());
+            String name = localPath(entry);
+            if (sources == null || sources.isEmpty() || entry.contentTag().isEmpty() || !isNeeded(entry)) {
+                continue;
+            }
+            String occupant = currentSpelling(name);
+            if ((!tree.has(occupant) || tree.isRemovable(occupant)) && !involvesJournal(occupant)) {
+                String source = sources.remove();
+                moves.put(name, new Moves.Move(source, entry.modifiedSeconds()));
+                entries.put(name, Objects.requireNonNull(current.entries().get(source)));
+                stamps.put(
+                        name,
+                        entry.modifiedSeconds() == 0
+                                ? current.stamps().getOrDefault(source, "")
+                                : LocalTree.stamp(
+                                        entry.bytes(), FileTime.from(entry.modifiedSeconds(), TimeUnit.SECONDS)));
+            }
+        }
+    }
+
+    /** Returns the unedited files that the version no longer has at their paths, by their tag, mode and size. */
+    private Map<String, Deque<String>> spareFiles(List<EntryJson> listed) {
+        Set<String> unchanged =
+                listed.stream().filter(it -> !isNeeded(it)).map(this::localPath).collect(Collectors.toSet());
+        Map<String, Deque<String>> spare = new HashMap<>();
+        current.origins().forEach((name, origin) -> {
+            String fingerprint = current.entries().getOrDefault(name, "");
+            int sizeEnd = fingerprint.indexOf(':');
+            if (sizeEnd > 0
+                    && !unchanged.contains(name)
+                    && states.get(name) == LocalTree.State.INTACT
+                    && !current.adopted().contains(name)
+                    && !involvesJournal(name)) {
+                String content = origin.substring(0, origin.lastIndexOf(':') + 1) + fingerprint.substring(0, sizeEnd);
+                spare.computeIfAbsent(content, _ -> new ArrayDeque<>(1)).add(name);
+            }
+        });
+        return spare;
+    }
+
+    /** Such files are downloaded, because {@link EditedDatabases} may have to leave their paths alone. */
+    private boolean involvesJournal(String name) {
+        return !Databases.mainFile(name).equals(name)
+                || Databases.journals(name).stream().anyMatch(tree::has);
+    }
+
+    /** A moved file needs only its folder. */
+    private String pathToDownload(EntryJson entry) {
+        return moves.containsKey(localPath(entry)) ? LocalTree.parentOf(entry.path()) : entry.path();
     }
 
     private String localPath(EntryJson entry) {

@@ -8,8 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -17,6 +18,7 @@ import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.MountPoints;
 
 /**
  * A folder that is kept at a zone's newest version. What it lacks is downloaded, the new listing is written as a journal, and only
@@ -27,32 +29,88 @@ public final class FollowedFolder implements AutoCloseable {
     /** How long replaced and deleted files stay recoverable, if there is room. */
     public static final Duration RETENTION = ReplacedFiles.RETENTION;
 
+    private static final String VERB = "follow";
     private static final String CURRENT = "current.json";
     private static final String NEXT = "next.json";
     private static final String ACKNOWLEDGED = "acknowledged";
 
+    /** An update needs this much room for its journals and folders, besides that for a second listing. */
+    private static final long RESERVE_BYTES = 256 * 1024;
+
     private final Path root;
+    private final Path mountPoint;
+    private final Path marker;
+    private final Runnable beforeStep;
     private final Staging staging;
     private final ReplacedFiles replaced;
     private final Consumer<String> kept;
     private final Map<String, LocalTree.Checked> checked = new HashMap<>();
     private FileListing current = FileListing.EMPTY;
+    private boolean missedMoves;
+
+    /** The folders that blocked the last update, and the content that it was to bring. */
+    private Set<Path> unwritable = Set.of();
+
+    private String attemptedContentId = "";
 
     /** @param kept is told each path that differs from the version because it is the user's */
     public FollowedFolder(Path output, InstantSource clock, Consumer<String> kept) throws IOException {
+        this(output, clock, kept, () -> {});
+    }
+
+    /** @param beforeStep runs before each change to the folder; tests interrupt an update with it */
+    FollowedFolder(Path output, InstantSource clock, Consumer<String> kept, Runnable beforeStep) throws IOException {
+        this.beforeStep = beforeStep;
         this.root = Destination.absolute(output);
+        this.mountPoint = MountPoints.of(root);
         if (Files.exists(root, NOFOLLOW_LINKS) && !Files.isDirectory(root)) {
-            throw new CtlFailure(ExitCode.FAILED, output + " is no folder; name another with -o");
+            throw new CtlFailure(ExitCode.FAILED, output + " is not a folder; name another one with -o");
         }
-        this.staging = Staging.open(root, "follow");
+        this.staging = Staging.open(root, VERB);
+        this.marker = staging.marker();
         this.replaced = new ReplacedFiles(staging.resolve("replaced"), clock, ReplacedFiles.MAX_BYTES);
         this.kept = kept;
     }
 
+    /** Returns whether an update has ever begun to change the folder that is now at this path. */
+    static boolean hasState(Path output) throws IOException {
+        return hasStateFile(output, CURRENT) || hasStateFile(output, NEXT);
+    }
+
+    static boolean hasStateFile(Path output, String name) throws IOException {
+        Path parent = Objects.requireNonNullElse(output.toAbsolutePath().getParent(), output);
+        return Files.isDirectory(parent)
+                && Files.exists(
+                        Staging.locate(Destination.absolute(output), VERB).resolve(name));
+    }
+
+    FollowedDisk.Place place() {
+        return new FollowedDisk.Place(mountPoint.toString(), String.valueOf(marker.getFileName()));
+    }
+
+    /** Returns whether the path still leads to the folder that was opened. If not, this object must be closed. */
+    public boolean isAttached() {
+        try {
+            return Files.exists(marker) && MountPoints.of(root).equals(mountPoint);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private void requireAttached(boolean attached) {
+        if (!attached) {
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER,
+                    "the disk of " + root + " was removed or replaced; mount it, and run the command again");
+        }
+    }
+
     /** Finishes an interrupted switch, which needs no node. Call it before {@link #update}. */
     public void recover() throws IOException {
+        requireAttached(isAttached());
         current = FileListing.read(staging.resolve(CURRENT));
         if (Files.exists(staging.resolve(NEXT))) {
+            reserveRoom();
             switchTo(FileListing.read(staging.resolve(NEXT)));
         }
     }
@@ -64,6 +122,8 @@ public final class FollowedFolder implements AutoCloseable {
 
     /** Brings the folder to that version. */
     public FollowOutcome update(ReadJson read, VersionSource source) throws IOException, InterruptedException {
+        // The disk may have been elsewhere since the last round, so its own listing counts.
+        recover();
         if (!current.zoneId().equals(read.zoneId())) {
             forgetOtherZone();
         }
@@ -73,18 +133,44 @@ public final class FollowedFolder implements AutoCloseable {
                     "only version " + read.version() + " was found; the folder stays at " + current.version());
         }
         Map<String, LocalTree.State> states = tree().survey();
-        FollowOutcome done = new FollowOutcome(false, 0, 0, 0, Set.of(), Set.of(), Optional.empty());
+        if (read.contentId().equals(attemptedContentId)
+                && !unwritable.isEmpty()
+                && unwritable.stream().allMatch(FolderSwitch::isLocked)) {
+            // The same files would be downloaded in vain.
+            return withKept(FollowOutcome.unchanged(unwritable), states);
+        }
+        FollowOutcome done = FollowOutcome.unchanged(Set.of());
         if (!current.contentId().equals(read.contentId())
                 || states.containsValue(LocalTree.State.MISSING)
                 || !Files.exists(root)) {
-            FileListing next = new FollowPlan(tree(), states).prepare(read, source);
-            Files.deleteIfExists(staging.resolve(ACKNOWLEDGED));
-            next.write(staging.resolve(NEXT));
-            done = switchTo(next);
+            done = apply(new FollowPlan(tree(), states, true), read, source);
+            if (missedMoves) {
+                done = done.plus(apply(new FollowPlan(tree(), tree().survey(), false), read, source));
+            }
+            unwritable = done.unwritable();
+            attemptedContentId = read.contentId();
             states = tree().survey();
         }
         replaced.prune(read.confirmedTimeMillis());
         return withKept(done, states);
+    }
+
+    private FollowOutcome apply(FollowPlan plan, ReadJson read, VersionSource source)
+            throws IOException, InterruptedException {
+        reserveRoom();
+        FileListing next = plan.prepare(read, source, () -> requireAttached(isAttached()));
+        requireAttached(isAttached());
+        Files.deleteIfExists(staging.resolve(ACKNOWLEDGED));
+        next.write(staging.resolve(NEXT));
+        return switchTo(next);
+    }
+
+    private void reserveRoom() throws IOException {
+        if (Files.exists(replaced.folder()) && Files.exists(staging.resolve(CURRENT))) {
+            long bytes = RESERVE_BYTES + 2 * Files.size(staging.resolve(CURRENT));
+            staging.reclaimWith(replaced::free, bytes);
+            staging.makeRoom(bytes);
+        }
     }
 
     /** Whether an update has ever completed in this folder. */
@@ -118,7 +204,15 @@ public final class FollowedFolder implements AutoCloseable {
             }
         });
         return new FollowOutcome(
-                done.updated(), done.added(), done.changed(), done.removed(), all, done.adopted(), done.replaced());
+                done.updated(),
+                done.added(),
+                done.changed(),
+                done.removed(),
+                all,
+                done.adopted(),
+                done.replaced(),
+                done.moved(),
+                done.unwritable());
     }
 
     private LocalTree tree() {
@@ -139,9 +233,23 @@ public final class FollowedFolder implements AutoCloseable {
     }
 
     private FollowOutcome switchTo(FileListing next) throws IOException {
-        FollowOutcome done = new FolderSwitch(tree(), replaced, kept).run(next);
-        DurableFiles.rename(staging.resolve(NEXT), staging.resolve(CURRENT));
-        current = next;
+        FolderSwitch change = new FolderSwitch(tree(), replaced, kept, () -> {
+            beforeStep.run();
+            requireAttached(Files.exists(marker));
+        });
+        FollowOutcome done = change.run(next);
+        if (change.postponed().isEmpty()) {
+            DurableFiles.rename(staging.resolve(NEXT), staging.resolve(CURRENT));
+            current = next;
+        } else {
+            current = next.reverting(change.postponed(), current, FileListing.INCOMPLETE);
+            current.write(staging.resolve(CURRENT));
+            Files.delete(staging.resolve(NEXT));
+        }
+        // The journal must not come back after a power failure, when the files that it needs are gone.
+        FileSync.all(List.of(staging.resolve("")));
+        missedMoves = change.hasMissedMoves();
+        Moves.forget(staging);
         checked.clear();
         staging.discard();
         return done;
@@ -149,7 +257,7 @@ public final class FollowedFolder implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        if (Files.exists(staging.resolve(CURRENT)) || Files.exists(staging.resolve(NEXT))) {
+        if (!Files.exists(marker) || Files.exists(staging.resolve(CURRENT)) || Files.exists(staging.resolve(NEXT))) {
             staging.keep();
         }
         staging.close();

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -37,14 +38,23 @@ record LocalTree(Path root, Staging staging, FileListing listing, Map<String, Ch
 
     /** Saves reading a file again. It is never the reason for replacing or deleting one. */
     static String stamp(BasicFileAttributes file) {
-        return file.size() + ":" + file.lastModifiedTime().to(TimeUnit.NANOSECONDS);
+        return stamp(file.size(), file.lastModifiedTime());
+    }
+
+    static String stamp(long bytes, FileTime modified) {
+        return bytes + ":" + modified.to(TimeUnit.NANOSECONDS);
+    }
+
+    /** Returns the name of the folder that holds the entry, which is empty at the top level. */
+    static String parentOf(String name) {
+        return name.substring(0, Math.max(0, name.lastIndexOf('/')));
     }
 
     /** Reads only the files whose stamps have changed. */
     Map<String, State> survey() throws IOException {
         Map<String, State> states = new HashMap<>();
         for (String name : listing.paths()) {
-            State parent = states.getOrDefault(name.substring(0, Math.max(0, name.lastIndexOf('/'))), State.INTACT);
+            State parent = states.getOrDefault(parentOf(name), State.INTACT);
             states.put(
                     name,
                     switch (parent) {

@@ -71,7 +71,8 @@ public final class ReadSession implements AutoCloseable {
     public void chooseDirect(@Nullable Boolean chosen) {
         if (Boolean.TRUE.equals(chosen) && whole) {
             throw new CtlFailure(
-                    ExitCode.USAGE, "--direct stays out of the cache, which --whole needs; leave out one of the two");
+                    ExitCode.USAGE,
+                    "--direct does not use the cache, which --whole needs; leave out one of the two options");
         }
         if (Boolean.TRUE.equals(chosen) && target.capsuleId().isPresent()) {
             throw new CtlFailure(

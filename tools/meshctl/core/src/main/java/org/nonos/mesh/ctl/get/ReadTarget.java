@@ -31,7 +31,7 @@ public final class ReadTarget {
                 && target.resolve() instanceof Decoded.Refused<Resolution> refused) {
             String fault = Set.of(ZoneRefusal.MISTYPED, ZoneRefusal.CUT_OFF).contains(ZoneRefusal.of(refused))
                     ? "The link is mistyped: "
-                    : "This is no usable link or name: ";
+                    : "This is not a usable link or name: ";
             throw new CtlFailure(ExitCode.USAGE, fault + refused.detail() + ".");
         }
         return target;

@@ -1,5 +1,7 @@
 package org.nonos.mesh.ctl.get;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -10,7 +12,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -19,6 +23,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
+import org.nonos.mesh.ctl.view.ChangeText;
+import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileTrees;
 
@@ -40,16 +46,63 @@ record ReplacedFiles(Path folder, InstantSource clock, long maxBytes) {
     /** @param time in a form that sorts as text */
     private record Update(Path path, String time, long bytes) {}
 
-    /** Leaves the file in its place, so that it can be replaced atomically. */
+    /** Leaves the file in its place, so that it can be replaced atomically, unless that needs a copy for which there is no room. */
     void save(String name, Path file) throws IOException {
-        Path saved = folder.resolve(PENDING).resolve(name);
-        Files.createDirectories(Objects.requireNonNull(saved.getParent()));
-        Files.deleteIfExists(saved);
+        Path saved = vacate(name);
         try {
             Files.createLink(saved, file);
         } catch (FileSystemException noHardLinks) {
-            Files.copy(file, saved, StandardCopyOption.COPY_ATTRIBUTES);
+            try {
+                Files.copy(file, saved, StandardCopyOption.COPY_ATTRIBUTES);
+            } catch (IOException noRoom) {
+                take(name, file);
+            }
         }
+    }
+
+    /** Moves the file here, which needs no room. */
+    void take(String name, Path file) throws IOException {
+        DurableFiles.move(file, vacate(name));
+    }
+
+    private Path vacate(String name) throws IOException {
+        Path saved = folder.resolve(PENDING).resolve(name);
+        Files.createDirectories(Objects.requireNonNull(saved.getParent()));
+        Files.deleteIfExists(saved);
+        return saved;
+    }
+
+    /** Deletes the oldest copies until they add up to this size, and says so. If all of them would not suffice, none is deleted. */
+    boolean free(long bytes) throws IOException {
+        List<Path> chosen = new ArrayList<>();
+        List<Path> emptied = new ArrayList<>();
+        long found = 0;
+        for (Update update : newestFirst().reversed()) {
+            if (found >= bytes) {
+                break;
+            }
+            try (Stream<Path> paths = Files.walk(update.path())) {
+                Iterator<Path> files = paths.filter(it -> Files.isRegularFile(it, NOFOLLOW_LINKS))
+                        .iterator();
+                while (found < bytes && files.hasNext()) {
+                    chosen.add(files.next());
+                    found += Files.size(chosen.getLast());
+                }
+                if (!files.hasNext()) {
+                    emptied.add(update.path());
+                }
+            }
+        }
+        if (found < bytes) {
+            return false;
+        }
+        System.err.println("note: the disk is nearly full, so the oldest copies of replaced files are deleted from "
+                + folder + " (" + ChangeText.files(chosen.size()) + ", " + Sizes.bytes(found) + ")");
+        chosen.addAll(emptied);
+        for (Path path : chosen) {
+            FileTrees.delete(path);
+        }
+        return true;
     }
 
     /** Ends an update, and returns its folder if anything was saved. */

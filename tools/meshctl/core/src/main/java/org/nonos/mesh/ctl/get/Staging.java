@@ -10,10 +10,13 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,7 @@ import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.platform.file.DiskProbe;
 import org.nonos.mesh.platform.file.FileLocks;
 import org.nonos.mesh.platform.file.FileTrees;
+import org.nonos.mesh.platform.file.MountPoints;
 import org.nonos.mesh.platform.file.PrivateFiles;
 import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.platform.name.NameRules;
@@ -36,12 +40,21 @@ public final class Staging implements AutoCloseable {
 
     private static final String CONTENT_ID = "content-id";
     private static final String LOCK = "lock";
+    private static final String MARKER_PREFIX = "id-";
 
     private final Path folder;
     private final FileChannel lock;
     private final Path target;
     private @Nullable NameRules rules;
     private boolean kept;
+    private long reserveBytes;
+    private @Nullable Reclaimer reclaimer;
+
+    /** Deletes expendable files of at least this size, and returns true. If there are not enough, it deletes nothing. */
+    @FunctionalInterface
+    interface Reclaimer {
+        boolean free(long bytes) throws IOException;
+    }
 
     private Staging(Path folder, FileChannel lock, Path target) {
         this.target = target;
@@ -53,7 +66,9 @@ public final class Staging implements AutoCloseable {
     static Path locate(Path target, String verb) throws IOException {
         Path parent = Objects.requireNonNullElse(target.getParent(), target);
         boolean inside = Files.isDirectory(target, NOFOLLOW_LINKS)
-                && !(Files.isWritable(parent) && Files.getFileStore(parent).equals(Files.getFileStore(target)));
+                && !(Files.isWritable(parent)
+                        && Files.getFileStore(parent).equals(Files.getFileStore(target))
+                        && !MountPoints.of(target).equals(target));
         String hash = Hashes.domain(
                         "staging", String.valueOf(target.getFileName()).getBytes(UTF_8))
                 .hex();
@@ -89,6 +104,18 @@ public final class Staging implements AutoCloseable {
             return Files.getOwner(probe).equals(Files.getOwner(folder));
         } finally {
             Files.delete(probe);
+        }
+    }
+
+    /** Returns an empty file with a random name, which tells this folder from one at the same path on another disk. */
+    Path marker() throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            Optional<Path> found = files.filter(
+                            it -> String.valueOf(it.getFileName()).startsWith(MARKER_PREFIX))
+                    .findFirst();
+            return found.isPresent()
+                    ? found.get()
+                    : Files.createFile(folder.resolve(MARKER_PREFIX + UUID.randomUUID()));
         }
     }
 
@@ -136,7 +163,27 @@ public final class Staging implements AutoCloseable {
         }
     }
 
-    public void requireSpace(long bytes) {
+    /** @param reserveBytes the room to make beyond that for a download */
+    void reclaimWith(Reclaimer reclaimer, long reserveBytes) {
+        this.reserveBytes = reserveBytes;
+        this.reclaimer = reclaimer;
+    }
+
+    /** Tries to have this many bytes free, and returns false if there is not enough to delete. */
+    boolean makeRoom(long bytes) throws IOException {
+        if (reclaimer == null) {
+            return false;
+        }
+        FileStore disk = Files.getFileStore(folder);
+        long missing = bytes - disk.getUsableSpace();
+        return missing <= 0 || disk.getTotalSpace() == 0 || reclaimer.free(missing);
+    }
+
+    public void requireSpace(long bytes) throws IOException {
+        if (!makeRoom(bytes + reserveBytes)) {
+            // The download may still fit without the reserve.
+            makeRoom(bytes);
+        }
         long free = folder.toFile().getUsableSpace();
         // Some network file systems report no size at all.
         if (bytes > free && folder.toFile().getTotalSpace() > 0) {

@@ -42,14 +42,17 @@ public final class ZippedFile implements AutoCloseable {
                     .setIgnoreLocalFileHeader(true)
                     .get();
         } catch (IOException e) {
-            throw new CtlFailure(ExitCode.FAILED, "the capsule is no ZIP archive, so it has no paths; get it whole");
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    "the capsule is not a ZIP archive, so it has no paths; leave the path out to get the whole capsule");
         }
         entry = zip.getEntry(path);
         if (entry == null || entry.isDirectory() || entry.isUnixSymlink()) {
             zip.close();
             throw new CtlFailure(
                     ExitCode.NOT_FOUND,
-                    "the capsule has no file " + PeerText.plain(path) + "; name one file in it, or get it whole");
+                    "the capsule has no file " + PeerText.plain(path)
+                            + "; name one file in it, or get the whole capsule");
         }
         if (StreamSupport.stream(zip.getEntries(path).spliterator(), false).count() > 1) {
             zip.close();

@@ -94,6 +94,22 @@ abstract class OnAnyDisk {
     }
 
     @Test
+    void renamedAndSwappedFilesAreMoved() throws Exception {
+        OddTree tree = new OddTree(1);
+        Path out = folder().resolve("out");
+        tree.texts.putAll(Map.of("a", "1", "b", "2", "old", "", "old/x", "3"));
+        follow(tree, out);
+        tree.texts.clear();
+        tree.texts.putAll(Map.of("a", "2", "b", "1", "new", "", "new/x", "3"));
+
+        FollowOutcome done = follow(tree, out);
+        assertThat(List.of(done.moved(), done.added(), done.changed(), done.removed()))
+                .containsExactly(3, 1, 2, 1);
+        assertThat(done.replaced()).isEmpty();
+        assertThat(contents(out)).isEqualTo(tree.texts);
+    }
+
+    @Test
     void aSingleFileGetsANameInItsFolder() throws IOException {
         Path work = folder().toRealPath();
         for (String name : List.of("C:C:outside3.txt", "NUL", "a.")) {

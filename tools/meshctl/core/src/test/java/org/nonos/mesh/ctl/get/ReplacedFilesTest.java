@@ -56,4 +56,17 @@ class ReplacedFilesTest {
         replaced.prune(ahead.toEpochMilli());
         assertThat(saved).doesNotExist();
     }
+
+    @Test
+    void theOldestCopiesMakeRoomButOnlyIfThatIsEnough() throws IOException {
+        Path oldest = replaceAfterDays(0, 30);
+        Path newest = replaceAfterDays(1, 30);
+        ReplacedFiles replaced = new ReplacedFiles(work.resolve("replaced"), () -> now, 100);
+
+        assertThat(replaced.free(61)).isFalse();
+        assertThat(oldest).exists();
+        assertThat(replaced.free(30)).isTrue();
+        assertThat(oldest.getParent()).doesNotExist();
+        assertThat(newest).exists();
+    }
 }

@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl.command.share;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.get.CapsuleVersion;
 import org.nonos.mesh.ctl.get.DialConsent;
 import org.nonos.mesh.ctl.get.FollowOutcome;
+import org.nonos.mesh.ctl.get.FollowedDisk;
 import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
@@ -58,6 +60,7 @@ import tools.jackson.databind.node.ObjectNode;
         })
 public final class FollowCommand implements Callable<Integer> {
     private static final int MAX_NAMED_FILES = 10;
+    private static final Duration DISK_CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final String UNCONFIRMED =
             "No other node that has the zone can be reached, so there may be a newer version; mesh doctor checks the connection.";
 
@@ -121,7 +124,7 @@ public final class FollowCommand implements Callable<Integer> {
         updates.check();
         consent = dial.consent(job.supervised);
         if (once || job.keep) {
-            follow(target, (folder, session) -> update(folder, session, target, false));
+            follow(target, Optional.empty(), (folder, session) -> update(folder, session, target, false));
             if (job.keep) {
                 keep(target);
             }
@@ -133,7 +136,7 @@ public final class FollowCommand implements Callable<Integer> {
         Job running = job.supervised ? job.stored(node, asJob(target).id()) : asJob(target);
         try (JobReport report = job.report(node, running)) {
             try {
-                follow(target, (folder, session) -> repeat(folder, session, target, report));
+                follow(target, Optional.of(report), (folder, session) -> repeat(folder, session, target, report));
             } catch (JobEnded e) {
                 // The user may have kept another link for this folder since this process was started.
                 if (running.input().equals(target.text())) {
@@ -212,17 +215,49 @@ public final class FollowCommand implements Callable<Integer> {
         void run(FollowedFolder folder, ReadSession session) throws IOException, InterruptedException;
     }
 
-    private void follow(ReadTarget target, Rounds rounds) throws InterruptedException {
+    /** @param report is present if the command keeps running, and can therefore wait for a missing disk */
+    private void follow(ReadTarget target, Optional<JobReport> report, Rounds rounds) throws InterruptedException {
+        FollowedDisk disk = new FollowedDisk(node.data, output, job.supervised);
+        String announced = "";
+        while (true) {
+            Optional<String> absence = disk.absence().map(PeerText::plain);
+            if (absence.isEmpty() && followOnDisk(target, disk, rounds)) {
+                return;
+            }
+            String problem = absence.orElse("the disk of " + output + " was removed or replaced");
+            if (report.isEmpty()) {
+                throw new CtlFailure(ExitCode.TRY_LATER, "the folder was not updated, because " + problem);
+            }
+            if (!problem.equals(announced)) {
+                announced = problem;
+                report.get().failed("the job is waiting, because " + problem);
+                System.err.println("warning: this command is waiting, because " + problem);
+            }
+            Thread.sleep(DISK_CHECK_INTERVAL);
+        }
+    }
+
+    /** Returns false if the rounds have ended because the folder's disk has changed. */
+    private boolean followOnDisk(ReadTarget target, FollowedDisk disk, Rounds rounds) throws InterruptedException {
         try (FollowedFolder folder = new FollowedFolder(
                         output,
                         InstantSource.system(),
                         path -> System.err.println("warning: keeping " + PeerText.plain(path)
-                                + ", which was changed, added or adopted here; delete it to follow the owner's"));
+                                + ", which was changed, added or adopted here; delete it to get the owner's version"));
                 ReadSession session = new ReadSession(node.own(), target, false, false, consent)) {
             session.chooseDirect(direct.chosen);
-            folder.recover();
-            session.preferOwnNode();
-            rounds.run(folder, session);
+            disk.remember(folder);
+            try {
+                folder.recover();
+                session.preferOwnNode();
+                rounds.run(folder, session);
+                return true;
+            } catch (IOException | UncheckedIOException | CtlFailure e) {
+                if (folder.isAttached()) {
+                    throw e;
+                }
+                return false;
+            }
         } catch (CtlFailure e) {
             throw NodeRefusal.hasCode(e, RefusalCode.LINK_WITHDRAWN)
                     ? new JobEnded(e.getMessage() + " Following has ended; " + output + " is left as it is.")
@@ -246,14 +281,19 @@ public final class FollowCommand implements Callable<Integer> {
         FollowOutcome outcome = capsule.isPresent()
                 ? folder.update(capsule.get().describe(read), capsule.get())
                 : folder.update(session, read, node.showsBars());
-        if (outcome.updated() || !reported) {
+        if (outcome.unwritable().isEmpty() && (outcome.updated() || !reported)) {
             System.out.println(node.json ? toJson((ObjectNode) answer.json(), outcome) : describe(read, outcome));
         }
         noteAdopted(outcome.adopted());
+        if (outcome.moved() > 0) {
+            System.err.println("note: the update moved " + ChangeText.files(outcome.moved())
+                    + " within the folder instead of downloading the same content again");
+        }
         outcome.replaced()
-                .ifPresent(path -> System.err.println("what was replaced or removed stays for up to "
+                .ifPresent(path -> System.err.println("the replaced and removed files are kept for up to "
                         + FollowedFolder.RETENTION.toDays() + " days in " + path));
         reported = true;
+        requireComplete(outcome);
         confirmed = read.confirmed();
         if (updates.exec != null) {
             new UpdateHook(updates.exec, node.json).runIfDue(folder, read, capsule.map(CapsuleVersion::capsule));
@@ -273,6 +313,20 @@ public final class FollowCommand implements Callable<Integer> {
         return Optional.empty();
     }
 
+    private static void requireComplete(FollowOutcome outcome) {
+        if (!outcome.unwritable().isEmpty()) {
+            String folders = outcome.unwritable().stream()
+                    .limit(MAX_NAMED_FILES)
+                    .map(Path::toString)
+                    .collect(Collectors.joining(", "));
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    "this user may not write to " + PeerText.plain(folders)
+                            + (outcome.unwritable().size() > MAX_NAMED_FILES ? " and other folders" : "")
+                            + ", so only the files elsewhere were updated; allow writing there, for example with chmod u+rwx");
+        }
+    }
+
     private static void noteAdopted(Set<String> adopted) {
         if (!adopted.isEmpty()) {
             System.err.println("note: adopted " + ChangeText.files(adopted.size()) + " that the folder had already: "
@@ -288,6 +342,7 @@ public final class FollowCommand implements Callable<Integer> {
                 .put("addedFiles", outcome.added())
                 .put("changedFiles", outcome.changed())
                 .put("removedFiles", outcome.removed())
+                .put("movedFiles", outcome.moved())
                 .put("keptFiles", outcome.kept().size())
                 .put("adoptedFiles", outcome.adopted().size())
                 .toString();
@@ -311,9 +366,13 @@ public final class FollowCommand implements Callable<Integer> {
                 || (failure.exitCode() == ExitCode.UNPROVEN && folder.hasVersion())
                 || NodeRefusal.hasCode(failure, RefusalCode.LINK_EXPIRED);
         boolean refused = failure.exitCode() == ExitCode.DENIED || NodeRefusal.hasCode(failure, RefusalCode.DENIED);
-        if (NodeRefusal.hasCode(failure, RefusalCode.LINK_WITHDRAWN) || refused || !(temporary || reported)) {
+        if (NodeRefusal.hasCode(failure, RefusalCode.LINK_WITHDRAWN)
+                || refused
+                || !folder.isAttached()
+                || !(temporary || reported)) {
             throw failure;
         }
-        System.err.println("warning: not updated, trying again later: " + failure.getMessage());
+        System.err.println("warning: the folder is not up to date, and this command is trying again later:  "
+                + failure.getMessage());
     }
 }
