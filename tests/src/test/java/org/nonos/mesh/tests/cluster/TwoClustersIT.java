@@ -275,8 +275,8 @@ class TwoClustersIT {
 
         blue.kill("runtime");
         await().atMost(LIMIT)
-                .untilAsserted(
-                        () -> assertThatThrownBy(() -> blueClient.send(start)).hasMessageContaining("called runtime"));
+                .untilAsserted(() ->
+                        assertThatThrownBy(() -> blueClient.send(start)).hasMessageContaining("the runtime container"));
     }
 
     @Test

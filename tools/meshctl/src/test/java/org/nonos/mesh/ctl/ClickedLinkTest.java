@@ -33,8 +33,8 @@ class ClickedLinkTest extends WithFakeZone {
 
     @Test
     void onlyOneLinkIsTaken() throws IOException {
-        assertFails(Ran.of("desktop", "open", "--", "alice"), 64, "no link");
+        assertFails(Ran.of("desktop", "open", "--", "alice"), 64, "not a mesh link");
         assertFails(Ran.of("desktop", "open", "--", LINK, "--dial"), 64, "--dial");
-        assertFails(Ran.of("desktop", "open", "--", "@" + Files.writeString(out(), "mesh:x")), 64, "no link");
+        assertFails(Ran.of("desktop", "open", "--", "@" + Files.writeString(out(), "mesh:x")), 64, "not a mesh link");
     }
 }

@@ -74,10 +74,10 @@ class SettingValueTest {
     @CsvSource(
             quoteCharacter = '`',
             value = {
-                "NAME, orchard # our mesh, has a # behind its value",
+                "NAME, orchard # our mesh, has a # after its value",
                 "NAME, ``, is empty",
-                "NAME, k\ufffdche, letters that were lost",
-                "PATH, /nowhere/pass # the old one, has a # behind its value",
+                "NAME, k\ufffdche, characters that could not be decoded",
+                "PATH, /nowhere/pass # the old one, has a # after its value",
                 "FLAG, ja, `must be true or false, but is \"ja\"`",
                 "WHOLE_NUMBER, half a minute, `must be a whole number of seconds, but is \"half a minute\"`",
                 "WHOLE_NUMBER, 500ms, must be a whole number of seconds",

@@ -113,7 +113,7 @@ class SettingsOfANodeTest {
 
     @ParameterizedTest
     @CsvSource({
-        "comment-after-value, has a # behind its value",
+        "comment-after-value, has a # after its value",
         "dash-for-dot, did you mean mesh.realm?",
         "environment-names, did you mean mesh.realm?",
         "without-prefix, did you mean mesh.realm?",
@@ -167,7 +167,7 @@ class SettingsOfANodeTest {
     @CsvSource(
             quoteCharacter = '`',
             value = {
-                "mesh.realm=orchard # our mesh, mesh.realm (FILE) has a # behind its value",
+                "mesh.realm=orchard # our mesh, mesh.realm (FILE) has a # after its value",
                 "mesh.realm=, mesh.realm (FILE) is empty",
                 "mesh.cycle-seconds=soon, `mesh.cycle-seconds (FILE) must be a whole number of seconds, but is \"soon\"`",
                 "mesh.cycle-seconds=0, mesh.cycle-seconds (FILE) must be 1 to 86400",
