@@ -36,7 +36,7 @@ public final class Benchmarks implements Callable<Integer> {
 
     private static final Set<String> NAMES = Set.of(
             "transfer",
-            "share",
+            
             "large-shares",
             "legs",
             "circuits",
@@ -45,7 +45,7 @@ public final class Benchmarks implements Callable<Integer> {
             "micro",
             "groth16",
             "bn254",
-            "onion",
+            
             "flood",
             "rotation",
             "reconcile",
@@ -63,28 +63,24 @@ public final class Benchmarks implements Callable<Integer> {
             arity = "1..*",
             paramLabel = "NAME",
             description =
-                    "transfer, legs, circuits, held, startup, onion, flood, groth16, bn254, micro, or all of these; rotation,"
-                            + " reconcile, records, runs, programs, fountain, fares, share, large-shares")
+                    "transfer, legs, circuits, held, startup, flood, groth16, bn254, micro, or all of these; rotation,"
+                            + " reconcile, records, runs, programs, fountain, fares, large-shares")
     Set<String> names = Set.of();
 
     @Option(
             names = "--megabytes",
             defaultValue = "64",
             description =
-                    "size of a capsule in transfer, share and legs and of the first download in onion (default: 64)")
+                    "size of a capsule in transfer and legs (default: 64)")
     long megabytes = 64;
 
     @Option(
             names = "--runs",
             defaultValue = "5",
-            description = "runs of transfer, share, legs and startup (default: 5)")
+            description = "runs of transfer, legs and startup (default: 5)")
     int runs = 5;
 
-    @Option(
-            names = "--warm-seconds",
-            defaultValue = "40",
-            description = "how long onion builds circuits in each network before it counts any (default: 40)")
-    int warmSeconds = 40;
+    
 
     @Option(names = "--circuits", defaultValue = "200", description = "circuits to build (default: 200)")
     int circuits = 200;
@@ -107,7 +103,7 @@ public final class Benchmarks implements Callable<Integer> {
     @Option(
             names = "--only",
             defaultValue = "",
-            description = "a regular expression over names in micro, and over Tor's schedulers in onion")
+            description = "a regular expression over names in micro")
     String only = "";
 
     public static void main(String[] args) {
@@ -145,15 +141,8 @@ public final class Benchmarks implements Callable<Integer> {
         if (all || names.contains("held")) {
             tables.append(HeldCircuits.run().markdown());
         }
-        if (all || names.contains("onion")) {
-            tables.append(OnionRouting.run(megabytes, warmSeconds, Pattern.compile(only))
-                    .markdown());
-        }
         if (all || names.contains("flood")) {
             tables.append(Flood.run(system).markdown());
-        }
-        if (names.contains("share")) {
-            tables.append(Sharing.run(megabytes * 1_000_000, runs).markdown());
         }
         if (names.contains("large-shares")) {
             tables.append(LargeShares.run().markdown());

@@ -22,9 +22,7 @@ public final class Jars {
         return root().resolve("mesh");
     }
 
-    public static Path privateTor() {
-        return root().resolve("tests/overlay/private-tor");
-    }
+    
 
     public static Path service(Layer layer) {
         return runnable(root().resolve(layer.id() + "-service"));

@@ -17,11 +17,10 @@ import org.nonos.mesh.ctl.run.FreePorts;
 import tools.jackson.databind.JsonNode;
 
 /** Five nodes on loopback; the last exposes the sink at its own address, the first one's SOCKS port reaches it. */
-final class MeshNetwork implements OnionNetwork {
+final class MeshNetwork implements AutoCloseable {
 
     private static final int NODES = 5;
     private static final int PORT = 80;
-    private static final int MOST_ATTEMPTS = 100;
     /** Warming up takes thousands of circuits; a node as it comes takes ten a second from one peer, and holds 256. */
     private static final List<String> ROOM = List.of(
             "--mesh.gateway.limits.creates-per-second-per-link=1000",
@@ -35,20 +34,17 @@ final class MeshNetwork implements OnionNetwork {
     private final DemoMesh mesh;
     private final String host;
     private final InetSocketAddress proxy;
-    private final LocalRouting routing;
     private int users;
 
-    private MeshNetwork(DemoMesh mesh, LocalRouting routing, String host, InetSocketAddress proxy) {
+    private MeshNetwork(DemoMesh mesh, String host, InetSocketAddress proxy) {
         this.mesh = mesh;
-        this.routing = routing;
         this.host = host;
         this.proxy = proxy;
     }
 
     static MeshNetwork start(int sinkPort) throws IOException, InterruptedException {
-        int port = FreePorts.tcp();
         DemoMesh mesh = new DemoMesh(
-                Files.createTempDirectory("mesh-benchmark-"), NODES, true, number -> arguments(number, port));
+                Files.createTempDirectory("mesh-benchmark-"), NODES, true, _ -> ROOM);
         try {
             Waiting.linked(mesh);
             String address = mesh.node(NODES)
@@ -64,7 +60,7 @@ final class MeshNetwork implements OnionNetwork {
                     .split(":");
             MeshNetwork network = new MeshNetwork(
                     mesh,
-                    new LocalRouting(mesh, mesh.node(1), port),
+                    
                     address.endsWith(".mesh") ? address : address + ".mesh",
                     new InetSocketAddress(socks[0], Integer.parseInt(socks[1])));
             Waiting.until("three hops can be built", network::hasThreeHops);
@@ -75,13 +71,7 @@ final class MeshNetwork implements OnionNetwork {
         }
     }
 
-    private static List<String> arguments(int number, int port) {
-        List<String> arguments = new ArrayList<>(ROOM);
-        if (number == 1) {
-            arguments.addAll(LocalApi.arguments(port));
-        }
-        return arguments;
-    }
+    
 
     /** With a new user each time: an old one stays with the circuit that it has. */
     private boolean hasThreeHops() {
@@ -102,42 +92,13 @@ final class MeshNetwork implements OnionNetwork {
         return mesh;
     }
 
-    @Override
-    public String name() {
-        return "mesh";
-    }
-
-    @Override
-    public SinkStream open(String user) throws IOException {
+    /** Opens a stream to the sink over a circuit that no other user shares. */
+SinkStream open(String user) throws IOException {
         return SinkStream.open(proxy, host, PORT, user);
     }
 
-    /** As the node itself takes the time of a circuit of three hops, to the millisecond. */
-    @Override
-    public double buildMillis() throws IOException, InterruptedException {
-        for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
-            Optional<LocalRouting.Circuit> built = routing.build();
-            if (built.isPresent() && built.get().hops() == 3) {
-                return built.get().buildMillis();
-            }
-            TimeUnit.MILLISECONDS.sleep(100);
-        }
-        throw new IOException("no circuit of three hops could be had");
-    }
-
-    @Override
-    public double relayCpuSeconds() {
-        return ProcessFigures.cpuSeconds(
-                mesh.nodes().stream().skip(1).map(DemoNode::pid).toList());
-    }
-
-    @Override
-    public double clientCpuSeconds() {
-        return ProcessFigures.cpuSeconds(List.of(mesh.node(1).pid()));
-    }
-
     double allCpuSeconds() {
-        return relayCpuSeconds() + clientCpuSeconds();
+return ProcessFigures.cpuSeconds(mesh.nodes().stream().map(DemoNode::pid).toList());
     }
 
     long residentBytes() {
@@ -148,7 +109,6 @@ final class MeshNetwork implements OnionNetwork {
 
     @Override
     public void close() {
-        routing.close();
         mesh.close();
     }
 }

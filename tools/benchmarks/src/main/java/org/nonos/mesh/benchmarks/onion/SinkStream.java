@@ -89,20 +89,7 @@ final class SinkStream implements AutoCloseable {
         }
     }
 
-    /** Reads as much as comes until then; answers how much. The stream is of no use afterwards. */
-    long drainUntil(long nanoTime) throws IOException {
-        ask(1L << 40);
-        InputStream in = socket.getInputStream();
-        long got = 0;
-        while (System.nanoTime() < nanoTime) {
-            int read = in.read(buffer);
-            if (read == NO_BYTES) {
-                throw new EOFException("the stream ended after " + got + " bytes");
-            }
-            got += read;
-        }
-        return got;
-    }
+    
 
     /** Reads what comes until then, without asking for it; answers the longest time without a byte, in milliseconds. */
     double longestGapMillisUntil(long nanoTime) throws IOException {

@@ -1,4 +1,4 @@
-/** The same traffic over three hops of our mesh and of a private Tor network, in one run. */
+/** Measures what open circuits, their rotation and their fares cost. */
 @NullMarked
 package org.nonos.mesh.benchmarks.onion;
 
