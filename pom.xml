@@ -131,7 +131,7 @@
     <mesh.prepare-beans.phase>package</mesh.prepare-beans.phase>
     <!-- Only images and benchmarks start the six services' jars, so a build for the other tests saves their Spring AOT. -->
     <mesh.prepare-beans.skip>true</mesh.prepare-beans.skip>
-    <!-- Coverage reports slow the tests down; -Djacoco.skip=false makes them. -->
+    <!-- Measuring coverage slows the tests down, so only the profile "coverage" does it. -->
     <jacoco.skip>true</jacoco.skip>
   </properties>
 
@@ -651,6 +651,12 @@
         <groupId>org.jacoco</groupId>
         <artifactId>jacoco-maven-plugin</artifactId>
         <version>${jacoco.version}</version>
+        <configuration>
+          <!-- Libraries run uninstrumented, which keeps the cost small. -->
+          <includes>
+            <include>org/nonos/**</include>
+          </includes>
+        </configuration>
         <executions>
           <execution>
             <goals>
@@ -788,6 +794,12 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>coverage</id>
+      <properties>
+        <jacoco.skip>false</jacoco.skip>
+      </properties>
     </profile>
     <profile>
       <!-- A unit test that is asked for by name runs whatever its tag. -->

@@ -12,6 +12,11 @@
   <artifactId>mesh-local-api</artifactId>
   <name>Mesh local API</name>
 
+  <properties>
+    <!-- This module consists mostly of generated code. -->
+    <jacoco.skip>true</jacoco.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.grpc</groupId>

@@ -13,6 +13,8 @@
   <name>Fuzz targets</name>
 
   <properties>
+    <!-- Jazzer instruments the classes itself. -->
+    <jacoco.skip>true</jacoco.skip>
     <!-- Escape analysis would hide what decoders allocate. -->
     <mesh.test.jit>-XX:TieredStopAtLevel=1</mesh.test.jit>
   </properties>

@@ -12,6 +12,11 @@
   <artifactId>mesh-simulator</artifactId>
   <name>Simulator</name>
 
+  <properties>
+    <!-- Measuring coverage would slow down the long simulations. -->
+    <jacoco.skip>true</jacoco.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
