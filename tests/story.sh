@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The four lines that open README.md, run as a reader would paste them.
+# The four lines of the README's sharing example, run as a reader would paste them.
 #
 #   TICKET=$(story_run 1 on_server)
 #   story_run 2 as_alice
@@ -8,13 +8,12 @@
 
 story_readme=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../README.md")
 
-# story_line N: prints that line of the first sh block, without its comment.
+# story_line N: prints that line of the example, without its prompt and comment.
 story_line() {
   local lines
-  # shellcheck disable=SC2016 # the backticks are Markdown
-  mapfile -t lines < <(sed -n '/^```sh$/,/^```$/ { /^```$/q; /^```/d; s/ *#.*//; /./p; }' "$story_readme")
+  mapfile -t lines < <(sed -n '/^## Send a private folder/,/^## / { s/ *#.*//; s/^[a-z]*[$] //p; }' "$story_readme")
   if [[ ${#lines[@]} != 4 || $1 != [1-4] || ${lines[$1 - 1]} != 'mesh '* ]]; then
-    echo "error: no line $1: the first sh block of $story_readme must be four mesh commands" >&2
+    echo "error: no line $1: the sharing example of $story_readme must be four mesh commands" >&2
     return 1
   fi
   echo "${lines[$1 - 1]}"

@@ -50,7 +50,7 @@ public final class ZkvmReleases {
                 Decoded.refused(
                         "unknown-release",
                         "the proof begins with " + HexFormat.of().toHexDigits(prefix)
-                                + ", which belongs to no known release of RISC Zero or SP1. Upgrade mesh, or add the release to the table as docs/proofs.md describes");
+                                + ", which belongs to no known release of RISC Zero or SP1. Upgrade mesh, or add the release to the table as docs/reference/zkvm-releases.md describes");
         };
     }
 
