@@ -36,7 +36,8 @@ class DocumentedCommandsTest {
                 SourceTree.ROOT.relativize(path).toString().matches("(README|SECURITY|docs/(guides/)?[^/]+)\\.md"));
         assertThat(pages)
                 .isNotEmpty()
-                .allSatisfy(page -> assertThat(unknownWords(SourceTree.read(page))).isEmpty());
+                .allSatisfy(
+                        page -> assertThat(unknownWords(SourceTree.read(page))).isEmpty());
     }
 
     @Test
@@ -76,6 +77,7 @@ class DocumentedCommandsTest {
     }
 
     private static boolean hasOption(CommandSpec command, String name) {
-        return command.optionsMap().containsKey(name) || command.negatedOptionsMap().containsKey(name);
+        return command.optionsMap().containsKey(name)
+                || command.negatedOptionsMap().containsKey(name);
     }
 }

@@ -2,7 +2,6 @@ package org.nonos.mesh.benchmarks;
 
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import org.nonos.mesh.benchmarks.air.Fountains;
 import org.nonos.mesh.benchmarks.capsule.BesideNode;
 import org.nonos.mesh.benchmarks.capsule.CapsuleRuns;
@@ -13,12 +12,10 @@ import org.nonos.mesh.benchmarks.micro.Micro;
 import org.nonos.mesh.benchmarks.node.CircuitBuild;
 import org.nonos.mesh.benchmarks.node.LargeShares;
 import org.nonos.mesh.benchmarks.node.LegLoss;
-import org.nonos.mesh.benchmarks.node.Sharing;
 import org.nonos.mesh.benchmarks.node.StartUp;
 import org.nonos.mesh.benchmarks.node.Transfer;
 import org.nonos.mesh.benchmarks.onion.FareCost;
 import org.nonos.mesh.benchmarks.onion.HeldCircuits;
-import org.nonos.mesh.benchmarks.onion.OnionRouting;
 import org.nonos.mesh.benchmarks.onion.Rotation;
 import org.nonos.mesh.benchmarks.state.OpenRecords;
 import org.nonos.mesh.benchmarks.state.Reconcile;
@@ -36,7 +33,6 @@ public final class Benchmarks implements Callable<Integer> {
 
     private static final Set<String> NAMES = Set.of(
             "transfer",
-            
             "large-shares",
             "legs",
             "circuits",
@@ -45,7 +41,6 @@ public final class Benchmarks implements Callable<Integer> {
             "micro",
             "groth16",
             "bn254",
-            
             "flood",
             "rotation",
             "reconcile",
@@ -70,17 +65,11 @@ public final class Benchmarks implements Callable<Integer> {
     @Option(
             names = "--megabytes",
             defaultValue = "64",
-            description =
-                    "size of a capsule in transfer and legs (default: 64)")
+            description = "size of a capsule in transfer and legs (default: 64)")
     long megabytes = 64;
 
-    @Option(
-            names = "--runs",
-            defaultValue = "5",
-            description = "runs of transfer, legs and startup (default: 5)")
+    @Option(names = "--runs", defaultValue = "5", description = "runs of transfer, legs and startup (default: 5)")
     int runs = 5;
-
-    
 
     @Option(names = "--circuits", defaultValue = "200", description = "circuits to build (default: 200)")
     int circuits = 200;
@@ -100,10 +89,7 @@ public final class Benchmarks implements Callable<Integer> {
             description = "in flood: how false receipts claim to be proven, named or triptych (default: named)")
     Flood.FalseProofs system = Flood.FalseProofs.NAMED;
 
-    @Option(
-            names = "--only",
-            defaultValue = "",
-            description = "a regular expression over names in micro")
+    @Option(names = "--only", defaultValue = "", description = "a regular expression over names in micro")
     String only = "";
 
     public static void main(String[] args) {

@@ -22,8 +22,6 @@ public final class Jars {
         return root().resolve("mesh");
     }
 
-    
-
     public static Path service(Layer layer) {
         return runnable(root().resolve(layer.id() + "-service"));
     }

@@ -3,17 +3,11 @@ package org.nonos.mesh.benchmarks.onion;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.benchmarks.ProcessFigures;
-import org.nonos.mesh.benchmarks.node.LocalApi;
-import org.nonos.mesh.benchmarks.node.LocalRouting;
 import org.nonos.mesh.benchmarks.node.Waiting;
 import org.nonos.mesh.ctl.demo.DemoMesh;
 import org.nonos.mesh.ctl.demo.DemoNode;
-import org.nonos.mesh.ctl.run.FreePorts;
 import tools.jackson.databind.JsonNode;
 
 /** Five nodes on loopback; the last exposes the sink at its own address, the first one's SOCKS port reaches it. */
@@ -43,8 +37,7 @@ final class MeshNetwork implements AutoCloseable {
     }
 
     static MeshNetwork start(int sinkPort) throws IOException, InterruptedException {
-        DemoMesh mesh = new DemoMesh(
-                Files.createTempDirectory("mesh-benchmark-"), NODES, true, _ -> ROOM);
+        DemoMesh mesh = new DemoMesh(Files.createTempDirectory("mesh-benchmark-"), NODES, true, _ -> ROOM);
         try {
             Waiting.linked(mesh);
             String address = mesh.node(NODES)
@@ -60,7 +53,6 @@ final class MeshNetwork implements AutoCloseable {
                     .split(":");
             MeshNetwork network = new MeshNetwork(
                     mesh,
-                    
                     address.endsWith(".mesh") ? address : address + ".mesh",
                     new InetSocketAddress(socks[0], Integer.parseInt(socks[1])));
             Waiting.until("three hops can be built", network::hasThreeHops);
@@ -70,8 +62,6 @@ final class MeshNetwork implements AutoCloseable {
             throw e;
         }
     }
-
-    
 
     /** With a new user each time: an old one stays with the circuit that it has. */
     private boolean hasThreeHops() {
@@ -93,12 +83,13 @@ final class MeshNetwork implements AutoCloseable {
     }
 
     /** Opens a stream to the sink over a circuit that no other user shares. */
-SinkStream open(String user) throws IOException {
+    SinkStream open(String user) throws IOException {
         return SinkStream.open(proxy, host, PORT, user);
     }
 
     double allCpuSeconds() {
-return ProcessFigures.cpuSeconds(mesh.nodes().stream().map(DemoNode::pid).toList());
+        return ProcessFigures.cpuSeconds(
+                mesh.nodes().stream().map(DemoNode::pid).toList());
     }
 
     long residentBytes() {

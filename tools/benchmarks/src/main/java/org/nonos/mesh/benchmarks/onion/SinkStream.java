@@ -89,8 +89,6 @@ final class SinkStream implements AutoCloseable {
         }
     }
 
-    
-
     /** Reads what comes until then, without asking for it; answers the longest time without a byte, in milliseconds. */
     double longestGapMillisUntil(long nanoTime) throws IOException {
         InputStream in = socket.getInputStream();
