@@ -18,7 +18,7 @@ import org.nonos.mesh.state.message.StreamMessage.Need;
 
 /**
  * Chooses the nodes that a fetch in a swarm keeps legs to. The fetch has at most one leg to each busy holder, and fills
- * its other legs from referrals and holder records. It regularly replaces the leg that delivers least.
+ * its other legs from referrals and holder records. It replaces legs that have delivered nothing for a while.
  */
 final class SwarmLegs {
 

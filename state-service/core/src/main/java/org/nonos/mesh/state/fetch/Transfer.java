@@ -197,6 +197,13 @@ public final class Transfer implements Leg.User {
                 swarm.poll((leg, want) -> ask(leg, want, nowMillis, out), nowMillis);
             }
             load.fill(legs.open(), leg -> next(leg, nowMillis), (leg, want) -> ask(leg, want, nowMillis, out));
+            if (window.allArrived() && legs.open().isEmpty()) {
+                // No further leg will be opened, and without its padding the fetch would reveal the capsule's size.
+                load.fill(
+                        legs.live().stream().filter(Leg::isDraining).toList(),
+                        this::padding,
+                        (leg, want) -> ask(leg, want, nowMillis, out));
+            }
         }
         legs.live().stream()
                 .filter(leg -> !leg.waits() && (leg.isDraining() || state == TransferState.DONE))
@@ -235,9 +242,11 @@ public final class Transfer implements Leg.User {
             return reuse.next(leg, nowMillis);
         }
         Optional<Place> shard = swarm.isActive() ? swarm.next(leg, nowMillis) : nextShard(leg, nowMillis);
-        return shard.isEmpty() && paddingLeft > 0 && swarm.mayPad(leg)
-                ? Optional.of(new Want.Padding())
-                : shard.map(Want.Shard::new);
+        return shard.<Want>map(Want.Shard::new).or(() -> padding(leg));
+    }
+
+    private Optional<Want> padding(Leg leg) {
+        return paddingLeft > 0 && swarm.mayPad(leg) ? Optional.of(new Want.Padding()) : Optional.empty();
     }
 
     private Optional<Place> nextShard(Leg leg, long nowMillis) {

@@ -26,6 +26,7 @@ import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferShape;
 import org.nonos.mesh.state.api.TransferState;
+import org.nonos.mesh.state.api.Way;
 import org.nonos.mesh.state.message.StreamCodec;
 import org.nonos.mesh.state.message.StreamMessage;
 
@@ -339,6 +340,29 @@ class LegAttackTest {
             answers.add(asked());
         }
         assertThat(answers.stream().distinct()).as("answers: %s", answers).hasSize(1);
+    }
+
+    @Test
+    void aLegThatDrainsAtTheLastShardStillCarriesThePadding() {
+        List<Long> answers = new ArrayList<>();
+        for (boolean drains : new boolean[] {false, true}) {
+            capsule = publisher.publish("drains " + drains, Arrays.copyOf(content, 33 * ShardLayout.CHUNK_BYTES));
+            mesh.run(5_000);
+            asking.seen.clear();
+            asking.circuitsAtOnce = 1;
+            asking.step(fetch(1, Profile.FRUGAL));
+            for (int millis = 0; millis < 20_000 && asked() < 33; millis++) {
+                mesh.run(1);
+            }
+            if (drains) {
+                Way expiring = new Way(List.of(publisher.id()), "1 hop", 1);
+                asking.step(new StateInput.SessionOpened(asking.legSessions.getLast(), expiring));
+            }
+            mesh.run(20_000);
+            assertThat(asking.transfer().state()).isEqualTo(TransferState.DONE);
+            answers.add(asked());
+        }
+        assertThat(answers.getLast()).isEqualTo(answers.getFirst()).isGreaterThan(33);
     }
 
     private long asked() {
