@@ -70,15 +70,20 @@ public final class BeaconSockets implements AutoCloseable {
 
     /** @throws OperatorError when the port is held by a program that does not share it */
     public void start() {
+        start(Interfaces.all().toList());
+    }
+
+    /** Opens the sockets on the wanted ones among the listed interfaces. */
+    void start(List<NetworkInterface> listed) {
         try {
             InetAddress group4 = InetAddress.getByName(settings.groupIpv4());
-            ipv4 = BeaconSocket.open(group4, settings.port(), interfaces(Inet4Address.class));
+            ipv4 = BeaconSocket.open(group4, settings.port(), interfaces(listed, Inet4Address.class));
         } catch (IOException e) {
             throw new OperatorError("beacon-port-taken", portTaken(settings.port()), e);
         }
         try {
             InetAddress group6 = InetAddress.getByName(settings.groupIpv6());
-            List<NetworkInterface> interfaces = interfaces(Inet6Address.class);
+            List<NetworkInterface> interfaces = interfaces(listed, Inet6Address.class);
             if (!interfaces.isEmpty()) {
                 ipv6 = BeaconSocket.open(group6, settings.port(), interfaces);
             }
@@ -168,8 +173,8 @@ public final class BeaconSockets implements AutoCloseable {
         return Stream.concat(Stream.ofNullable(ipv4), Stream.ofNullable(ipv6)).toList();
     }
 
-    private List<NetworkInterface> interfaces(Class<? extends InetAddress> version) {
-        return Interfaces.all()
+    private List<NetworkInterface> interfaces(List<NetworkInterface> listed, Class<? extends InetAddress> version) {
+        return listed.stream()
                 .filter(net -> isUsable(net) && net.inetAddresses().anyMatch(version::isInstance))
                 .toList();
     }

@@ -25,7 +25,7 @@ class BeaconSocketsTest {
         BeaconSockets sockets = new BeaconSockets(
                 settings,
                 GatewayLimits.defaults(),
-                System::currentTimeMillis,
+                () -> 0,
                 reason -> refusals.merge(reason, 1, Integer::sum),
                 (source, payload) -> heard.add(new Heard(source, payload)));
         sockets.start();
@@ -67,8 +67,10 @@ class BeaconSocketsTest {
                 DatagramSocket sender = new DatagramSocket()) {
             InetAddress host = InetAddress.getLoopbackAddress();
             sender.send(new DatagramPacket(new byte[1_201], 1_201, host, port));
-            for (int i = 0; i < 200; i++) {
-                sender.send(new DatagramPacket(new byte[1_200], 1_200, host, port));
+            sender.send(new DatagramPacket(new byte[1_200], 1_200, host, port));
+            // These are short, so that the socket's buffer holds them all even if its reader is late.
+            for (int i = 0; i < 120; i++) {
+                sender.send(new DatagramPacket(new byte[1], 1, host, port));
             }
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
             while (refusals.getOrDefault("datagram-rate", 0) < 50 && System.nanoTime() < deadline) {

@@ -21,6 +21,7 @@ import org.nonos.mesh.gateway.zone.reader.NameLookup;
 import org.nonos.mesh.gateway.zone.remote.ZoneNode;
 import org.nonos.mesh.gateway.zone.remote.ZoneRing;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.LabelTarget;
 import org.nonos.mesh.zone.Petname;
@@ -188,6 +189,41 @@ class NamesTest extends WithMesh {
         mirror.online = false;
         reader.online = false;
         assertThat(newcomer.open(link).zone().content().labels()).hasSize(1);
+    }
+
+    @Test
+    void aDirectoryThatMissesTheHandoverGetsTheHeadAtTheDailyComparison() {
+        Bytes32 zone = owner.owned(owner.share("blog", FIRST)).hash();
+        mesh.add();
+        mesh.add();
+        owner.online = false;
+        mesh.advance(Intervals.MINUTE);
+        VirtualNode newcomer = mesh.add();
+        newcomer.online = false;
+        mesh.advance(Intervals.MINUTE);
+        assertThat(newcomer.roles.directory().find(zone)).isEmpty();
+
+        newcomer.online = true;
+        mesh.advance(24, Intervals.HOUR);
+
+        assertThat(newcomer.roles.directory().find(zone)).isPresent();
+    }
+
+    @Test
+    void aDirectoryThatReturnsCausesNoSecondHandover() {
+        owner.share("blog", FIRST);
+        mesh.advance(Intervals.MINUTE);
+        mirror.sent.clear();
+
+        for (int partition : new int[] {1, 0}) {
+            reader.partition = partition;
+            mesh.advance(Intervals.MINUTE);
+        }
+        assertThat(mirror.sent).isEmpty();
+
+        mesh.add();
+        mesh.advance(Intervals.MINUTE);
+        assertThat(mirror.sent).as("the handover to a new directory").isNotEmpty();
     }
 
     @Test
