@@ -22,8 +22,8 @@ import org.springframework.core.env.StandardEnvironment;
  */
 final class SpanExport implements AutoCloseable {
 
-    /** A stopping process sends its last spans, and a silent collector must not delay it for long. */
-    private static final String TIMEOUT = "3s";
+    /** With the default of one second for Zipkin, a busy machine loses its first spans. */
+    private static final String CONNECT_TIMEOUT = "10s";
 
     private final AnnotationConfigApplicationContext beans = new AnnotationConfigApplicationContext();
 
@@ -55,12 +55,10 @@ final class SpanExport implements AutoCloseable {
                 settings.sampleRate(),
                 "management.tracing.export.zipkin.endpoint",
                 settings.endpoint(),
-                "management.tracing.export.zipkin.read-timeout",
-                TIMEOUT,
+                "management.tracing.export.zipkin.connect-timeout",
+                CONNECT_TIMEOUT,
                 "management.opentelemetry.tracing.export.otlp.endpoint",
                 settings.endpoint(),
-                "management.opentelemetry.tracing.export.otlp.timeout",
-                TIMEOUT,
                 "management.opentelemetry.tracing.export.otlp.transport",
                 "http",
                 "management.opentelemetry.tracing.export.schedule-delay",
