@@ -39,6 +39,7 @@ public final class AdminServer implements WebServerFactoryCustomizer<NettyReacti
 
     @Override
     public void customize(NettyReactiveWebServerFactory factory) {
+        BrokenAnswerLog.install();
         factory.setAddress(address);
         factory.setPort(port);
         factory.addServerCustomizers(server -> server.readTimeout(READ_TIMEOUT)
