@@ -114,8 +114,9 @@ final class FolderSwitch {
         }
     }
 
+    /** Returns whether this user may not write to the folder, or may not enter it, in which case "." cannot be found. */
     static boolean isLocked(Path folder) {
-        return Files.isDirectory(folder) && !(Files.isWritable(folder) && Files.isExecutable(folder));
+        return Files.isDirectory(folder) && !(Files.isWritable(folder) && Files.exists(folder.resolve(".")));
     }
 
     /** This is checked before a copy is saved, so that failing rounds do not pile copies up. */

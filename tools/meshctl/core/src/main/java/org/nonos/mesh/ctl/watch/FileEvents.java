@@ -104,7 +104,7 @@ public final class FileEvents implements AutoCloseable {
             BasicFileAttributes it = Files.readAttributes(root, BasicFileAttributes.class);
             String key = String.valueOf(it.fileKey());
             return it.isDirectory()
-                    ? List.of(key, Files.isReadable(root), Files.isExecutable(root))
+                    ? List.of(key, Files.isReadable(root), Files.exists(root.resolve(".")))
                     : List.of(key, it.size(), it.lastModifiedTime());
         } catch (IOException gone) {
             return List.of();

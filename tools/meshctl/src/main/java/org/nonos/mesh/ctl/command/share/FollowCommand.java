@@ -372,7 +372,7 @@ public final class FollowCommand implements Callable<Integer> {
                 || !(temporary || reported)) {
             throw failure;
         }
-        System.err.println("warning: the folder is not up to date, and this command is trying again later:  "
+        System.err.println("warning: the folder is not up to date, and this command is trying again later: "
                 + failure.getMessage());
     }
 }
