@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl.job;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.file.Databases;
 import org.nonos.mesh.ctl.publish.SkippedEntries;
@@ -58,6 +59,6 @@ public final class WatchStatus {
                 Stream.concat(ofRound.stream(), ofEvents.stream()).distinct().toList();
         all.stream().filter(it -> !printed.contains(it)).forEach(it -> System.err.println("warning: " + it));
         printed = all;
-        return String.join(". ", all);
+        return all.stream().map(it -> it.replaceFirst("\\.$", "")).collect(Collectors.joining(". "));
     }
 }

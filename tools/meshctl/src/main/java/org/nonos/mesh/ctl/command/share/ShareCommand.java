@@ -354,6 +354,7 @@ public final class ShareCommand implements Callable<Integer> {
                 if (!watch || fresh || source.isSingleFile() || !busy.add(e.path())) {
                     throw e;
                 }
+                ShareWatch.pauseAfterBrokenUpload();
             }
         }
     }

@@ -43,6 +43,7 @@ final class ShareWatch {
     private static final long FIRST_RETRY_MILLIS = 5_000;
     private static final long MAX_RETRY_MILLIS = 300_000;
     private static final int MAX_RESTARTS = 16;
+    private static final long RESTART_PAUSE_MILLIS = 1_000;
 
     private final NodeOptions node;
     private final Watch watch;
@@ -188,8 +189,14 @@ final class ShareWatch {
                 if (!busy.add(e.path()) || restarts == MAX_RESTARTS) {
                     throw e;
                 }
+                pauseAfterBrokenUpload();
             }
         }
+    }
+
+    /** The node refuses another upload for the zone until it has noticed that the last one was broken off. */
+    static void pauseAfterBrokenUpload() {
+        Polling.every(RESTART_PAUSE_MILLIS).pause();
     }
 
     private void share(NodeClient client, Watch.Round.Share round, Set<Path> busy, FileEvents events)
