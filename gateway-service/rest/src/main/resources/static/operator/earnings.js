@@ -53,7 +53,7 @@ export function Earnings({ hours, total }) {
   const margin = Math.max(1, top + bottom) / 40;
   const since = new Date(fromMillis).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
   return html`
-    ${hours.length === 0 ? html`<p class="quiet">Nothing earned or spent in 30 days.</p>` : html`
+    ${hours.length === 0 ? html`<p class="quiet">This node has earned and spent nothing in the last 30 days.</p>` : html`
       <svg class="chart" viewBox="0 ${-top - margin} ${bars.length} ${top + bottom + 2 * margin}" preserveAspectRatio="none"
         role="img" aria-labelledby="earnings-scale">
         ${PARTS.map(({ name, colour }, index) => html`<path id="fees-${name}" class=${colour} d=${shapes[index]} />`)}

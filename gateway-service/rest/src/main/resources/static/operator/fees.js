@@ -11,8 +11,8 @@ const POLL_MILLIS = 3000;
 
 /** @param {Api.Fees} fees */
 const policy = ({ enabled, lowestFare, usualFare, ringsClosed }) => enabled
-  ? `This node gives priority from fare ${lowestFare}; its ordinary circuits ${usualFare ? `pay fare ${usualFare}` : 'go free'}. `
-    + `Clearing loops closed since the start: ${count(ringsClosed)}.`
+  ? `This node gives priority to circuits that pay fare ${lowestFare} or more. Its own ordinary circuits ${usualFare ? `pay fare ${usualFare}` : 'pay nothing'}. `
+    + `Circular debts cancelled since the node started: ${count(ringsClosed)}.`
   : 'Fees are off: this node neither earns nor pays.';
 
 /** @param {Api.Market} market */

@@ -53,7 +53,7 @@ record Volume(List<Layer> layers, DiskUsage usage) {
     }
 
     Optional<Finding> finding() {
-        String whose = (layers.size() == 1 ? "the layer " : "the layers ") + String.join(", ", names());
+        String whose = "the " + String.join(", ", names()) + (layers.size() == 1 ? " layer" : " layers");
         String figures =
                 DiskRoom.text(usage.getFreeBytes()) + " of " + DiskRoom.text(usage.getSizeBytes()) + " are free.";
         String remedy = "Free some space or enlarge the volume."
