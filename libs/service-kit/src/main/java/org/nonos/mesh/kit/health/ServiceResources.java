@@ -57,7 +57,7 @@ public final class ServiceResources implements MeterBinder {
                 registry,
                 "mesh.disk.writable",
                 "1 if the layer may write to its folder",
-                disk -> disk.getWritable() ? 1 : 0);
+                disk -> disk.getCanWrite() ? 1 : 0);
     }
 
     private void diskGauges(
@@ -73,7 +73,7 @@ public final class ServiceResources implements MeterBinder {
                 .setVolume(Volumes.idOf(folder))
                 .setSizeBytes(folder.toFile().getTotalSpace())
                 .setFreeBytes(folder.toFile().getUsableSpace())
-                .setWritable(Files.isWritable(folder))
+                .setCanWrite(Files.isWritable(folder))
                 .build();
     }
 

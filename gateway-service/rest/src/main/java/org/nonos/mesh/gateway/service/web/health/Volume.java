@@ -26,7 +26,7 @@ record Volume(List<Layer> layers, DiskUsage usage) {
     }
 
     private State state() {
-        if (!usage.getWritable()) {
+        if (!usage.getCanWrite()) {
             return State.READ_ONLY;
         }
         long roomBytes = usage.getFreeBytes() - reserveBytes();

@@ -30,7 +30,7 @@ class VolumeTest {
                 DiskUsage.newBuilder()
                         .setSizeBytes(sizeMegabytes * 1_000_000)
                         .setFreeBytes(freeMegabytes * 1_000_000)
-                        .setWritable(writable)
+                        .setCanWrite(writable)
                         .build());
 
         assertThat(volume.toJson().state()).isEqualTo(state);
