@@ -20,7 +20,7 @@ final class PlatformJars {
             "linux-x86_64", "(linux|epoll)[/_-](x86_64|amd64)",
             "linux-aarch64", "(linux|epoll)[/_-](aarch_?64|arm64|armv8_64)",
             "windows-x86_64", "windows[/_-](x86_64|amd64)",
-            "macos", "(mac|macos|osx)[/_-](x86_64|aarch_?64|arm64)",
+            "macos", "(mac|macos|osx|darwin)[/_-](x86[_-]64|aarch_?64|arm64)",
             "none", "^$");
 
     private PlatformJars() {}

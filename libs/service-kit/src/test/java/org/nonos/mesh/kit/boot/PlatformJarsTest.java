@@ -26,7 +26,9 @@ class PlatformJarsTest {
             "a_windows_x86_64.dll",
             "Windows/x86/a.dll",
             "Mac/aarch64/a.dylib",
-            "OSX/x86_64/a.jnilib");
+            "OSX/x86_64/a.jnilib",
+            "com/sun/jna/darwin-aarch64/libjnidispatch.jnilib",
+            "com/sun/jna/darwin-x86-64/libjnidispatch.jnilib");
 
     @TempDir
     Path folder;
@@ -47,7 +49,7 @@ class PlatformJarsTest {
         "linux-x86_64,Linux/amd64/a.so",
         "linux-aarch64,epoll_aarch_64.so Linux/armv8_64/a.so",
         "windows-x86_64,a_windows_x86_64.dll",
-        "macos,Mac/aarch64/a.dylib OSX/x86_64/a.jnilib"
+        "macos,Mac/aarch64/a.dylib OSX/x86_64/a.jnilib com/sun/jna/darwin-aarch64/libjnidispatch.jnilib com/sun/jna/darwin-x86-64/libjnidispatch.jnilib"
     })
     void onlyThePlatformsLibrariesStay(String platform, String libraries) throws IOException {
         Path jar = jar();
