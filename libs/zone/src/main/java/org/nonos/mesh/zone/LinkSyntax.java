@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.discovery.Invitation;
 import org.nonos.mesh.protocol.discovery.InvitationText;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -26,6 +27,9 @@ final class LinkSyntax {
 
     private static final Pattern CONTACTS = Pattern.compile("(?i)[^?]*+\\?[^+]*+(?=\\+[a-z2-7]{16})");
 
+    private static final Pattern FIRST_SEPARATOR = Pattern.compile("\\?|(?:^:|//)(?=\\w+=)");
+    private static final Pattern SEPARATOR = Pattern.compile("&(?:amp;)?|:(?=\\w+=)");
+
     private final List<NodeId> mirrors;
     private ZoneVersion min;
     private Optional<String> invitation = Optional.empty();
@@ -35,7 +39,20 @@ final class LinkSyntax {
         this.min = base.min();
     }
 
+    /**
+     * Writes a link that no shell interprets. Readers up to release 0.3.0 skip parameters that follow a colon, and refuse those that
+     * follow two slashes. They must not skip a minimum version, because they would then accept a key that its owner has replaced.
+     */
     static String format(ZoneLink link) {
+        return format(link, link.path().isEmpty() && link.min().equals(ZoneVersion.FIRST) ? ":" : "//");
+    }
+
+    /** Writes a link for a mirror's page, which may be of any release and finds parameters only after a question mark. */
+    static String formatForBrowsers(ZoneLink link) {
+        return format(link, "?");
+    }
+
+    private static String format(ZoneLink link, String separator) {
         List<String> parameters = new ArrayList<>();
         if (!link.min().equals(ZoneVersion.FIRST)) {
             parameters.add("min=" + link.min());
@@ -45,10 +62,38 @@ final class LinkSyntax {
                         parameters.add("at=" + node.onionAddress().text().replace(OnionAddress.SUFFIX, "")));
         link.invitation().ifPresent(uri -> parameters.add("invite=" + uri.substring(Invitation.PREFIX.length())));
         String path = link.path().isEmpty() ? "" : "/" + escape(link.path());
-        String contacts = ContactText.format(link.contacts());
-        // Readers of 0.2.0 stop at the contacts, and must see the parameters.
+        String contacts = ContactText.format(link.plus(inviterAsContact(link)).contacts());
+        String query = parameters.isEmpty() ? "" : separator + String.join(":", parameters);
+        // Readers of 0.2.0 stop at the contacts, so those come last where the parameters must not be skipped.
         return "mesh:" + link.address().secretText()
-                + (parameters.isEmpty() ? contacts + path : path + "?" + String.join("&", parameters) + contacts);
+                + (query.isEmpty() || separator.equals(":") ? contacts + path + query : path + query + contacts);
+    }
+
+    /** A reader of release 0.3.0 skips the invitation, and reaches the inviting node through this contact instead. */
+    private static List<Contact> inviterAsContact(ZoneLink link) {
+        return link
+                .inviter()
+                .flatMap(it -> Contact.of(
+                        it.record().facts().nodeId(),
+                        it.record().facts().realmTag(),
+                        Optional.empty(),
+                        Contact.forStrangers(it.endpoints())))
+                .stream()
+                .toList();
+    }
+
+    private static ZoneLink withoutInviterAsContact(ZoneLink link) {
+        if (link.contacts().isEmpty()) {
+            return link;
+        }
+        List<Contact> contacts = new ArrayList<>(link.contacts());
+        contacts.removeAll(inviterAsContact(link));
+        return new ZoneLink(link.address(), link.path(), link.min(), link.mirrors(), link.invitation(), contacts);
+    }
+
+    /** Returns the path and parameters with a question mark between them, whichever separator they had. */
+    static String withQuestionMark(String tail) {
+        return FIRST_SEPARATOR.matcher(tail).replaceFirst("?");
     }
 
     /** Adds the path and parameters that follow an address or a petname to those of {@code base}. */
@@ -64,20 +109,20 @@ final class LinkSyntax {
     private static Decoded<ZoneLink> parseWithoutContacts(ZoneLink base, String tail) {
         String[] parts = tail.split("\\?", 2);
         LinkSyntax read = new LinkSyntax(base);
-        for (String parameter : parts.length == 2 ? List.of(parts[1].split("&(amp;)?", -1)) : List.<String>of()) {
+        for (String parameter : parts.length == 2 ? List.of(SEPARATOR.split(parts[1], -1)) : List.<String>of()) {
             Optional<String> problem = read.add(parameter);
             if (problem.isPresent()) {
                 return Decoded.refused("bad-parameter", problem.get());
             }
         }
         return path(base.path(), parts[0])
-                .then(path -> Decoded.ok(new ZoneLink(
+                .then(path -> Decoded.ok(withoutInviterAsContact(new ZoneLink(
                         base.address(),
                         path,
                         read.min,
                         read.mirrors,
                         read.invitation.or(base::invitation),
-                        base.contacts())));
+                        base.contacts()))));
     }
 
     private static Decoded<String> path(String base, String escaped) {

@@ -32,7 +32,7 @@ final class NameParser {
             return ZoneLink.parse(typed).then(link -> Decoded.ok(new Resolution.Zone(link)));
         }
         List<String> parts = List.of(name.group(1).split("\\.", -1));
-        String tail = Objects.requireNonNullElse(name.group(2), "");
+        String tail = LinkSyntax.withQuestionMark(Objects.requireNonNullElse(name.group(2), ""));
         return labels(parts.subList(0, parts.size() - 1))
                 .then(labels -> firstZone(parts.getLast(), petnames).then(zone -> enter(zone, labels, tail)));
     }

@@ -23,8 +23,8 @@ final class PastedLink {
     private static final int MAX_CANDIDATES = 32;
     private static final Pattern SCHEME = Pattern.compile("(?i)(?<![a-z0-9]|nonos-)mesh:(?://)?");
     private static final Pattern BARE_ADDRESS = Pattern.compile("(?i)\\W{0,4}(?:https?://)?(?=[a-z0-9\\n]{40})");
-    private static final Pattern QUOTED_PRINTABLE = Pattern.compile("(?i)([?&;](?:at|min|invite))=(?-i:3D)");
-    private static final Pattern SOFT_BREAK = Pattern.compile("(?i)(?<![?&;](?:at|min|invite))=\\n");
+    private static final Pattern QUOTED_PRINTABLE = Pattern.compile("(?i)([?&;:/](?:at|min|invite))=(?-i:3D)");
+    private static final Pattern SOFT_BREAK = Pattern.compile("(?i)(?<![?&;:/](?:at|min|invite))=\\n");
     private static final Pattern LINE_BREAK = Pattern.compile("\\h{0,8}\\R[>\\h]*+");
     /** Without the joiners, which file names contain. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}&&[^\\x{200c}\\x{200d}]]");
@@ -115,7 +115,7 @@ final class PastedLink {
     private static String tail(String text, Candidate found, int limit) {
         String rest = beforeDelimiter(text.substring(found.end(), limit));
         String[] words = WORD_END.split(rest, 2);
-        String joined = words[0].replace("\n", "");
+        String joined = LinkSyntax.withQuestionMark(words[0].replace("\n", ""));
         if (!joined.startsWith("/") && !joined.startsWith("?")) {
             return "";
         }

@@ -37,6 +37,6 @@ public record WebAddress(String url) {
 
     /** The link for browsers, which send no fragment to the server. {@link ZoneLink#parse} reads it too. */
     public String secretText(ZoneLink link) {
-        return url + "#" + link.secretText();
+        return url + "#" + LinkSyntax.formatForBrowsers(link);
     }
 }

@@ -13,7 +13,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
- * What people pass on: {@code mesh:ADDRESS+CONTACT/PATH?min=EPOCH.REVISION&at=NODE&invite=INVITATION}.
+ * What people pass on: {@code mesh:ADDRESS+CONTACT/PATH//min=EPOCH.REVISION:at=NODE:invite=INVITATION}.
  *
  * @param path of a {@link ZoneEntry}; empty for the whole zone
  * @param min the lowest version that the reader accepts

@@ -50,7 +50,8 @@ class BrowserVerificationTest {
         switch (ZoneLink.parse(LINK + tail)) {
             case Decoded.Ok<ZoneLink>(ZoneLink link) ->
                 assertThat(BrowserReader.ask("link", LINK + tail))
-                        .isEqualTo(link.address().id().hash().hex() + " " + link.min() + " #" + link.secretText());
+                        .isEqualTo(link.address().id().hash().hex() + " " + link.min() + " #"
+                                + LinkSyntax.formatForBrowsers(link));
             case Decoded.Refused<ZoneLink> refused ->
                 assertRefused(() -> BrowserReader.ask("link", LINK + tail), refused.code());
         }

@@ -21,6 +21,7 @@ import org.nonos.mesh.protocol.discovery.Invitation;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.Stamp;
+import org.nonos.mesh.protocol.discovery.TypedEndpoints;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -38,9 +39,21 @@ class ZoneLinkTest {
             List.of(TestZone.node(1), TestZone.node(2)),
             Optional.of(invitation()));
 
+    private static final ZoneLink INVITING =
+            new ZoneLink(ADDRESS, "", ZoneVersion.FIRST, FULL.mirrors(), FULL.invitation());
+
     private static String invitation() {
         IdentityKey key = new IdentityKey(new byte[32]);
-        NodeFacts facts = new NodeFacts(key.nodeId(), -1, 0, List.of(), 0, 255, null, null, null);
+        NodeFacts facts = new NodeFacts(
+                key.nodeId(),
+                -1,
+                0,
+                TypedEndpoints.read(List.of("192.0.2.1"), 40_511).asOptional().orElseThrow(),
+                0,
+                255,
+                null,
+                null,
+                null);
         return new Invitation(NodeRecord.sign(facts, new Stamp(7, NOW, 3_600), null, key), NOW).uri(key);
     }
 
@@ -75,7 +88,7 @@ class ZoneLinkTest {
                 "链接：@。"
             })
     void aLinkIsFoundInWhatSurroundsIt(String template) {
-        for (ZoneLink link : List.of(PLAIN, FILE, FULL)) {
+        for (ZoneLink link : List.of(PLAIN, FILE, FULL, INVITING)) {
             String text = template.replace("@", link.secretText());
             assertThat(ZoneLink.parse(text)).as(text).isEqualTo(Decoded.ok(link));
         }
@@ -85,7 +98,7 @@ class ZoneLinkTest {
     @ValueSource(strings = {"\n", " \r\n>> "})
     void aLinkSurvivesWrappingByMail(String lineBreak) {
         for (int width = 60; width <= 90; width++) {
-            for (ZoneLink link : List.of(PLAIN, FILE, FULL)) {
+            for (ZoneLink link : List.of(PLAIN, FILE, FULL, INVITING)) {
                 String wrapped = wrap(link.secretText(), width, lineBreak);
                 assertThat(ZoneLink.parse(wrapped)).as(wrapped).isEqualTo(Decoded.ok(link));
                 assertThat(ZoneLink.parse("Get <" + wrapped + "> now"))
@@ -98,6 +111,38 @@ class ZoneLinkTest {
     }
 
     @Test
+    void aLinkHasNoCharacterThatAShellInterprets() {
+        assertThat(List.of(PLAIN, FULL, INVITING))
+                .allSatisfy(it -> assertThat(it.secretText()).matches("[a-z0-9:+/.=]+"));
+    }
+
+    @Test
+    void linksOfEarlierReleasesAreRead() {
+        String old =
+                "mesh:" + DIGITS + "/a/b.txt?min=2.17&at=" + TestZone.node(1).key() + "&at="
+                        + TestZone.node(2).key() + "&invite=" + invitation().substring(Invitation.PREFIX.length());
+        assertThat(List.of(old, old.replace("&", "&amp;"), wrap(old.replace("=", "=3D"), 75, "=\r\n")))
+                .allSatisfy(it -> assertThat(ok(ZoneLink.parse(it))).isEqualTo(FULL));
+    }
+
+    @Test
+    void whatEarlierReleasesReadOfAnInvitingLinkLeadsToTheInviter() {
+        String text = INVITING.secretText();
+        assertThat(ok(ZoneLink.parse(text.substring(0, text.indexOf(":at=")))).endpoints())
+                .isNotEmpty()
+                .isEqualTo(INVITING.endpoints());
+    }
+
+    @Test
+    void earlierReleasesCannotOverlookAMinimumVersion() {
+        ZoneLink rotated = FULL.withPath("");
+        assertThat(rotated.secretText()).startsWith(PLAIN.secretText() + "//min=2.17:");
+        String web = new WebAddress("https://example.org/").secretText(rotated);
+        assertThat(web).contains(DIGITS + "?min=2.17:");
+        assertThat(ok(ZoneLink.parse(web))).isEqualTo(rotated);
+    }
+
+    @Test
     void encodingsOfMailHtmlAndQrCodesAreRead() {
         for (int width = 60; width <= 90; width++) {
             assertThat(ok(ZoneLink.parse(wrap(FULL.secretText().replace("=", "=3D"), width, "=\r\n"))))
@@ -105,7 +150,7 @@ class ZoneLinkTest {
             assertThat(ok(ZoneLink.parse("Get " + wrap(FILE.secretText(), width, "=\r\n"))))
                     .isEqualTo(FILE);
         }
-        assertThat(ok(ZoneLink.parse(FULL.secretText().replace("&", "&amp;")))).isEqualTo(FULL);
+
         assertThat(ok(ZoneLink.parse(FULL.withPath("").secretText().toUpperCase(Locale.ROOT))))
                 .isEqualTo(FULL.withPath(""));
     }
@@ -126,7 +171,7 @@ class ZoneLinkTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"my photo (1).jpg", "100%.txt", "日本/a+b&c=d.txt", "it's #1 [live].mp3"})
+    @ValueSource(strings = {"my photo (1).jpg", "100%.txt", "a:min=2.1", "日本/a+b&c=d.txt", "it's #1 [live].mp3"})
     void aTypedPathNeedsNoEscapes(String path) {
         assertThat(ok(ZoneLink.parse("mesh:" + DIGITS + "/" + path)).path()).isEqualTo(path);
     }
@@ -159,6 +204,9 @@ class ZoneLinkTest {
         "mesh:@/%ff, bad-path",
         "mesh:@/a%00, bad-path",
         "mesh:@?mi, bad-parameter",
+        "mesh:@//mi, bad-path",
+        "mesh:@//min=3, bad-parameter",
+        "mesh:@:at=abc, bad-parameter",
         "mesh:@?min=3, bad-parameter",
         "mesh:@?min=0.1, bad-parameter",
         "mesh:@?min=1.4294967296, bad-parameter",

@@ -153,7 +153,7 @@ class KeepingIT {
             assertThat(get(zone.getValue()).resolve("note")).hasContent("third");
         }
         owner.mesh("zone", "rotate", "older").done();
-        assertThat(owner.mesh("zone", "show", "older").done()).contains("?min=2.1");
+        assertThat(owner.mesh("zone", "show", "older").done()).contains("//min=2.1");
     }
 
     @Test

@@ -57,7 +57,7 @@ final class ZoneTargets {
     private static List<Target<?>> texts() {
         ZoneLink link = new ZoneLink(
                 ADDRESS, "may/größe 1.jpg", new ZoneVersion(2, 7), List.of(Samples.OTHER), Optional.empty());
-        String invited = link.secretText() + "&invite="
+        String invited = link.secretText() + ":invite="
                 + DiscoveryTargets.sampleInvitation().substring(Invitation.PREFIX.length());
         return List.of(
                 Target.<ZoneLink>of(
@@ -73,6 +73,7 @@ final class ZoneTargets {
                         .within(PASTED)
                         .seededWith(
                                 Samples.text(invited),
+                                Samples.text(invited.replace("//", "?").replaceAll(":(?=\\w+=)", "&")),
                                 Samples.text(link.plus(List.of(CONTACT)).secretText()),
                                 Samples.text(ZoneLink.to(ADDRESS)
                                                 .plus(List.of(CONTACT))

@@ -117,7 +117,7 @@ class ShareCommandTest extends WithFakeZone {
                                     "--root",
                                     Files.write(out(), saved).toString()))
                             .out())
-                    .contains(LINK + "?min=2.1");
+                    .contains(LINK + "//min=2.1");
             assertThat(node.calls().getLast().text()).isEqualTo(json);
         }
     }

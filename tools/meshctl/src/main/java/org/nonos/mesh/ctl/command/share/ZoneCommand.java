@@ -238,9 +238,10 @@ public final class ZoneCommand {
     }
 
     private static String withMinimum(ZoneJson zone) {
-        if (zone.link().contains("?min=")) {
+        if (zone.link().contains("min=")) {
             return zone.link();
         }
+        // Only a node of release 0.2.0 leaves the minimum out, and it writes parameters as a URL does.
         return NameCommand.valid(
                         ZoneLink.parse(zone.link() + (zone.link().contains("?") ? "&" : "?") + "min=" + zone.version()))
                 .secretText();
