@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
-"""Measures the table under "Speed" in README.md and writes it there, in about a quarter of an hour.
+"""Measures the table under "Speed" in README.md and writes it there, in about 20 minutes.
 
-Needs an idle machine, "./mesh build", and what compare.py and wanlab.py need. It prints their whole tables too.
+It needs an idle machine, "./mesh build", and what each benchmark needs: restic, croc, Syncthing, Tor, python3-libtorrent, npm
+and tools/benchmarks/target/benchmarks.jar. It prints their whole tables too. Rows that are not measured keep their figures.
 """
 
 import argparse
@@ -9,85 +10,183 @@ import os
 import re
 import subprocess
 import sys
+import tempfile
+from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from statistics import median
 
 HERE = Path(__file__).resolve().parent
 README = HERE.parents[1] / "README.md"
+JAR = HERE / "target/benchmarks.jar"
+TABLE = re.compile(
+    r"^## Speed\n(?:[^|#\n].*\n|\n)*\|.*\n\|.*\n((?:\|.*\n)+)", re.MULTILINE
+)
 MAX_LOAD = 0.5
-SHARING = {
-    "5,000 files, 1,000 MB: first `share`": "sharing 1 GB in 5,000 files",
-    "5,000 files, 1,000 MB, one changed: `share`": "sharing one changed file of those",
-    "400 MB: `share` and `get`": "sending 400 MB",
-    "10 kB: `share` and `get`": "sending 10 kB",
-    "from saving a file until the follower has it": "a saved file reaches a live follower",
-}
-WIDE_AREA = {
-    "even: hidden service: first visit, s": "first visit to a hidden service",
-    "even: hidden service: page, s": "its page of 30 files",
-    "even: three hops: first visit, s": "first visit over three hops",
-    "even: three hops: page, s": "its page of 30 files",
-}
+NEED_ROOT = {"crowd", "visits"}
+
+# This maps the label of a row in the README to its name in a benchmark's own table.
+Rows = dict[str, str]
 
 
-def table_of(script: str, *arguments: str) -> list[list[str]]:
-    """The cells of the Markdown table that a benchmark prints, without its header."""
-    print(f"running {script}", file=sys.stderr)
-    done = subprocess.run(
-        [HERE / script, *arguments], stdout=subprocess.PIPE, text=True, check=False
-    )
+class BenchmarkError(Exception):
+    """A benchmark has given no usable figure."""
+
+
+def table_of(*command: str | Path) -> list[list[str]]:
+    """Returns the cells of the Markdown table that a benchmark prints, without its header."""
+    done = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
     print(done.stdout, flush=True)
     if done.returncode:
-        sys.exit(f"error: {script} failed, so README.md is unchanged")
+        raise BenchmarkError(f"{command[0]} ended with status {done.returncode}")
     rows = re.findall(r"^\| (.*) \|$", done.stdout, re.MULTILINE)
     return [row.split(" | ") for row in rows[1:]]
 
 
-def comparison(work: str, ours: str, peer: str, theirs: str) -> str:
-    mesh, other = (float(cell.split()[0]) for cell in (ours, theirs))
-    return f"| {work} | {mesh:.1f} s | {mesh / other:.1f} × {peer} |"
+def comparison(work: str, ours: str, peer: str, theirs: str, unit: str = "s") -> str:
+    try:
+        mesh, other = (float(cell.split()[0]) for cell in (ours, theirs))
+    except ValueError:
+        raise BenchmarkError(f"the results were {ours} and {theirs}") from None
+    ratio = mesh / other
+    return (
+        f"| {work} | {mesh:.1f} {unit} | {ratio:.{2 if ratio < 1 else 1}f} × {peer} |"
+    )
 
 
-def sharing() -> list[str]:
-    rows = {row[0]: row[1:4] for row in table_of("sharing/compare.py")}
-    return [comparison(work, *rows[name]) for name, work in SHARING.items()]
+def sharing(case: str, runs: int, wanted: Rows) -> list[str]:
+    table = table_of(HERE / "sharing/compare.py", f"--only={case}", f"--runs={runs}")
+    rows = {row[0]: row[1:4] for row in table}
+    return [comparison(work, *rows[name]) for work, name in wanted.items()]
 
 
-def wide_area() -> list[str]:
+def crowd(wanted: Rows) -> list[str]:
+    arguments = ["--systems", "mesh", "libtorrent", "--sets=0", "--crowd-only"]
+    with tempfile.TemporaryDirectory() as folder:
+        table = table_of(HERE / "wanlab/crowd.py", f"{folder}/results", *arguments)
+    rows = {row[1]: (row[3], "BitTorrent", row[4]) for row in table}
+    return [comparison(work, *rows[name]) for work, name in wanted.items()]
+
+
+def visits(wanted: Rows) -> list[str]:
     arguments = ["mesh", "tor", "--profiles", "even", "--only", "hops|hidden"]
-    rows = {row[0]: row[1:] for row in table_of("wanlab/wanlab.py", *arguments)}
+    table = table_of(HERE / "wanlab/wanlab.py", *arguments)
+    rows = {row[0]: (row[1], "Tor", row[2]) for row in table}
     if any(name.endswith("failed") for name in rows):
-        sys.exit("error: some visits failed, which medians would hide")
+        raise BenchmarkError("some visits failed, which medians would hide")
+    return [comparison(work, *rows[name]) for work, name in wanted.items()]
+
+
+def proofs(wanted: Rows) -> list[str]:
+    home = os.environ.get("JAVA_HOME")
+    table = table_of(f"{home}/bin/java" if home else "java", "-jar", JAR, "bn254")
+    rows = {row[0]: (row[1], "snarkjs", row[2], "ms") for row in table}
+    return [comparison(work, *rows[name]) for work, name in wanted.items()]
+
+
+def start(wanted: Rows) -> list[str]:
+    rounds = table_of(HERE / "node-start", README.parent)
+    seconds = median(float(row[1]) for row in rounds)
+    mebibytes = median(int(row[3]) + int(row[4]) for row in rounds)
     return [
-        comparison(work, rows[name][0], "Tor", rows[name][1])
-        for name, work in WIDE_AREA.items()
+        f"| {work}, which holds {mebibytes:.0f} MiB with its launcher | {seconds:.1f} s | |"
+        for work in wanted
     ]
 
 
-def start() -> list[str]:
-    rounds = table_of("node-start", str(README.parent))
-    seconds = median(float(row[1]) for row in rounds)
-    mebibytes = median(int(row[3]) + int(row[4]) for row in rounds)
-    work = f"starting a node without peers, which holds {mebibytes:.0f} MiB with its launcher"
-    return [f"| {work} | {seconds:.1f} s | |"]
+GROUPS: dict[str, tuple[Callable[[Rows], list[str]], Rows]] = {
+    "updates": (
+        partial(sharing, "updates", 3),
+        {
+            "sharing 1 GB in 5,000 files": "5,000 files, 1,000 MB: first `share`",
+            "sharing one changed file of those": "5,000 files, 1,000 MB, one changed: `share`",
+        },
+    ),
+    "transfers": (
+        partial(sharing, "transfers", 3),
+        {
+            "sending 400 MB": "400 MB: `share` and `get`",
+            "sending 10 kB": "10 kB: `share` and `get`",
+        },
+    ),
+    "no-node": (
+        partial(sharing, "no-node", 7),
+        {
+            "sending 10 kB with no node running at either end": "10 kB, no running node: `share` and `get`"
+        },
+    ),
+    "watch": (
+        partial(sharing, "watch", 3),
+        {
+            "a saved file reaches a live follower": "from saving a file until the follower has it"
+        },
+    ),
+    "crowd": (crowd, {"20 MB reach eight nodes at once": "crowd, 20 MB"}),
+    "visits": (
+        visits,
+        {
+            "first visit to a hidden service": "even: hidden service: first visit, s",
+            "its page of 30 files": "even: hidden service: page, s",
+            "first visit over three hops": "even: three hops: first visit, s",
+            "a page of 30 files over three hops": "even: three hops: page, s",
+        },
+    ),
+    "proofs": (
+        proofs,
+        {"verifying a Groth16 proof under a new key": "under a new key"},
+    ),
+    "start": (start, {"starting a node without peers": ""}),
+}
+
+
+def label(row: str) -> str:
+    return row.split("|")[1].strip().split(", which holds")[0]
+
+
+def write(measured: list[str]) -> None:
+    """Replaces these rows of the README, and keeps all others."""
+    text = README.read_text("utf-8")
+    table = TABLE.search(text)
+    if not table:
+        sys.exit('error: README.md has no table under "## Speed"')
+    rows = {work: "" for _, wanted in GROUPS.values() for work in wanted}
+    rows |= {label(row): row + "\n" for row in table[1].splitlines() + measured}
+    README.write_text(
+        text[: table.start(1)] + "".join(rows.values()) + text[table.end() :], "utf-8"
+    )
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.parse_args()
-    if os.geteuid() != 0:
+    parser.add_argument(
+        "--only",
+        nargs="+",
+        choices=GROUPS,
+        default=list(GROUPS),
+        help="measure only these groups of rows",
+    )
+    chosen = parser.parse_args().only
+    if os.geteuid() != 0 and NEED_ROOT.intersection(chosen):
         parser.error("the emulated lines need root; run this with sudo")
+    if "proofs" in chosen and not JAR.exists():
+        parser.error(
+            "benchmarks.jar is missing; run mvn -DskipTests -pl tools/benchmarks -am package, and then ./mesh build"
+        )
     if (load := os.getloadavg()[0]) > MAX_LOAD:
         parser.error(f"the load is {load:.1f}; stop other work and wait a minute")
-    header = ["| work | time | beside the alternative's |", "|---|---|---|"]
-    table = "\n".join(header + sharing() + wide_area() + start()) + "\n"
-    text, found = re.subn(
-        r"(?<=## Speed\n\n)(\|.*\n)+", lambda _: table, README.read_text("utf-8")
-    )
-    print(table)
-    if not found:
-        sys.exit('error: README.md has no table under "## Speed"')
-    README.write_text(text, "utf-8")
+    failed = []
+    for name in chosen:
+        measure, wanted = GROUPS[name]
+        print(f"measuring {name}", file=sys.stderr)
+        try:
+            write(measure(wanted))
+        except (BenchmarkError, OSError) as failure:
+            print(f"error: {failure}", file=sys.stderr)
+            failed.append(name)
+    if failed:
+        sys.exit(
+            f"error: some rows keep their old figures; repeat them with --only {' '.join(failed)}"
+        )
 
 
 if __name__ == "__main__":

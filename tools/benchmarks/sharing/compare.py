@@ -15,11 +15,16 @@ from pathlib import Path
 from statistics import median
 
 from processes import run, seconds, until
-from programs import Croc, Mesh, Restic, Syncthing
+from programs import Croc, Mesh, MeshWithoutNodes, Restic, Syncthing
 
 FILES = 5_000
 CHANGED_BYTES = 200_000
-PEERS = {"transfers": "croc", "updates": "restic", "watch": "syncthing"}
+PEERS = {
+    "transfers": "croc",
+    "no-node": "croc",
+    "updates": "restic",
+    "watch": "syncthing",
+}
 
 
 def row(work: str, ours: list[float], peer: str, theirs: list[float]) -> None:
@@ -57,7 +62,9 @@ def updates(mesh: Mesh, megabytes: int, runs: int) -> None:
     row(f"{what}, one changed: `follow --once`", follows, "restic", backups)
 
 
-def transfers(mesh: Mesh, croc: Croc, what: str, size: int, runs: int) -> None:
+def transfers(
+    mesh: Mesh | MeshWithoutNodes, croc: Croc, what: str, size: int, runs: int
+) -> None:
     file = mesh.home / "sent"
     file.write_bytes(os.urandom(size))
     times = {croc: [], mesh: []}
@@ -67,6 +74,22 @@ def transfers(mesh: Mesh, croc: Croc, what: str, size: int, runs: int) -> None:
                 taken.append(seconds(program.send, file, Path(received)))
                 run("cmp", file, Path(received) / file.name)
     row(f"{what}: `share` and `get`", times[mesh], "croc", times[croc])
+
+
+def without_nodes(options: argparse.Namespace, home: Path) -> None:
+    with contextlib.ExitStack() as stack:
+        mesh = MeshWithoutNodes(options.checkout.resolve(), home, stack)
+        transfers(
+            mesh, Croc(home, stack), "10 kB, no running node", 10_000, options.runs
+        )
+        if options.baseline:
+            earlier = MeshWithoutNodes(options.baseline.resolve(), home, stack)
+            earlier.mesh("alice", "share", mesh.home / "sent")
+            ours, theirs = [], []
+            for _ in range(options.runs):
+                ours.append(seconds(mesh.list_zones))
+                theirs.append(seconds(earlier.list_zones))
+            row("no running node: `zone list`", ours, "baseline", theirs)
 
 
 def delays(program: Mesh | Syncthing, folder: Path, runs: int) -> list[float]:
@@ -111,6 +134,11 @@ def parse() -> argparse.Namespace:
         default=Path(__file__).resolve().parents[3],
         help="after ./mesh build in it",
     )
+    parser.add_argument(
+        "--baseline",
+        type=Path,
+        help="another built checkout, beside which no-node times mesh zone list",
+    )
     parser.add_argument("--isolated", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args()
     if options.runs < 1 or options.megabytes < 10:
@@ -141,8 +169,12 @@ def main() -> None:
         home = Path(
             stack.enter_context(tempfile.TemporaryDirectory(prefix="mesh-benchmark-"))
         )
-        mesh = Mesh(options.checkout.resolve(), home, stack)
         print("| work | mesh | peer | its time | ratio |\n|---|---|---|---|---|")
+        if "no-node" in options.only:
+            without_nodes(options, home)
+        if set(options.only) == {"no-node"}:
+            return
+        mesh = Mesh(options.checkout.resolve(), home, stack)
         if "updates" in options.only:
             updates(mesh, options.megabytes // 10, options.runs)
             updates(mesh, options.megabytes, options.runs)

@@ -3,6 +3,7 @@
 import contextlib
 import re
 import secrets
+import tempfile
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -72,6 +73,35 @@ class Mesh:
             background(self.home / "follow.log", *follow),
         ):
             yield
+
+
+class MeshWithoutNodes:
+    """Only the mirror runs, as in the README's example. Each command starts and stops a node of its own."""
+
+    def __init__(self, checkout: Path, home: Path, stack: contextlib.ExitStack) -> None:
+        self.launcher = checkout / "mesh"
+        self.home = Path(tempfile.mkdtemp(dir=home))
+        self.variables = {
+            "MESH_GATEWAY_LOOPBACK": "true",
+            "MESH_GATEWAY_BEACONENABLED": "false",
+        }
+        log = self.home / "mirror.log"
+        ports = [f"--set=mesh.gateway.{it}-port=0" for it in ("link", "socks", "admin")]
+        up = [self.launcher, "up", f"--data={self.home}/mirror", *ports]
+        stack.enter_context(background(log, *up, **self.variables))
+        until("the mirror is ready", lambda: b"\npage" in log.read_bytes(), 0.1)
+        ticket = self.mesh("mirror", "mirror", "invite", "--quota=1G")
+        self.mesh("alice", "mirror", "use", ticket)
+
+    def mesh(self, user: str, *words: Word) -> str:
+        data = f"--data={self.home / user}"
+        return run(self.launcher, *words, data, **self.variables)
+
+    def send(self, file: Path, folder: Path) -> None:
+        self.mesh("bob", "get", self.mesh("alice", "share", file), "-o", folder)
+
+    def list_zones(self) -> None:
+        self.mesh("alice", "zone", "list")
 
 
 class Restic:
