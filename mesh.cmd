@@ -1,12 +1,22 @@
 @echo off
 rem The mesh command of the package for Windows: finds a Java 25, and runs meshctl.
 setlocal DisableDelayedExpansion
+rem PowerShell passes a link to a new cmd.exe without quotes, which would run whatever follows an ampersand in it.
+rem A cmd.exe that was started for this file and a link therefore ends with it. mesh.ps1 avoids cmd.exe altogether.
+set "leave=exit /b"
+setlocal EnableDelayedExpansion
+set "line=x!cmdcmdline!"
+if not "!line:mesh.cmd=!"=="!line!" if not "!line:mesh:=!"=="!line!" set "leave=exit"
+endlocal & set "leave=%leave%"
+
 set "root=%~dp0"
 set "ctl="
 for /r "%root%app" %%f in (meshctl-*.jar) do set "ctl=%%~ff"
 for /r "%root%app" %%f in (mesh-node-*.jar) do set "MESH_NODE_JAR=%%~ff"
 if not defined ctl goto no_package
 
+rem The login service starts here, with the Java of its installation and its jar. An update may have removed that Java.
+if "%~1"=="supervise" set "JAVA_HOME=%~2"
 set "MESH_JAVA="
 for %%d in ("%root%java" "%JAVA_HOME%") do (set "candidate=%%~d" & call :try_java)
 for %%f in (java.exe) do (set "candidate=%%~dp$PATH:f.." & call :try_java)
@@ -14,6 +24,7 @@ for %%v in ("Eclipse Adoptium" Java Microsoft Zulu "Amazon Corretto") do (
   for /d %%d in ("%ProgramFiles%\%%~v\*") do (set "candidate=%%~d" & call :try_java)
 )
 if not defined MESH_JAVA goto no_java
+if "%~1"=="supervise" goto supervise
 
 set "SOVEREIGN_MESH_LAUNCHER=%~f0"
 set flags="@%root%docker\access-options" "@%root%docker\cache-options" -XX:TieredStopAtLevel=1
@@ -24,16 +35,20 @@ if "%~1"=="up" set flags=%flags% -Xmx32m
 set flags=%flags% "-XX:AOTCache=%root%app\meshctl.aot" -Xlog:disable
 if "%~1"=="help" goto help
 "%MESH_JAVA%" %flags% -jar "%ctl%" %*
-exit /b %errorlevel%
+%leave% %errorlevel%
+
+:supervise
+start "" "%MESH_JAVA:~0,-4%w.exe" -Xmx16m -Xint -XX:+UseSerialGC -jar "%~3"
+exit /b 0
 
 :help
 "%MESH_JAVA%" %flags% -jar "%ctl%" %2 %3 --help
-exit /b %errorlevel%
+%leave% %errorlevel%
 
 :prepare
 echo preparing quick starts: a short run of the node with a peer 1>&2
 "%MESH_JAVA%" %flags% "-XX:AOTCacheOutput=%root%app\meshctl.aot" -jar "%ctl%" train "%MESH_NODE_JAR%" >nul
-exit /b %errorlevel%
+%leave% %errorlevel%
 
 :try_java
 if defined MESH_JAVA exit /b
@@ -49,9 +64,10 @@ exit /b
 
 :no_package
 echo error: mesh.cmd needs the folder app beside it; unpack the whole ZIP for Windows, and run it there 1>&2
-exit /b 78
+%leave% 78
 
 :no_java
+if "%~1"=="supervise" echo error: no Java 25 found, so the node was not started. Install one, and run mesh service install. >>"%~dp3node.log"
 echo error: no Java 25 found in JAVA_HOME, on the PATH or in Program Files. 1>&2
 echo Install one with "winget install EclipseAdoptium.Temurin.25.JRE" or from https://adoptium.net, and run this again. 1>&2
-exit /b 69
+%leave% 69

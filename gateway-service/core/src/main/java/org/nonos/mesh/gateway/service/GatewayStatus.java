@@ -14,6 +14,7 @@ import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.local.shared.LayerStatus;
+import org.nonos.mesh.platform.SystemPermissions;
 import org.nonos.mesh.protocol.layer.Layer;
 
 /** The gateway's own status: what it sees of itself, and what the operator should know. */
@@ -83,6 +84,12 @@ final class GatewayStatus {
                         "No network interface supports multicast, so nodes on the local network cannot be"
                                 + " discovered automatically.",
                         "Set mesh.gateway.beacon-interfaces, or join a node with an invitation."));
+        findings.when(
+                beacons != null && !multicast.isEmpty() && beacons.isMulticastRefused(),
+                Finding.warning(
+                        "GATEWAY-MULTICAST-REFUSED",
+                        "The operating system refuses to send this node's beacons, so nearby nodes are not found.",
+                        SystemPermissions.multicastRemedy()));
         List<String> unresolved = beacons == null ? List.of() : beacons.unresolvedTargets();
         findings.when(
                 !unresolved.isEmpty(),

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nonos.mesh.platform.SystemPermissions;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.process.Programs;
 
@@ -38,7 +40,9 @@ final class LaunchAgent extends SupervisedService {
     }
 
     @Override
-    void register(List<String> command) throws IOException, InterruptedException {
+    void register(Launch launch) throws IOException, InterruptedException {
+        List<String> command = Stream.concat(Stream.of("/bin/sh"), folder.loginCommand(launch).stream())
+                .toList();
         String domain = domain();
         if (run(LAUNCHCTL, "print-disabled", domain).status() != 0) {
             throw new ServiceFailure(
@@ -78,6 +82,11 @@ final class LaunchAgent extends SupervisedService {
     void unregister() throws IOException, InterruptedException {
         run(LAUNCHCTL, "bootout", domain() + "/" + LABEL);
         Files.deleteIfExists(file);
+    }
+
+    @Override
+    public List<String> permissionAdvice() {
+        return List.of(SystemPermissions.MAC_NETWORK, SystemPermissions.MAC_FILES);
     }
 
     @Override

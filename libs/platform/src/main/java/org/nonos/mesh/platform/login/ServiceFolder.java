@@ -49,7 +49,16 @@ record ServiceFolder(Path path) {
         return new ServiceLog(path.resolve("node.log"));
     }
 
-    /** The command that starts the supervisor. */
+    /** Returns the command for each login. The launcher looks for another Java if an update has removed this one. */
+    List<String> loginCommand(Launch launch) {
+        return List.of(
+                launch.launcher().toString(),
+                "supervise",
+                launch.javaHome().toString(),
+                path.resolve(JAR).toString());
+    }
+
+    /** Returns the command that starts the supervisor now, without a shell. */
     List<String> command(Launch launch) {
         Path java = launch.javaHome().resolve("bin").resolve(OperatingSystem.isWindows() ? "javaw.exe" : "java");
         return List.of(

@@ -1,6 +1,7 @@
 package org.nonos.mesh.platform.login;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +20,8 @@ abstract sealed class SupervisedService implements UserService permits LaunchAge
 
     abstract boolean startsAtLogin() throws IOException, InterruptedException;
 
-    /** Has the command run now and at each login. */
-    abstract void register(List<String> command) throws IOException, InterruptedException;
+    /** Starts the supervisor now and at each login. */
+    abstract void register(Launch launch) throws IOException, InterruptedException;
 
     /** Succeeds if nothing is registered. */
     abstract void unregister() throws IOException, InterruptedException;
@@ -34,6 +35,11 @@ abstract sealed class SupervisedService implements UserService permits LaunchAge
     }
 
     @Override
+    public Optional<Path> missingJava() throws IOException {
+        return folder.launch().map(Launch::javaHome).filter(it -> !Files.isDirectory(it.resolve("bin")));
+    }
+
+    @Override
     public boolean isRunning() throws IOException {
         return folder.nodeRuns();
     }
@@ -42,7 +48,7 @@ abstract sealed class SupervisedService implements UserService permits LaunchAge
     public void install(Launch launch) throws IOException, InterruptedException {
         folder.stop();
         folder.write(launch);
-        register(folder.command(launch));
+        register(launch);
         folder.awaitStart();
     }
 

@@ -83,7 +83,7 @@ public final class Supervisor {
                                 "up")
                         .directory(launch.launcher().toFile().getParentFile())
                 : new ProcessBuilder("/bin/sh", launch.launcher().toString(), "up");
-        builder.environment().put("JAVA_HOME", launch.javaHome().toString());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("MESH_DATA_DIR", launch.data().toString());
         node = builder.redirectErrorStream(true).start();
         return node;

@@ -34,6 +34,16 @@ public interface UserService {
         return find().filter(Installed::running).isPresent();
     }
 
+    /** Returns the Java with which the service was installed, if an update has removed it since. */
+    default Optional<Path> missingJava() throws IOException {
+        return Optional.empty();
+    }
+
+    /** Returns sentences on what the user must allow the service to do on this system. */
+    default List<String> permissionAdvice() {
+        return List.of();
+    }
+
     /** Registers the service and starts or restarts its process, without waiting for the node. */
     void install(Launch launch) throws IOException, InterruptedException;
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.nonos.mesh.platform.OperatingSystem;
+import org.nonos.mesh.platform.SystemPermissions;
 import org.nonos.mesh.platform.process.Programs;
 import org.nonos.mesh.platform.process.WindowsRegistry;
 
@@ -31,10 +32,9 @@ final class WindowsRunEntry extends SupervisedService {
     }
 
     @Override
-    void register(List<String> command) throws IOException, InterruptedException {
-        String line = command.stream()
-                .map(word -> word.startsWith("-") ? word : '"' + word + '"')
-                .collect(Collectors.joining(" "));
+    void register(Launch launch) throws IOException, InterruptedException {
+        List<String> command = folder.loginCommand(launch);
+        String line = command.stream().map(word -> '"' + word + '"').collect(Collectors.joining(" "));
         if (line.length() > MAX_COMMAND_CHARS) {
             throw new ServiceFailure(
                     ServiceFailure.Kind.REFUSED,
@@ -42,7 +42,7 @@ final class WindowsRunEntry extends SupervisedService {
                             + " is too long for Windows to run it at login; move it to a shorter one");
         }
         setValue(WindowsRegistry.string(line));
-        new ProcessBuilder(command)
+        new ProcessBuilder(folder.command(launch))
                 .directory(folder.path().toFile())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
@@ -64,6 +64,11 @@ final class WindowsRunEntry extends SupervisedService {
                 "",
                 "[" + APPROVED + "]",
                 key + "-");
+    }
+
+    @Override
+    public List<String> permissionAdvice() {
+        return List.of(SystemPermissions.WINDOWS_FIREWALL);
     }
 
     @Override

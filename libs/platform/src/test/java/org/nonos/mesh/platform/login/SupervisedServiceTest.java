@@ -35,7 +35,10 @@ class SupervisedServiceTest {
 
     private Launch launch(String script) throws IOException {
         return new Launch(
-                Files.writeString(home.resolve("mesh"), "cd \"$MESH_DATA_DIR\" || exit 2\n" + script),
+                Files.writeString(
+                        home.resolve("mesh"),
+                        "[ $1 = up ] || exec sh '" + Path.of("../../mesh").toRealPath() + "' \"$@\"\n"
+                                + "cd \"$MESH_DATA_DIR\" || exit 2\n" + script),
                 home,
                 Path.of(System.getProperty("java.home")));
     }
@@ -102,6 +105,15 @@ class SupervisedServiceTest {
         new Supervisor(folder, Duration.ZERO).run();
         assertThat(home.resolve("starts")).hasSize(2);
         assertThat(folder.nodeRuns()).isFalse();
+    }
+
+    @Test
+    void aRemovedJavaIsReported() throws IOException {
+        LaunchAgent agent = new LaunchAgent(home, this::play);
+        agent.folder.write(launch(""));
+        assertThat(agent.missingJava()).isEmpty();
+        agent.folder.write(new Launch(home.resolve("mesh"), home, home.resolve("jre-25.0.1")));
+        assertThat(agent.missingJava()).contains(home.resolve("jre-25.0.1"));
     }
 
     @Test

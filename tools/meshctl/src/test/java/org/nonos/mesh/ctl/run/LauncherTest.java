@@ -115,6 +115,22 @@ class LauncherTest {
     }
 
     @Test
+    void aFolderWithoutSymbolicLinksIsPreparedWithoutTheLock() throws Exception {
+        Path ln = Files.writeString(root.resolve("jdk/bin/ln"), "#!/bin/sh\nexit 1\n");
+        assertThat(ln.toFile().setExecutable(true)).isTrue();
+        assertThat(run(Map.of("PATH", ln.getParent() + ":/usr/bin:/bin"), "up"))
+                .anyMatch(line -> line.contains("busy cannot be created"))
+                .endsWith("up");
+    }
+
+    @Test
+    void theLoginServiceFindsAnotherJavaAfterAnUpdate() throws Exception {
+        String jar = root.resolve("service.jar").toString();
+        assertThat(run(Map.of("PATH", root.resolve("jdk/bin") + ":/usr/bin:/bin"), "supervise", root + "/removed", jar))
+                .endsWith("-jar", jar);
+    }
+
+    @Test
     void helpIsMeshctlsAndBuildsNothing() throws Exception {
         assertThat(run(Map.of(), "help")).containsSubsequence("--help", "Commands of the launcher:");
 

@@ -42,6 +42,7 @@ public final class BeaconSockets implements AutoCloseable {
     private final NamedTargets names;
     private volatile @Nullable BeaconSocket ipv4;
     private volatile @Nullable BeaconSocket ipv6;
+    private volatile boolean multicastRefused;
 
     /** Takes datagrams that are short enough and not too many. */
     public interface Receiver {
@@ -139,6 +140,7 @@ public final class BeaconSockets implements AutoCloseable {
             for (BeaconSocket socket : sockets()) {
                 sent += socket.multicast(payload);
             }
+            multicastRefused = sent == 0;
             return sent > 0;
         }
         // The operator's own targets may be names; the sources that discovery answers are addresses.
@@ -148,6 +150,11 @@ public final class BeaconSockets implements AutoCloseable {
             return false;
         }
         return unicast(address.get(), payload);
+    }
+
+    /** Returns whether no interface took the last multicast beacon. */
+    public boolean isMulticastRefused() {
+        return multicastRefused;
     }
 
     /** The targets whose last DNS lookup failed. */

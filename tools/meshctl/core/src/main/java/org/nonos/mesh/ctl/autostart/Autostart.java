@@ -55,6 +55,7 @@ public final class Autostart {
         }
         out.println("the node runs, and starts whenever you log in; to undo this, run mesh service remove");
         service.logoutAdvice().ifPresent(out::println);
+        service.permissionAdvice().forEach(out::println);
     }
 
     private String undo() throws IOException, InterruptedException {
@@ -130,6 +131,10 @@ public final class Autostart {
         out.println("node     " + nodeState(installed.running(), answers));
         out.println("data     " + installed.data());
         out.println("log      " + service.logCommand());
+        service.missingJava()
+                .ifPresent(java -> out.println("java     " + java
+                        + " no longer exists. The service looks for another Java 25 in the usual folders;"
+                        + " run mesh service install to use the one that runs this command."));
         return installed.running() && answers ? ExitCode.OK : ExitCode.UNREACHABLE;
     }
 

@@ -12,6 +12,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.platform.SystemPermissions;
 
 /** What stands between a command and a file, in a sentence. */
 public final class FileTrouble {
@@ -53,7 +54,8 @@ public final class FileTrouble {
             case "" -> "the system gives no reason";
             case "is a directory" -> "it is a folder";
             case "not a directory" -> "a part of its path is not a folder";
-            case "permission denied", "operation not permitted" -> "permission is denied";
+            case "permission denied" -> "permission is denied";
+            case "operation not permitted" -> "permission is denied" + SystemPermissions.fileHint();
             case "no space left on device" -> "the disk is full";
             case "disk quota exceeded" -> "this user's disk quota is used up";
             case "read-only file system" -> "the file system is read-only";
