@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.nonos.mesh.kit.boot.MeshApplication;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.platform.process.Processes;
@@ -17,8 +18,13 @@ import org.springframework.context.ConfigurableApplicationContext;
 @EnableAutoConfiguration
 public class NodeApplication {
 
+    private static final String DATA_OPTION = "--mesh.data-dir=";
+
     public static void main(String[] args) {
-        Processes.initialize();
+        Processes.initialize(Stream.of(args)
+                .filter(it -> it.startsWith(DATA_OPTION))
+                .map(it -> Path.of(it.substring(DATA_OPTION.length())))
+                .toList());
         if (Boolean.getBoolean("node.exit-with-input")) {
             Thread.ofPlatform().daemon().name("mesh-parent-watch").start(NodeApplication::exitWithInput);
         }

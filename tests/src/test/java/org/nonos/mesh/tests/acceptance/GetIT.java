@@ -69,6 +69,7 @@ class GetIT {
         return List.of(
                 "env",
                 "LC_ALL=C",
+                "MESH_JAVA_OPTS=-Djava.io.tmpdir=" + work.resolve("tmp"),
                 "TMPDIR=" + work.resolve("tmp"),
                 "JAVA_HOME=" + System.getProperty("java.home"),
                 "../mesh",

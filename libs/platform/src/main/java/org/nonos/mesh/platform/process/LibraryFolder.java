@@ -5,31 +5,95 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.nonos.mesh.platform.OperatingSystem;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.PrivateFiles;
 
-/** Windows cannot delete a loaded library. So each process unpacks its own into one folder, which a later process removes. */
-final class LibraryFolder {
+/**
+ * Chooses where native libraries are unpacked, and removes what ended processes have left there. Hardened servers mount the
+ * temporary folder with {@code noexec}, and Windows cannot delete a library that is loaded.
+ */
+public final class LibraryFolder {
+    private static final String PROPERTY = "mesh.native-dir";
     private static final String PREFIX = "mesh-libraries-";
     private static final Pattern NAME = Pattern.compile(PREFIX + "(\\d{1,18})-\\d+");
-    private static final List<String> PROPERTIES =
-            List.of("io.netty.native.workdir", "org.sqlite.tmpdir", "mesh.native-dir");
+    private static final List<String> PROPERTIES = List.of("io.netty.native.workdir", "org.sqlite.tmpdir", PROPERTY);
 
     private LibraryFolder() {}
 
-    static void use(Path temporary, Properties properties) {
-        try (DirectoryStream<Path> others = Files.newDirectoryStream(temporary, PREFIX + "*")) {
-            Path own = PrivateFiles.createTempFolder(
-                    temporary, PREFIX + ProcessHandle.current().pid() + "-");
-            PROPERTIES.forEach(key -> properties.putIfAbsent(key, own.toString()));
+    /** Returns the folder into which this process unpacks libraries. */
+    public static Path current() {
+        return Path.of(System.getProperty(PROPERTY, System.getProperty("java.io.tmpdir")));
+    }
+
+    /**
+     * Points all libraries to the first folder that allows execution, unless the operator has named one.
+     *
+     * @param fallbacks they are tried after the temporary folder, and before the user's runtime and home folders
+     */
+    static void choose(List<Path> fallbacks) {
+        Properties properties = System.getProperties();
+        Path chosen = current();
+        if (OperatingSystem.isWindows()) {
+            try {
+                chosen = createPrivate();
+            } catch (IOException e) {
+                // A library that cannot be unpacked reports that itself.
+            }
+        } else if (!properties.containsKey(PROPERTY)) {
+            if (allowsExecution(chosen)) {
+                return;
+            }
+            List<Path> others = new ArrayList<>(fallbacks);
+            Optional.ofNullable(System.getenv("XDG_RUNTIME_DIR")).map(Path::of).ifPresent(others::add);
+            others.add(Path.of(System.getProperty("user.home")));
+            chosen = others.stream()
+                    .filter(Path::isAbsolute)
+                    .filter(LibraryFolder::allowsExecution)
+                    .findFirst()
+                    .orElse(chosen);
+        }
+        for (String key : PROPERTIES) {
+            properties.putIfAbsent(key, chosen.toString());
+        }
+    }
+
+    /** Returns whether this user can create a file there and execute it. No file counts as executable under {@code noexec}. */
+    public static boolean allowsExecution(Path folder) {
+        if (OperatingSystem.isWindows()) {
+            return Files.isWritable(folder);
+        }
+        Path probe = folder.resolve(ownPrefix() + Long.toUnsignedString(System.nanoTime()));
+        try {
+            Files.createFile(probe, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            boolean executable = Files.isExecutable(probe);
+            Files.deleteIfExists(probe);
+            return executable;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Creates a private folder within {@link #current}. If this process does not delete it, a later one does. */
+    public static Path createPrivate() throws IOException {
+        Path own = PrivateFiles.createTempFolder(current(), ownPrefix());
+        try (DirectoryStream<Path> others = Files.newDirectoryStream(current(), PREFIX + "*")) {
             others.forEach(other -> removeIfAbandoned(other, own));
         } catch (IOException e) {
-            // A library that cannot be unpacked says so itself.
+            // Some systems let users write to the temporary folder, but not list it.
         }
+        return own;
+    }
+
+    private static String ownPrefix() {
+        return PREFIX + ProcessHandle.current().pid() + "-";
     }
 
     private static void removeIfAbandoned(Path folder, Path own) {

@@ -22,11 +22,17 @@ public final class Processes {
 
     private Processes() {}
 
-    /** The first call of a main method. On Windows it makes {@link #terminate} run this JVM's shutdown hooks. */
+    /** A main method calls this first. On Windows it makes {@link #terminate} run this JVM's shutdown hooks. */
     public static void initialize() {
+        initialize(List.of());
+    }
+
+    /** Native libraries are unpacked into one of these folders if the temporary folder does not allow execution. */
+    public static void initialize(List<Path> libraryFolders) {
+        LibraryFolder.choose(libraryFolders);
         if (OperatingSystem.isWindows()) {
             Thread.ofPlatform().daemon().name("mesh-stop-event").start(StopEvent::exitWhenSet);
-            LibraryFolder.use(Path.of(System.getProperty("java.io.tmpdir")), System.getProperties());
+
             utf8IfRedirected("stdout", FileDescriptor.out).ifPresent(System::setOut);
             utf8IfRedirected("stderr", FileDescriptor.err).ifPresent(System::setErr);
         }

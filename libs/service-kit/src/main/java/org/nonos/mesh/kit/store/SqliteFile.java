@@ -39,6 +39,7 @@ final class SqliteFile implements AutoCloseable {
     }
 
     static SqliteFile open(Path file) throws SQLException {
+        SqliteLibrary.load();
         Properties driver = new Properties();
         // Otherwise a query follows each insertion.
         driver.setProperty("jdbc.get_generated_keys", "false");

@@ -77,10 +77,7 @@ public final class Backup {
 
     /** The driver unpacks its native library into the temporary folder, where a killed process would leave it for ever. */
     private static void loadSqlite() throws IOException {
-        if (System.getProperty(SQLITE_FOLDER) != null) {
-            return;
-        }
-        String usual = System.getProperty("java.io.tmpdir");
+        String usual = System.getProperty(SQLITE_FOLDER, System.getProperty("java.io.tmpdir"));
         try (ScratchFolder scratch = ScratchFolder.in(Path.of(usual))) {
             System.setProperty(SQLITE_FOLDER, scratch.path().toString());
             DriverManager.getConnection("jdbc:sqlite::memory:").close();
