@@ -24,7 +24,7 @@ final class CommandWatch {
             FileLocks.lockByte(locks, ON_DEMAND, false);
             // Polled, since the kernel takes a blocked thread for a deadlock of its whole process.
             while (FileLocks.tryLockByte(locks, IN_USE, false) == null) {
-                Thread.sleep(100);
+                Thread.sleep(20);
             }
             CompletableFuture.delayedExecutor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .execute(() -> Runtime.getRuntime().halt(1));

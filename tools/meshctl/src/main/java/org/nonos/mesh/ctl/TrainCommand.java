@@ -1,7 +1,10 @@
 package org.nonos.mesh.ctl;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -63,7 +66,34 @@ final class TrainCommand implements Callable<Integer> {
         }
         share(node, peer);
         share(peer, node);
+        shareThroughMirror(node, peer);
         ask(node);
+    }
+
+    /** Commands that start a node of their own mostly do this. A failure costs only speed. */
+    private static void shareThroughMirror(Path node, Path peer) {
+        try (ScratchFolder scratch = ScratchFolder.temporary()) {
+            Path file = Files.write(scratch.path().resolve("file"), new byte[SMALL_FILES]);
+            MeshCtl.run(
+                    "mirror", "use", outputOf("mirror", "invite", "--quota=1G", "--data=" + peer), "--data=" + node);
+            String link = outputOf("share", file.toString(), "--data=" + node);
+            MeshCtl.run("get", link, "--output=" + file + "-copy", "--data=" + node);
+            MeshCtl.run("zone", "list", "--data=" + node);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String outputOf(String... command) {
+        PrintStream usual = System.out;
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
+        try {
+            MeshCtl.run(command);
+        } finally {
+            System.setOut(usual);
+        }
+        return output.toString(StandardCharsets.UTF_8).strip();
     }
 
     private static void fetch(String id, Path data) {

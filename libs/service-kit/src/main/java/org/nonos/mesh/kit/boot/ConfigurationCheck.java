@@ -10,6 +10,7 @@ import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.protocol.text.Quotes;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.env.DefaultPropertiesPropertySource;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
@@ -40,7 +41,9 @@ public final class ConfigurationCheck implements EnvironmentPostProcessor, Order
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
         ConfigurationKeys keys = ConfigurationKeys.onClassPath(application.getClassLoader());
         for (PropertySource<?> source : environment.getPropertySources()) {
-            if (source instanceof EnumerablePropertySource<?> written) {
+            // The defaults are the program's own, so they cannot contain an operator's mistake.
+            if (source instanceof EnumerablePropertySource<?> written
+                    && !DefaultPropertiesPropertySource.hasMatchingName(source)) {
                 for (String name : written.getPropertyNames()) {
                     if (source instanceof SystemEnvironmentPropertySource) {
                         checkVariable(keys, name);

@@ -121,6 +121,8 @@ public final class MeshApplication {
         defaults.put("server.address", "127.0.0.1");
         defaults.put("server.port", BASE_HTTP_PORT + layers.getFirst().wireNumber());
         defaults.put("server.shutdown", "graceful");
+        // The graceful shutdown has already waited for requests, so Netty need not stay idle for two more seconds.
+        defaults.put("spring.reactor.netty.shutdown-quiet-period", "0s");
         defaults.put("spring.lifecycle.timeout-per-shutdown-phase", "5s");
         defaults.put("management.endpoints.web.exposure.include", "health,prometheus");
         defaults.put("management.endpoint.health.probes.enabled", "true");

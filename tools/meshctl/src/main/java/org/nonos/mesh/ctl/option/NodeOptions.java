@@ -87,12 +87,20 @@ public final class NodeOptions {
     /** A command's work with its node. */
     @FunctionalInterface
     public interface Work {
-        int run(OnDemandNode running) throws IOException;
+        int run(OnDemandNode running) throws IOException, InterruptedException;
     }
 
     /** Starts the node of the data folder for this work if it does not run. */
     public int withNode(Work work) {
-        try (OnDemandNode running = OnDemandNode.open(own())) {
+        return withStartingNode(false, running -> {
+            running.awaitReady();
+            return work.run(running);
+        });
+    }
+
+    /** The work begins while the node starts; see {@link OnDemandNode#begin}. */
+    public int withStartingNode(boolean dialled, Work work) {
+        try (OnDemandNode running = OnDemandNode.begin(own(), dialled)) {
             return work.run(running);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -60,15 +60,24 @@ public final class NodeProcess {
 
     /** Starts a node that exits when its standard input closes, and so when this process ends in any way. */
     static NodeProcess startAttached(Path data, List<String> arguments) throws IOException {
-        JvmOptions options = JvmOptions.of(System.getenv()).and("-Dnode.exit-with-input=true");
+        JvmOptions options = forCommand().and("-Dnode.exit-with-input=true");
         return start(program(), NodeMemory.heapMib(NodeMemory.totalMib()), options, data, arguments, Output.FILE);
     }
 
     /** Starts a node that exits once that file is unlocked. Ctrl-C does not reach it, since other commands may be using it. */
     static NodeProcess startOnDemand(Path data, List<String> arguments, Path lockFile) throws IOException {
-        List<String> command = new ArrayList<>(command());
-        command.add(1, "-Dnode.exit-when-unlocked=" + lockFile.toAbsolutePath());
+        JvmOptions options = forCommand().and("-Dnode.exit-when-unlocked=" + lockFile.toAbsolutePath());
+        List<String> command = program().command(java(), NodeMemory.heapMib(NodeMemory.totalMib()), options);
+        // Until the node writes its new address, the old one would be asked in vain.
+        Files.deleteIfExists(data.resolve("gateway/admin-url"));
         return launch(Processes.detached(command), data, arguments, Output.FILE);
+    }
+
+    private static JvmOptions forCommand() {
+        JvmOptions own = JvmOptions.of(System.getenv());
+        return own.and(NodeProgram.flagsIn("command-options").stream()
+                .filter(flag -> !own.decide(flag))
+                .toArray(String[]::new));
     }
 
     /** The command line of that node, up to its own arguments. */
@@ -156,7 +165,7 @@ public final class NodeProcess {
                 return true;
             }
             // On a slow machine, frequent questions would delay the start.
-            Thread.sleep(Math.clamp(polling.elapsedMillis() / 50, 100, 2_000));
+            Thread.sleep(Math.clamp(polling.elapsedMillis() / 100, 20, 2_000));
         }
         return false;
     }

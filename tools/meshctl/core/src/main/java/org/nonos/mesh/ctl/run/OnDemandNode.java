@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.overlay.OverlayApi;
@@ -47,6 +49,7 @@ public final class OnDemandNode implements AutoCloseable {
     private final List<FileLock> held = new ArrayList<>();
     private @Nullable FileChannel locks;
     private boolean onDemand;
+    private @Nullable FutureTask<Boolean> started;
 
     private OnDemandNode(OwnNode own) {
         this.own = own;
@@ -54,14 +57,30 @@ public final class OnDemandNode implements AutoCloseable {
 
     /** Returns once the node answers. */
     public static OnDemandNode open(OwnNode own) throws IOException, InterruptedException {
+        OnDemandNode node = begin(own, false);
+        try {
+            node.awaitReady();
+            return node;
+        } catch (IOException | InterruptedException | CtlFailure e) {
+            node.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Returns while the node is still starting, so that the caller can do other work before {@link #awaitReady}.
+     *
+     * @param dialled whether strangers will dial the node; only then does it ask the router for a port
+     */
+    public static OnDemandNode begin(OwnNode own, boolean dialled) throws IOException {
         OnDemandNode node = new OnDemandNode(own);
         Path file = own.data().resolve(FolderSettings.COMMANDS_LOCK);
         try {
             if (isNeeded(own) || (!own.remote() && Files.isWritable(file))) {
-                node.join(file);
+                node.join(file, dialled);
             }
             return node;
-        } catch (IOException | InterruptedException | CtlFailure e) {
+        } catch (IOException | CtlFailure e) {
             node.close();
             throw e;
         }
@@ -72,7 +91,7 @@ public final class OnDemandNode implements AutoCloseable {
         return (!own.exists() || Files.exists(own.data().resolve("gateway/identity.key"))) && own.isStopped();
     }
 
-    private void join(Path file) throws IOException, InterruptedException {
+    private void join(Path file, boolean dialled) throws IOException {
         NodeFolder.make(own.data());
         if (isNeeded(own)) {
             requireOwner(own.data());
@@ -83,13 +102,53 @@ public final class OnDemandNode implements AutoCloseable {
         locks = channel;
         held.add(FileLocks.lockByte(channel, IN_USE, true));
         held.add(FileLocks.lockByte(channel, COMMANDS, true));
-        try (FileLock _ = FileLocks.lockByte(channel, STARTING, false)) {
-            if (isNeeded(own)) {
-                NodeProcess.startOnDemand(own.data(), arguments(FolderSettings.of(own.data())), file)
-                        .requireReady("the node of " + own.data());
+        FileLock starting = FileLocks.lockByte(channel, STARTING, false);
+        if (isNeeded(own)) {
+            NodeProcess process =
+                    NodeProcess.startOnDemand(own.data(), arguments(FolderSettings.of(own.data()), dialled), file);
+            // Another thread releases the lock, since the caller may be reading the output of a command that waits for
+            // it.
+            FutureTask<Boolean> task = new FutureTask<>(() -> {
+                try (starting) {
+                    process.requireReady("the node of " + own.data());
+                    return isHeld(channel, ON_DEMAND);
+                }
+            });
+            started = task;
+            Thread.ofPlatform().daemon().name("mesh-node-start").start(task);
+        } else {
+            try (starting) {
+                onDemand = isHeld(channel, ON_DEMAND);
             }
-            onDemand = isHeld(channel, ON_DEMAND);
         }
+    }
+
+    /** Returns whether this command has started the node, and has not waited for it yet. */
+    public boolean isStarting() {
+        return started != null;
+    }
+
+    /** Returns once the node answers. */
+    public void awaitReady() throws IOException, InterruptedException {
+        FutureTask<Boolean> task = started;
+        started = null;
+        try {
+            if (task != null) {
+                onDemand = task.get();
+            }
+        } catch (ExecutionException e) {
+            switch (e.getCause()) {
+                case RuntimeException failure -> throw failure;
+                case IOException failure -> throw failure;
+                case null, default -> throw new IllegalStateException(e);
+            }
+        }
+    }
+
+    /** Returns a client once the node answers. */
+    public NodeClient connect() throws IOException, InterruptedException {
+        awaitReady();
+        return own.connector().get();
     }
 
     /** Under sudo, the node would leave files that its real owner cannot open. */
@@ -104,9 +163,12 @@ public final class OnDemandNode implements AutoCloseable {
     }
 
     /** Its usual ones, but with free ports where none are set: another node may run on this machine. */
-    static List<String> arguments(FolderSettings usual) {
+    static List<String> arguments(FolderSettings usual, boolean dialled) {
         Map<String, String> defaults =
                 new TreeMap<>(Map.of("mesh.gateway.admin-port", "0", "mesh.gateway.socks-port", "0"));
+        if (!dialled) {
+            defaults.put("mesh.gateway.port-mapping", "false");
+        }
         if (!FreePorts.isFree(LINK_PORT)) {
             defaults.put("mesh.gateway.link-port", "0");
         }
@@ -153,6 +215,10 @@ public final class OnDemandNode implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (FileChannel channel = locks) {
+            // A node that is still starting may not hold its lock yet, and would outlive this command.
+            for (Polling polling = new Polling(); started != null && !started.isDone(); ) {
+                polling.pause();
+            }
             for (FileLock lock : held) {
                 lock.release();
             }

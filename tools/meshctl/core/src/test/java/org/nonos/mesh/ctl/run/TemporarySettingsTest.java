@@ -122,9 +122,18 @@ class TemporarySettingsTest {
     void theUsersOwnNodeStartsWithItsLastOptions() {
         FolderSettings.remember(data, List.of("--mesh.gateway.loopback=true", "--mesh.gateway.adminPort=1"));
 
-        assertThat(OnDemandNode.arguments(FolderSettings.of(data)))
+        assertThat(OnDemandNode.arguments(FolderSettings.of(data), false))
                 .contains("--mesh.gateway.loopback=true", "--mesh.gateway.socks-port=0")
                 .doesNotContain("--mesh.gateway.admin-port=0");
+    }
+
+    @Test
+    void aNodeForOneCommandAsksForAPortOnlyIfItIsDialledOrItsUserSaysSo() throws IOException {
+        String off = "--mesh.gateway.port-mapping=false";
+        assertThat(OnDemandNode.arguments(FolderSettings.of(data), false)).contains(off);
+        assertThat(OnDemandNode.arguments(FolderSettings.of(data), true)).doesNotContain(off);
+        Files.writeString(data.resolve("mesh.properties"), "mesh.gateway.port-mapping=true");
+        assertThat(OnDemandNode.arguments(FolderSettings.of(data), false)).doesNotContain(off);
     }
 
     @Test

@@ -275,13 +275,19 @@ public final class ShareCommand implements Callable<Integer> {
         if (!Terminal.isInteractive() && !watch && !own.exists() && own.isStopped()) {
             throw ShareOutcome.nobodyServes("nothing was shared");
         }
-        return node.withNode(running -> {
-            try (NodeClient client = node.connect()) {
+        // The node knows what a named zone excludes, and a new node has yet to make the secrets to look for.
+        boolean scansEarly = name == null && own.exists();
+        return node.withStartingNode(form.invite, running -> {
+            try (SharedFiles early =
+                            scansEarly && running.isStarting() ? scan(typed(), includeSecrets, policy(typed())) : null;
+                    NodeClient client = running.connect()) {
                 ShareOutcome outcome = new ShareOutcome(node, client, running.isOnDemand() && (!watch || job.keep));
                 SourceJson remembered = remembered(client);
                 ShareSource source = source(remembered);
                 Optional<Job> earlier = keptWatch(remembered);
-                Answer<ZoneJson> placed = shareFirst(client, source, running, outcome);
+                Answer<ZoneJson> placed = early == null
+                        ? shareFirst(client, source, running, outcome)
+                        : upload(client, early, source, running, outcome);
                 if (earlier.isPresent() && !job.keep) {
                     endIfReplaced(earlier.get(), placed.value(), source);
                 }
@@ -328,7 +334,6 @@ public final class ShareCommand implements Callable<Integer> {
 
     private Answer<ZoneJson> shareFirst(
             NodeClient client, ShareSource source, OnDemandNode running, ShareOutcome outcome) throws IOException {
-        ShareOptions options = options(source, true);
         Set<Path> busy = new HashSet<>();
         for (Path path : source.paths()) {
             // A running watch waits for a missing path, but at the start it is probably mistyped.
@@ -339,17 +344,7 @@ public final class ShareCommand implements Callable<Integer> {
         while (true) {
             try (SharedFiles files =
                     scan(source, includeSecrets, watch ? policy(source).forWatch(busy) : policy(source))) {
-                skipped = files.skipped().describe();
-                if ((fresh || source.isSingleFile()) && !files.skipped().held().isEmpty()) {
-                    throw new CtlFailure(ExitCode.FAILED, "nothing was shared, because " + String.join(". ", skipped));
-                }
-                skipped.forEach(it -> System.err.println("warning: " + it));
-                Preview.printOmitted(files.preview("").omitted(), System.err);
-                files.warnOfOutsideResources(System.err);
-                running.awaitPeers();
-                outcome.requireMirrorOrTerminal(options);
-                form.requireWebMirror(client, options);
-                return new ShareUpload(node, client).run(files, source, options, outcome::stored);
+                return upload(client, files, source, running, outcome);
             } catch (FileChanged e) {
                 if (!watch || fresh || source.isSingleFile() || !busy.add(e.path())) {
                     throw e;
@@ -357,6 +352,23 @@ public final class ShareCommand implements Callable<Integer> {
                 ShareWatch.pauseAfterBrokenUpload();
             }
         }
+    }
+
+    private Answer<ZoneJson> upload(
+            NodeClient client, SharedFiles files, ShareSource source, OnDemandNode running, ShareOutcome outcome)
+            throws IOException {
+        ShareOptions options = options(source, true);
+        skipped = files.skipped().describe();
+        if ((fresh || source.isSingleFile()) && !files.skipped().held().isEmpty()) {
+            throw new CtlFailure(ExitCode.FAILED, "nothing was shared, because " + String.join(". ", skipped));
+        }
+        skipped.forEach(it -> System.err.println("warning: " + it));
+        Preview.printOmitted(files.preview("").omitted(), System.err);
+        files.warnOfOutsideResources(System.err);
+        running.awaitPeers();
+        outcome.requireMirrorOrTerminal(options);
+        form.requireWebMirror(client, options);
+        return new ShareUpload(node, client).run(files, source, options, outcome::stored);
     }
 
     private ReadPolicy policy(ShareSource source) {
