@@ -14,6 +14,7 @@ final class CommandWatch {
 
     private static final int IN_USE = 0;
     private static final int ON_DEMAND = 1;
+    private static final int QUICK_ROUNDS = 500;
     private static final long STOP_TIMEOUT_SECONDS = 10;
 
     private CommandWatch() {}
@@ -23,8 +24,9 @@ final class CommandWatch {
         try (FileChannel locks = FileChannel.open(lockFile, StandardOpenOption.WRITE)) {
             FileLocks.lockByte(locks, ON_DEMAND, false);
             // Polled, since the kernel takes a blocked thread for a deadlock of its whole process.
-            while (FileLocks.tryLockByte(locks, IN_USE, false) == null) {
-                Thread.sleep(20);
+            for (long round = 0; FileLocks.tryLockByte(locks, IN_USE, false) == null; round++) {
+                // Only a short command would notice the longer pause.
+                Thread.sleep(round < QUICK_ROUNDS ? 20 : 100);
             }
             CompletableFuture.delayedExecutor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .execute(() -> Runtime.getRuntime().halt(1));

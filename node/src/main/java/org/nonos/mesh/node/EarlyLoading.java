@@ -6,7 +6,7 @@ import org.nonos.mesh.proof.bls.Bls12381;
 import org.springframework.boot.autoconfigure.preinitialize.BackgroundPreinitializer;
 
 /**
- * Loads native libraries and curve tables on a second processor while the first reads the configuration. What fails here
+ * Loads native libraries  on a second processor while the first reads the configuration. What fails here
  * fails again where it is needed, and is reported there.
  */
 final class EarlyLoading implements BackgroundPreinitializer {

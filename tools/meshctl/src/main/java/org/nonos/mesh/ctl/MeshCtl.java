@@ -52,6 +52,8 @@ public final class MeshCtl {
 
     public static void main(String[] args) {
         Processes.initialize();
+        // picocli would otherwise open every jar to look for Groovy.
+        System.setProperty("picocli.disable.closures", "true");
         // JGit brings SLF4J, which would warn on standard error that nothing logs.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         // With the default of 16 KiB, the HTTP client takes longer over a download than the node does.

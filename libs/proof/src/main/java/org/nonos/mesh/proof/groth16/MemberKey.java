@@ -2,6 +2,7 @@ package org.nonos.mesh.proof.groth16;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.proof.PublicBytes;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.bls.Scalar;
@@ -17,11 +18,12 @@ public final class MemberKey {
     private static final byte[] PURPOSE = "nonos-mesh-v1/groth16-member/".getBytes(StandardCharsets.US_ASCII);
 
     private final Scalar secret;
-    private final Scalar leaf;
+
+    /** It is computed on first use, because only nodes with Groth16 need the constants of Poseidon. */
+    private volatile @Nullable Scalar leaf;
 
     private MemberKey(Scalar secret) {
         this.secret = secret;
-        this.leaf = MembershipTree.leaf(secret);
     }
 
     /** KeyGen as for {@link org.nonos.mesh.proof.ProverKey#derive}, from the same secret. */
@@ -36,12 +38,17 @@ public final class MemberKey {
     }
 
     public Scalar leaf() {
-        return leaf;
+        Scalar known = leaf;
+        if (known == null) {
+            known = MembershipTree.leaf(secret);
+            leaf = known;
+        }
+        return known;
     }
 
     /** 32 bytes, as discovery advertises it. */
     public PublicBytes encodedLeaf() {
-        return PublicBytes.of(leaf.encode());
+        return PublicBytes.of(leaf().encode());
     }
 
     /** A leaf of unknown origin: 32 bytes below r and not zero, which is what stands in blank places. */

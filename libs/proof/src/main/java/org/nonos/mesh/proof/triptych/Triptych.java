@@ -51,10 +51,10 @@ public final class Triptych implements ProofSystem<ProverKey> {
     private final RingSource rings;
     private final TriptychLimits limits;
     private final SlotBases slotBases = new SlotBases();
-    private final Generators generators = Generators.shared();
 
     /** Throws {@link org.nonos.mesh.proof.bls.BlsUnavailableException} where the native library does not load. */
     public Triptych(RingSource rings, TriptychLimits limits) {
+        G1Point _ = G1Point.generator();
         this.rings = rings;
         this.limits = limits;
     }
@@ -113,7 +113,7 @@ public final class Triptych implements ProofSystem<ProverKey> {
                 .plus(Link.traceBase(bases, Transcript.traceFactor(attestation, ring.root(), inputs.slot()))
                         .times(Transcript.linkWeight(digest, bases)));
         HedgedNonces nonces = new HedgedNonces(key.secret(), NONCE_PURPOSE, digest, random);
-        return new TriptychProver(generators, ring, place, key.secret(), linkBase, nonces)
+        return new TriptychProver(Generators.shared(), ring, place, key.secret(), linkBase, nonces)
                 .prove(commitments -> Transcript.challenge(digest, bases, commitments))
                 .encode();
     }
@@ -161,7 +161,7 @@ public final class Triptych implements ProofSystem<ProverKey> {
         List<CheckedClaim> wellFormed = forms.stream()
                 .flatMap(form -> form instanceof FormCheck.Good(CheckedClaim claim) ? Stream.of(claim) : Stream.empty())
                 .toList();
-        boolean[] isTrue = BatchCheck.run(generators, wellFormed);
+        boolean[] isTrue = BatchCheck.run(Generators.shared(), wellFormed);
         List<ProofVerdict> verdicts = new ArrayList<>(claims.size());
         int next = 0;
         for (FormCheck form : forms) {

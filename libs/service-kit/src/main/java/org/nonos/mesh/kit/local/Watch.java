@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Keeps one server-streaming call to another layer open: calls again after a break, from 200 ms doubling to 5 s. The
+ * Keeps one server-streaming call to another layer open: calls again after a break, with pauses from 50 ms to 5 s. The
  * layer's own logic must bear that what it watches is away for a while.
  */
 public final class Watch<T> implements SmartLifecycle {
 
-    private static final long FIRST_RETRY_MILLIS = 200;
+    private static final long FIRST_RETRY_MILLIS = 50;
     private static final long LAST_RETRY_MILLIS = 5_000;
 
     private final Consumer<StreamObserver<T>> call;
@@ -58,7 +58,8 @@ public final class Watch<T> implements SmartLifecycle {
     private void again() {
         if (running) {
             timer.schedule(this::open, retryMillis, TimeUnit.MILLISECONDS);
-            retryMillis = Math.min(LAST_RETRY_MILLIS, retryMillis * 2);
+            // The pauses grow slowly, because some watches begin shortly before the local API answers.
+            retryMillis = Math.min(LAST_RETRY_MILLIS, retryMillis * 5 / 4);
         }
     }
 

@@ -39,8 +39,11 @@ import tools.jackson.databind.json.JsonMapper;
 /** What every command that talks to a node shares. */
 public final class NodeOptions {
 
-    private static final ObjectMapper PRETTY =
-            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+    /** Jackson is loaded on first use, so that it does not delay the start of a node. */
+    private static final class Pretty {
+        static final ObjectMapper MAPPER =
+                JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+    }
 
     @Option(
             names = "--data",
@@ -166,7 +169,7 @@ public final class NodeOptions {
     /** The same for JSON that the command has composed. */
     public void show(PrintStream out, JsonNode answer, Runnable view) {
         if (json) {
-            out.println(PRETTY.writeValueAsString(answer));
+            out.println(Pretty.MAPPER.writeValueAsString(answer));
         } else {
             view.run();
         }
@@ -202,11 +205,13 @@ public final class NodeOptions {
     private static void printAll(PrintStream out, Iterator<? extends Answer<?>> pages) {
         JsonNode page = pages.next().json();
         if (!pages.hasNext()) {
-            out.println(PRETTY.writeValueAsString(page));
+            out.println(Pretty.MAPPER.writeValueAsString(page));
             return;
         }
-        try (JsonGenerator json =
-                PRETTY.writer().without(StreamWriteFeature.AUTO_CLOSE_TARGET).createGenerator(out)) {
+        try (JsonGenerator json = Pretty.MAPPER
+                .writer()
+                .without(StreamWriteFeature.AUTO_CLOSE_TARGET)
+                .createGenerator(out)) {
             json.writeStartObject();
             json.writeName("items");
             json.writeStartArray();

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -26,6 +27,7 @@ import org.nonos.mesh.zone.DialPolicy;
  */
 public record FolderSettings(Path data, List<String> lines, List<String> arguments) {
 
+    private static final Pattern IGNORED = Pattern.compile("^\\h*export\\h|[^a-z0-9#!;/]");
     private static final String SETTINGS = "mesh.properties";
     private static final String ARGUMENTS = "start-options";
 
@@ -137,7 +139,7 @@ public record FolderSettings(Path data, List<String> lines, List<String> argumen
 
     /** Comment marks stay. */
     private static String letters(String setting) {
-        return setting.toLowerCase(Locale.ROOT).replaceAll("^\\h*export\\h|[^a-z0-9#!;/]", "");
+        return IGNORED.matcher(setting.toLowerCase(Locale.ROOT)).replaceAll("");
     }
 
     private static String read(Path file) {

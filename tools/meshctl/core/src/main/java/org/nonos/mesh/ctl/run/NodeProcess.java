@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.node.StatusJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.FolderLock;
@@ -15,6 +17,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.client.ProgressTimeout;
 import org.nonos.mesh.platform.process.Processes;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** A node in a process of its own. */
 public final class NodeProcess {
@@ -158,8 +161,10 @@ public final class NodeProcess {
 
     /** Waits for the node of a folder, as long as the condition holds. */
     public static boolean awaitReady(Path data, BooleanSupplier condition) throws InterruptedException {
-        // A JVM's first client takes long to make. Now nobody waits for it; once the node answers, somebody would.
+        // A JVM's first client and first JSON reader take long to make. Now nobody waits for it; once the node answers,
+        // somebody would.
         new NodeClient(NodeClient.DEFAULT_URL, "").close();
+        Answer.read(JsonNodeFactory.instance.objectNode(), StatusJson.class);
         for (Polling polling = new Polling(); condition.getAsBoolean(); ) {
             if (isReady(data)) {
                 return true;
