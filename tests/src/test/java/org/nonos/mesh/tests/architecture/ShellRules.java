@@ -135,6 +135,8 @@ final class ShellRules {
     private static boolean isMessage(JavaClass type) {
         return type.tryGetMethod("encode").isPresent()
                 || type.getMethodsWithParameterTypeOfSelf().stream()
+                        // A library's generic encoder, such as Logback's, takes Object and would match every type.
+                        .filter(method -> method.getOwner().getPackageName().startsWith("org.nonos."))
                         .anyMatch(method -> method.getName().equals("encode")
                                 && method.getParameters().size() == 1);
     }
