@@ -67,10 +67,10 @@ export async function list(path, wanted = Infinity) {
  * Posts bytes with XMLHttpRequest, since fetch reports no progress.
  * @param {string} path
  * @param {Blob} body
- * @param {{signal?: AbortSignal, onProgress?: (sentBytes: number) => void, title?: string, endMarker?: string}} options
+ * @param {{signal?: AbortSignal, onProgress?: (sentBytes: number) => void, title?: string, folderName?: string, endMarker?: string}} options
  * @returns {Promise<any>}
  */
-export function upload(path, body, { signal, onProgress, title, endMarker } = {}) {
+export function upload(path, body, { signal, onProgress, title, folderName, endMarker } = {}) {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();
     const request = new XMLHttpRequest();
@@ -78,6 +78,7 @@ export function upload(path, body, { signal, onProgress, title, endMarker } = {}
     request.setRequestHeader(PAGE_HEADER, '1');
     request.setRequestHeader('Content-Type', 'application/octet-stream');
     if (title) request.setRequestHeader('Mesh-Title', encodeURIComponent(title.toWellFormed()));
+    if (folderName !== undefined) request.setRequestHeader('Mesh-Folder-Name', encodeURIComponent(folderName.toWellFormed()));
     if (endMarker) request.setRequestHeader('Mesh-End-Marker', endMarker);
     request.responseType = 'json';
     request.upload.onprogress = event => onProgress?.(event.loaded);

@@ -6,7 +6,7 @@ import { tar } from './tar.js';
 
 /** @import { TreeNode } from './tree.js' */
 /** @typedef {{path: string, file?: File}} Entry a folder's path ends in a slash */
-/** @typedef {{title: string, single: boolean, entries: Entry[], omitted: {path: string, reason: string}[]}} Selection */
+/** @typedef {{title: string, folderName: string, single: boolean, entries: Entry[], omitted: {path: string, reason: string}[]}} Selection */
 /** @typedef {{includeSecrets: boolean, signal: AbortSignal, onProgress: (entries: number) => void}} Options */
 /** @typedef {Options & {selection: Selection, rootName: string}} Walk */
 /** @typedef {Entry & {node: TreeNode, ignoreFiles: Entry[], head?: File}} Candidate with the ignore files that apply, outermost first */
@@ -113,8 +113,8 @@ export async function select(roots, options) {
   const alone = roots.length === 1;
   const title = alone ? first.name : `${first.name} and ${count(roots.length - 1)} more`;
   /** @type {Selection} */
-  const selection = { title, single: alone && 'open' in first, entries: [], omitted: [] };
+  const selection = { title, folderName: alone && 'list' in first ? first.name : '', single: alone && 'open' in first, entries: [], omitted: [] };
   const children = alone && 'list' in first ? await first.list().catch(unreadable(first.name)) : roots;
-  await addTree({ ...options, selection, rootName: children === roots ? '' : first.name }, children);
+  await addTree({ ...options, selection, rootName: selection.folderName }, children);
   return selection;
 }

@@ -12,13 +12,13 @@ const askBeforeLeaving = event => event.preventDefault();
  * @param {(fraction: number) => void} onProgress
  * @returns {Promise<Api.Zone>}
  */
-export async function share({ entries, single, title }, parameters, signal, onProgress) {
+export async function share({ entries, single, title, folderName }, parameters, signal, onProgress) {
   const query = new URLSearchParams({ ...parameters, single: String(single), background: 'true' });
   addEventListener('beforeunload', askBeforeLeaving);
   try {
     const archive = tar(entries);
     const files = entries.flatMap(entry => entry.file ?? []);
-    return await uploadUnchanged(`zones?${query}`, archive, files, { signal, title, onProgress: sentBytes => onProgress(sentBytes / archive.size) });
+    return await uploadUnchanged(`zones?${query}`, archive, files, { signal, title, folderName, onProgress: sentBytes => onProgress(sentBytes / archive.size) });
   } finally {
     removeEventListener('beforeunload', askBeforeLeaving);
   }

@@ -49,9 +49,9 @@ final class PackWriter {
     }
 
     /** Into the open pack, in which room is reserved. */
-    void writeTable(AttributeTable table) throws IOException {
+    void writeAnnex(Annex annex, byte[] body) throws IOException {
         OpenPack pack = Objects.requireNonNull(open);
-        byte[] bytes = table.encode(pack.key);
+        byte[] bytes = annex.encode(body, pack.key);
         pack.append(bytes, bytes.length);
     }
 

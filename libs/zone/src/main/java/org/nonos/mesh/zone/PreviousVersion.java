@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.wire.Hashes;
 final class PreviousVersion {
 
     final FileIndex index;
+    final String folderName;
     private final RandomGenerator random;
     private final Map<Bytes32, Extent> pages = new HashMap<>();
     private final BitSet kept = new BitSet();
@@ -25,6 +26,7 @@ final class PreviousVersion {
 
     PreviousVersion(ZoneReader reader, RandomGenerator random) throws IOException {
         this.index = reader.index;
+        this.folderName = reader.folderName();
         this.random = random;
         this.marking = new EntryCursor(index);
         this.merging = new EntryCursor(index);

@@ -1,5 +1,7 @@
 package org.nonos.mesh.zone;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,7 +40,7 @@ final class SnapshotBuilder {
         return result(index.snapshot, index.root, index.attributeTable());
     }
 
-    ZoneWriter.Result build(boolean singleFile) throws IOException {
+    ZoneWriter.Result build(boolean singleFile, String folderName) throws IOException {
         if (previous.isPresent()) {
             compact(previous.get().index.packs);
         }
@@ -46,10 +48,13 @@ final class SnapshotBuilder {
         // The root lists the packs before its own, so its pack has to be settled before it is encoded.
         int maxRootBytes = root(singleFile, extentPages).encode().length + IndexRoot.PACK_BYTES;
         IndexRoot.requireFits(maxRootBytes);
-        packs.reserve(attributes.encodedBytes() + maxRootBytes);
+        byte[] name = folderName.getBytes(UTF_8);
+        byte[] table = attributes.encode();
+        packs.reserve(Annex.encodedBytes(name) + Annex.encodedBytes(table) + maxRootBytes);
         IndexRoot root = root(singleFile, extentPages);
         PackWriter.requireRoomAfter(root.otherPacks());
-        packs.writeTable(attributes);
+        packs.writeAnnex(Annex.FOLDER_NAME, name);
+        packs.writeAnnex(Annex.ATTRIBUTES, table);
         Extent location = packs.write(root.encode());
         packs.finishPack();
         List<Pack> all = closedPacks();

@@ -47,6 +47,11 @@ public final class ZoneReader {
         return index.root.singleFile();
     }
 
+    /** Returns the name of the shared folder, or the empty text if none was recorded. It is as untrusted as any file's name. */
+    public String folderName() throws IOException {
+        return FolderName.load(index.snapshot, index.packs);
+    }
+
     /** The number of files and folders. No walk yields more. */
     public int entryCount() {
         return index.root.entryCount();

@@ -26,6 +26,7 @@ public final class ZoneWriter {
     private final PageWriter entries;
     private final RandomGenerator random;
     private @Nullable ZoneEntry last;
+    private String folderName;
     private int unchangedCount;
     private int entryCount;
     private long contentBytes;
@@ -39,6 +40,7 @@ public final class ZoneWriter {
             int maxPackBytes) {
         this.previous = previous;
         this.random = random;
+        this.folderName = previous.map(it -> it.folderName).orElse("");
         this.packs = new PackWriter(
                 sink,
                 random,
@@ -178,6 +180,15 @@ public final class ZoneWriter {
         contentBytes += entry.bytes();
     }
 
+    /**
+     * Records the shared folder's name for its readers. Without this call, an update keeps the previous name.
+     *
+     * @param name slashes and backslashes become underscores; if it is then no valid path of up to 1,024 bytes, the folder has no name
+     */
+    public void nameFolder(String name) {
+        folderName = FolderName.storable(name);
+    }
+
     /** Whether the kept and added entries are exactly one file. Ask only after the last {@link #add}. */
     public boolean hasSingleFile() throws IOException {
         carryOver(Optional.empty());
@@ -203,11 +214,13 @@ public final class ZoneWriter {
         List<Extent> extents = content.finish();
         SnapshotBuilder builder =
                 new SnapshotBuilder(packs, previous, entries.finish(), entries.attributeTable(), extents);
-        Optional<FileIndex> same = previous.map(it -> it.index)
+        String name = singleFile ? "" : folderName;
+        Optional<FileIndex> same = previous.filter(it -> it.folderName.equals(name))
+                .map(it -> it.index)
                 .filter(it -> unchangedCount == entryCount
                         && it.root.entryCount() == entryCount
                         && it.root.singleFile() == singleFile);
-        return same.isPresent() ? builder.unchanged(same.get()) : builder.build(singleFile);
+        return same.isPresent() ? builder.unchanged(same.get()) : builder.build(singleFile, name);
     }
 
     /** A step that fails leaves content without its entry, which would shift every later file. */

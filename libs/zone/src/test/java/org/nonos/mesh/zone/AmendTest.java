@@ -65,6 +65,26 @@ class AmendTest {
         return reader.contentTag(reader.find(path).orElseThrow());
     }
 
+    @Test
+    void theFoldersNameStaysUntilAnotherIsGiven() throws IOException {
+        ZoneWriter.Result named = renamed(threeFiles(10), "Lisbon\\été");
+        assertThat(packs.open(named).folderName()).isEqualTo("Lisbon_été");
+        assertHas(packs.open(named), "m", 100_000, 2);
+        assertThat(renamed(named, "Lisbon\\été").snapshot()).isEqualTo(named.snapshot());
+        assertThat(packs.open(keeping(named, "a").finish()).folderName()).isEqualTo("Lisbon_été");
+        assertThat(packs.open(keeping(named, "a").finishSingleFile()).folderName())
+                .isEmpty();
+        for (String unusable : new String[] {"", "..", "x".repeat(FolderName.MAX_BYTES + 1)}) {
+            assertThat(packs.open(renamed(named, unusable)).folderName()).isEmpty();
+        }
+    }
+
+    private ZoneWriter.Result renamed(ZoneWriter.Result previous, String name) throws IOException {
+        ZoneWriter writer = keeping(previous, "a", "m", "z");
+        writer.nameFolder(name);
+        return writer.finish();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {300_000, 3_000_000})
     void whatIsKeptIsNotRead(int keptBytes) throws IOException {

@@ -83,6 +83,9 @@ final class ZoneFilesTarget {
 
     private static int walk(ZoneReader reader) throws IOException {
         Map<String, ZoneEntry.Kind> seen = new HashMap<>(Map.of("", ZoneEntry.Kind.FOLDER));
+        if (reader.folderName().contains("/")) {
+            throw new Finding("gives a path as the folder's name");
+        }
         reader.walk("", entry -> {
             int slash = entry.path().lastIndexOf('/');
             if (slash == 0
@@ -141,6 +144,7 @@ final class ZoneFilesTarget {
                     FileAttributes.of(0700, 1_500_000_000),
                     new ByteArrayInputStream(Samples.bytes(128, 2)));
             writer.add(new ZoneEntry("é", ZoneEntry.Kind.FILE, last.length), new ByteArrayInputStream(last));
+            writer.nameFolder("top");
             return writer.finish().snapshot();
         }
 

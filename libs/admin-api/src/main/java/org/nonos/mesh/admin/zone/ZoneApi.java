@@ -15,6 +15,9 @@ public final class ZoneApi {
     /** A header, since URLs end up in logs. */
     public static final String TITLE_HEADER = "Mesh-Title";
 
+    /** Gives the shared folder's name, form-encoded. Unlike the title, it is stored in the zone, where readers see it. */
+    public static final String FOLDER_NAME_HEADER = "Mesh-Folder-Name";
+
     /** The type of a tar entry that keeps the previous version's entries from its name to its link name, inclusive. */
     public static final byte KEEP_ENTRY = 'R';
 

@@ -1,5 +1,9 @@
 package org.nonos.mesh.ctl.command.share;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLEncoder;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.zone.ShareOptions;
@@ -31,11 +35,24 @@ record ShareUpload(NodeOptions node, NodeClient client) {
             Answer<ZoneJson> answer;
             try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "encrypting")) {
                 bar.expect(files.preview("").length());
-                answer = files.share(client, options, call -> call.header(ZoneApi.SHARE_HEADER, cancellation.id), bar);
+                answer = files.share(
+                        client,
+                        options,
+                        call -> call.header(ZoneApi.SHARE_HEADER, cancellation.id)
+                                .header(ZoneApi.FOLDER_NAME_HEADER, URLEncoder.encode(folderName(source), UTF_8)),
+                        bar);
             }
             stored.accept(answer.value());
             return awaitPlacement(answer, cancellation);
         }
+    }
+
+    /** A file, several paths and the root of a file system have no folder name. */
+    private static String folderName(ShareSource source) {
+        return source.paths().size() != 1 || source.isSingleFile()
+                ? ""
+                : Objects.toString(
+                        source.paths().getFirst().toAbsolutePath().normalize().getFileName(), "");
     }
 
     private Answer<ZoneJson> awaitPlacement(Answer<ZoneJson> stored, Cancellation cancellation) {

@@ -18,6 +18,11 @@ public interface FileSource {
         return Optional.empty();
     }
 
+    /** Returns the folder's name for its readers. The empty text removes the name, and no value keeps the previous one. */
+    default Optional<String> folderName() {
+        return Optional.empty();
+    }
+
     /** Is told what was written, which may still be refused. */
     default void written(Summary summary) {}
 

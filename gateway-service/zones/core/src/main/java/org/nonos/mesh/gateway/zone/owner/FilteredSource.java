@@ -57,6 +57,11 @@ record FilteredSource(FileSource files, SelectionRules rules) implements FileSou
     }
 
     @Override
+    public Optional<String> folderName() {
+        return files.folderName();
+    }
+
+    @Override
     public void written(Summary summary) {
         files.written(summary);
     }

@@ -86,6 +86,7 @@ final class VersionWriter {
 
     private static ZoneWriter.Result writeFiles(ZoneWriter writer, ShareRequest request, FileSource source)
             throws IOException {
+        source.folderName().ifPresent(writer::nameFolder);
         source.writeTo(new EntrySink() {
             @Override
             public void add(ZoneEntry entry, FileAttributes attributes, InputStream content) throws IOException {

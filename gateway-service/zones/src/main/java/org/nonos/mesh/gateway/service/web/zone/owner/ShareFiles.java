@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.util.Arrays;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +55,9 @@ import reactor.core.publisher.Mono;
                 + " mirrors without relays, so they see this node, and `direct=false` overrides the"
                 + " remembered choice. `mirrors` lists, separated by commas, the only invited mirrors that"
                 + " a new zone uses; with `open` it uses none of them. The form-encoded header"
-                + " `Mesh-Title` names the files in this node's list.")
+                + " `Mesh-Title` names the files in this node's list."
+                + " The form-encoded header `Mesh-Folder-Name` is the folder's name that readers see."
+                + " An update without it keeps the previous name, unless it is `fresh`.")
 record ShareFiles(OwnerService owner, SecretGuard secrets, AttemptTable attempts) {
 
     /** An update of a large zone holds about 40 MiB. */
@@ -129,7 +130,12 @@ record ShareFiles(OwnerService owner, SecretGuard secrets, AttemptTable attempts
         WRITERS.acquireUninterruptibly();
         try (InputStream body = RequestBodies.open(request)) {
             return share(
-                    options, attempt, title(request), new Upload(new TarSource(body, secrets::scanner), base), body);
+                    options,
+                    attempt,
+                    header(request, ZoneApi.TITLE_HEADER).orElse(""),
+                    new Upload(
+                            new TarSource(body, secrets::scanner), base, header(request, ZoneApi.FOLDER_NAME_HEADER)),
+                    body);
         } catch (ZoneFailure e) {
             throw ZoneCalls.failure(e);
         } catch (ZoneException e) {
@@ -157,8 +163,11 @@ record ShareFiles(OwnerService owner, SecretGuard secrets, AttemptTable attempts
         }
     }
 
-    private static String title(ServerHttpRequest request) {
-        String sent = Objects.requireNonNullElse(request.getHeaders().getFirst(ZoneApi.TITLE_HEADER), "");
+    private static Optional<String> header(ServerHttpRequest request, String name) {
+        return Optional.ofNullable(request.getHeaders().getFirst(name)).map(ShareFiles::unescaped);
+    }
+
+    private static String unescaped(String sent) {
         try {
             return URLDecoder.decode(sent, UTF_8);
         } catch (IllegalArgumentException notEncoded) {

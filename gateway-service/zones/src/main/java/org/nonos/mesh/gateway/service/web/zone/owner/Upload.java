@@ -16,9 +16,11 @@ final class Upload implements FileSource {
 
     private final FileSource files;
     private final Optional<Bytes32> base;
+    private final Optional<String> folderName;
     private @Nullable ChangesJson changes;
 
-    Upload(FileSource files, @Nullable String base) {
+    Upload(FileSource files, @Nullable String base, Optional<String> folderName) {
+        this.folderName = folderName;
         this.files = files;
         this.base = Optional.ofNullable(base)
                 .map(text -> Bytes32.parseHex(text)
@@ -35,6 +37,11 @@ final class Upload implements FileSource {
     @Override
     public Optional<Bytes32> base() {
         return base;
+    }
+
+    @Override
+    public Optional<String> folderName() {
+        return folderName;
     }
 
     @Override
