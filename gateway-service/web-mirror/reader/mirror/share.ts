@@ -14,7 +14,7 @@ const HEAD_ATTEMPTS = 5;
 const CHUNK_ATTEMPTS = 370;
 
 /** A verified version of a zone. */
-export interface Share { files: Files; expiresAtMillis: number }
+export interface Share { files: Files; folderName: string; signedAtMillis: number; expiresAtMillis: number }
 
 type OnWaiting = (waiting: boolean) => void;
 
@@ -34,7 +34,8 @@ export async function openShare(link: Link, signal: AbortSignal, onWaiting: OnWa
   };
   const files = early(unseal(head, link).then(snapshot => Files.open(snapshot, afterAcceptance, signal)).finally(requested));
   await accepted;
-  return { files: await files, expiresAtMillis: expiryMillis(head) };
+  const folderName = await (await files).annexes.folderName(signal);
+  return { files: await files, folderName, signedAtMillis: head.signedAtMillis, expiresAtMillis: expiryMillis(head) };
 }
 
 async function fetchHead(url: string, signal: AbortSignal, onWaiting: OnWaiting) {

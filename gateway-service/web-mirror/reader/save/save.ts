@@ -3,6 +3,7 @@ import type { Bytes } from '../zone/bytes';
 import { escapePath } from '../zone/paths';
 import { check, Refusal } from '../zone/refusal';
 import { collect, MAX_MEMORY_BYTES, urlOf } from './blobs';
+import { isEmbedded } from './device';
 import { clearStaging, stage } from './staging';
 import { offer, startWorker } from './streams';
 
@@ -18,7 +19,7 @@ const TYPE = 'application/octet-stream';
 export interface Content { size: number; parts: AsyncIterator<Bytes> }
 
 /** Only Chromium fails a download whose stream fails. WebKit keeps the part under the file's name, and Firefox waits for ever. */
-const canStream = async () => 'userAgentData' in navigator && await startWorker();
+const canStream = async () => 'userAgentData' in navigator && !isEmbedded && await startWorker();
 
 /** The most that this browser can save, if the size is above it. */
 export async function exceededLimit(size: number) {
@@ -27,8 +28,11 @@ export async function exceededLimit(size: number) {
   return size <= room ? undefined : Math.max(room, MAX_MEMORY_BYTES);
 }
 
+/** A browser that has read a stream to its end has saved it. The page never learns what becomes of a file that it hands over whole. */
+export type Delivery = 'streamed' | 'handed-over';
+
 /** Resolves when the browser has every byte. */
-export async function save(name: string, { size, parts }: Content, signal: AbortSignal, progress: (bytes: number) => void) {
+export async function save(name: string, { size, parts }: Content, signal: AbortSignal, progress: (bytes: number) => void): Promise<Delivery> {
   async function* blocks() {
     let done = 0;
     for await (const block of new BlockReader(parts).blocks(size, BLOCK_BYTES)) {
@@ -42,6 +46,7 @@ export async function save(name: string, { size, parts }: Content, signal: Abort
   signal.throwIfAborted();
   if (blob.size !== size) throw new Error('the browser has not stored every byte');
   handOver(name, blob.slice(0, size, TYPE));
+  return 'handed-over';
 }
 
 function handOver(name: string, blob: Blob) {
@@ -51,7 +56,7 @@ function handOver(name: string, blob: Blob) {
 function stream(name: string, size: number, blocks: AsyncIterator<Bytes>, signal: AbortSignal) {
   const headers = { 'Content-Type': TYPE, 'Content-Length': String(size), 'Content-Disposition': `attachment; filename*=UTF-8''${escapePath(name)}` };
   const frame = Object.assign(document.createElement('iframe'), { hidden: true });
-  return new Promise<void>((resolve, reject) => {
+  return new Promise<Delivery>((resolve, reject) => {
     const interrupt = () => reject(new Refusal('interrupted'));
     const unstarted = setTimeout(interrupt, START_MILLIS);
     let requests = 0;
@@ -60,7 +65,7 @@ function stream(name: string, size: number, blocks: AsyncIterator<Bytes>, signal
       clearTimeout(unstarted);
       // A second request would get the rest as if it were the start.
       if (++requests > 1) interrupt();
-      return { status: 200, headers, blocks, ended: error => error ? reject(error) : resolve() };
+      return { status: 200, headers, blocks, ended: error => error ? reject(error) : resolve('streamed') };
     }, signal);
     document.body.append(frame);
   }).finally(() => setTimeout(() => frame.remove(), LINGER_MILLIS));

@@ -4,7 +4,9 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
+import { embeddedPreview } from '../pictures/exif';
 import { zip } from '../save/zip';
+import { inNaturalOrder } from '../view/order';
 import { BlockReader } from '../zone/blocks';
 import { ByteReader, hex, times, utf8 } from '../zone/bytes';
 import { Files } from '../zone/files';
@@ -15,6 +17,8 @@ import type { Entry } from '../zone/pages';
 import { verifyChunk } from '../zone/proof';
 import { check, Refusal } from '../zone/refusal';
 import { verifies } from '../zone/signatures';
+
+const SIGNED_AT_MILLIS = 1_780_000_000_000;
 
 const { signal } = new AbortController();
 const bytes = (digits: string) => Uint8Array.from(Buffer.from(digits, 'hex'));
@@ -42,7 +46,7 @@ async function sha256(start: number, length: number) {
   return hash.digest('hex');
 }
 
-async function describe(entries: AsyncIterable<Entry>, max = Infinity) {
+async function describe(entries: AsyncIterable<Entry> | Entry[], max = Infinity) {
   const rows = [];
   for await (const it of entries) {
     if (rows.push(`${hex(utf8(it.path))}:${it.kind}:${await sha256(it.start, it.size)}`) === max) break;
@@ -66,10 +70,18 @@ const COMMANDS: Record<string, (...words: string[]) => Promise<unknown>> = {
     files = await Files.open(readSnapshot(fields.ids(64), fields), packsIn(folder), signal);
   },
   async zip(folder, target) {
-    const { size, parts } = await zip(files, await find(folder), 'top', signal);
+    const { size, parts } = await zip(files, await find(folder), 'top', SIGNED_AT_MILLIS, signal);
     await writeFile(text(target), new BlockReader(parts).blocks(size, 1 << 20));
     check((await parts.next()).done, 'trailing-bytes');
   },
+  async preview(photo) {
+    const whole = bytes(photo);
+    const found = await embeddedPreview(async (offset, length) => whole.subarray(offset, offset + length));
+    return found ? `${found.width}x${found.height} ${hex(found.jpeg)}` : 'none';
+  },
+  name: async () => hex(utf8(await files.annexes.folderName(signal))),
+  whole: async folder => describe(await files.listWhole(text(folder), signal) ?? []),
+  sorted: async () => hex(utf8(inNaturalOrder(await files.listWhole('', signal) ?? []).map(it => it.path).join())),
   walk: folder => describe(files.walk(text(folder), signal)),
   list: (folder, from, max) => describe(files.list(text(folder), text(from), signal), Number(max)),
   read: async (path, offset, length) => sha256((await find(path)).start + Number(offset), Number(length)),

@@ -1,5 +1,6 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { fetchContact, openShare } from '../mirror/share';
+import { stages } from '../stages';
 import { type Link, parseLink } from '../zone/link';
 import { check } from '../zone/refusal';
 import { type Download, DownloadBar, useDownload } from './download';
@@ -7,6 +8,7 @@ import { EntryView, Opening } from './entry';
 import { FailureView } from './failure';
 import { Icon } from './icon';
 import { useTask } from './task';
+import { visitOf } from './visit';
 
 export function App() {
   const { link, error } = useLink();
@@ -15,9 +17,12 @@ export function App() {
   return <>
     <header><Icon name="lock" /><b>Sovereign Mesh</b><span>Decrypted on this device</span></header>
     <main>
+      {stages.keyWasSent && (
+        <p class="note" role="status">An app changed this link, so its key was sent to {location.host}. If these files are private, tell the sender.</p>
+      )}
       {link ? <ShareView link={link} download={download} onWaiting={setWaiting} /> : <FailureView error={error} />}
       <div class="bars">
-        {waiting && <p class="note" role="status">The server does not answer. Trying again…</p>}
+        {waiting && <p class="note" role="status">The server does not answer. This page keeps trying.</p>}
         <DownloadBar download={download} />
       </div>
     </main>
@@ -39,21 +44,21 @@ function useLink() {
 }
 
 function ShareView({ link, download, onWaiting }: { link: Link; download: Download; onWaiting(waiting: boolean): void }) {
-  const { value: share, error } = useTask(signal => openShare(link, signal, onWaiting), [link.to('')]);
+  const { value: visit, error } = useTask(signal => openShare(link, signal, onWaiting).then(visitOf), [link.to('')]);
   useLayoutEffect(() => onWaiting(false), [error, link, download.running]);
   if (error) return <FailureView error={error} />;
-  return share ? <EntryView key={link.path} share={share} link={link} download={download} /> : <Opening />;
+  return visit ? <EntryView visit={visit} link={link} download={download} /> : <Opening />;
 }
 
 function Footer({ zone }: { zone?: string }) {
   const { value: contact } = useTask(fetchContact, []);
   return (
     <footer>
-      <p>You are not anonymous here, and whoever controls {location.host} can serve code that steals this link’s key.</p>
+      <p>The files are stored encrypted, but whoever runs {location.host} could change this page to read them. Your visit is not anonymous.</p>
       <details>
         <summary>Report abuse</summary>
-        <p>The operator of this server: <bdi>{contact ?? 'not available now'}</bdi></p>
-        {zone && <p>Quote this id, which does not reveal the files: <code>zone:{zone}</code></p>}
+        <p>Contact the operator of this server: <bdi>{contact ?? 'the address could not be loaded'}</bdi></p>
+        {zone && <p>Include this ID in your report. It does not give access to the files: <code>zone:{zone}</code></p>}
       </details>
       <a href="licenses.txt" target="_blank">Licences</a>
     </footer>

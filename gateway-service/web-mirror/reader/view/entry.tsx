@@ -1,63 +1,58 @@
-import type { Share } from '../mirror/share';
-import { exceededLimit } from '../save/save';
+import { useRef } from 'preact/hooks';
 import type { Files } from '../zone/files';
-import type { Link } from '../zone/link';
 import { parentOf } from '../zone/paths';
 import { check } from '../zone/refusal';
-import type { Download } from './download';
 import { FailureView } from './failure';
-import { day, size, title } from './format';
+import { FolderView } from './folder';
+import { Heading } from './heading';
 import { Icon } from './icon';
-import { Listing } from './listing';
+import { inNaturalOrder } from './order';
 import { Preview } from './preview';
 import { useTask } from './task';
+import { isVisual } from './types';
+import type { ViewProps } from './visit';
 
-export const Opening = () => <p class="notice" role="status">Opening…</p>;
+export const Opening = () => <p class="notice" role="status">Opening the link…</p>;
 
-/** Keyboards and screen readers go on from the heading of each new view. */
-const focus = (heading: HTMLElement | null) => queueMicrotask(() => heading?.focus());
-
-/** The file or folder that the link's path names. */
-export function EntryView({ share: { files, expiresAtMillis }, link, download }: { share: Share; link: Link; download: Download }) {
-  const { value, error } = useTask(async signal => {
-    const entry = await files.find(link.path, signal);
-    check(entry, 'no-such-file');
-    return { entry, bytes: entry.kind === 'folder' ? await files.sizeOf(entry, signal) : entry.size };
-  }, []);
-  const { value: limit } = useTask(() => exceededLimit(value?.bytes ?? 0), [value]);
-  if (error) return <FailureView error={error} top={link.path && link.to('')} />;
-  if (!value) return <Opening />;
-
-  const { entry, bytes } = value;
-  const isFolder = entry.kind === 'folder';
-  const parent = parentOf(entry.path);
-  return <>
-    {entry.path && !files.root.singleFile && <a class="up" href={link.to(parent)}><Icon name="back" /><bdi>{title(parent)}</bdi></a>}
-    <div class="heading">
-      <div>
-        <h1 tabIndex={-1} ref={focus}><bdi>{title(entry.path)}</bdi></h1>
-        <p class="quiet">{size(bytes)} · until {day(expiresAtMillis)}</p>
-      </div>
-      <button class="primary" disabled={limit !== undefined || download.running} onClick={() => download.start(files, entry)}>
-        <Icon name="download" />{isFolder ? 'Save as ZIP' : 'Save'}
-      </button>
-    </div>
-    {limit !== undefined && (
-      <p class="note" role="status">
-        This browser can save at most {size(limit)} at a time. {isFolder ? 'Save fewer files, or open' : 'Open'} the link
-        outside private mode, in another browser, or with <code>mesh get</code>.
-      </p>
-    )}
-    {isFolder ? <Listing files={files} link={link} /> : <><Preview files={files} file={entry} /><Neighbours files={files} link={link} /></>}
-  </>;
+/** A picture or video is viewed on top of its folder. */
+async function resolve(files: Files, path: string, signal: AbortSignal) {
+  const found = await files.find(path, signal);
+  const viewed = found && isVisual(found) && !files.root.singleFile ? found : undefined;
+  const entry = viewed ? await files.find(parentOf(path), signal) : found;
+  check(entry, 'no-such-file');
+  return { entry, viewed, bytes: entry.kind === 'folder' ? await files.sizeOf(entry, signal) : entry.size };
 }
 
-function Neighbours({ files, link }: { files: Files; link: Link }) {
-  const { value: [previous, next] = [] } = useTask(async signal => link.path ? files.neighbours(link.path, signal) : [], []);
+/** The file or folder that the link's path names. */
+export function EntryView(props: ViewProps) {
+  const { visit: { files }, link } = props;
+  const { value, error } = useTask(signal => resolve(files, link.path, signal), [link.path]);
+  // The previous view stays until the next one is known, so a folder is not rebuilt when its viewer opens or closes.
+  const shown = useRef(value);
+  if (value || error) shown.current = value;
+  if (error) return <FailureView error={error} top={link.path && link.to('')} />;
+  if (!shown.current) return <Opening />;
+
+  const { entry, viewed, bytes } = shown.current;
+  if (entry.kind === 'folder') return <FolderView key={entry.path} {...props} folder={entry} bytes={bytes} viewed={viewed} />;
   return (
-    <div class="steps">
-      {previous && <a class="button" href={link.to(previous)}><Icon name="back" />Previous</a>}
-      {next && <a class="button next" href={link.to(next)}>Next<Icon name="forward" /></a>}
+    <div class="page" key={entry.path}>
+      <Heading {...props} entry={entry} bytes={bytes} steps={<Neighbours {...props} path={entry.path} />} />
+      <Preview files={files} file={entry} />
     </div>
   );
+}
+
+/** The buttons stand above the file, so that they stay in place from one file to the next. */
+function Neighbours({ visit: { files }, link, path }: ViewProps & { path: string }) {
+  const { value: [previous, next] = [] } = useTask(async signal => {
+    const all = await files.listWhole(parentOf(path), signal);
+    if (!all) return files.neighbours(path, signal);
+    const paths = inNaturalOrder(all.filter(it => it.kind !== 'folder' && !isVisual(it))).map(it => it.path);
+    return [-1, 1].map(step => paths[paths.indexOf(path) + step]);
+  }, []);
+  return <>
+    {previous && <a class="button" aria-label="Previous file" title="Previous file" href={link.to(previous)}><Icon name="back" /></a>}
+    {next && <a class="button next" aria-label="Next file" title="Next file" href={link.to(next)}><Icon name="forward" /></a>}
+  </>;
 }

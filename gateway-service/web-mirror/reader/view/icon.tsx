@@ -8,6 +8,7 @@ const PATHS = {
   download: 'M12 4v11M7 10l5 5 5-5M4 15v5h16v-5',
   back: 'M15 5l-7 7 7 7',
   forward: 'M9 5l7 7-7 7',
+  close: 'M6 6l12 12M18 6L6 18',
   lock: 'M5 11h14v10H5zM8 11V7a4 4 0 0 1 8 0v4',
 };
 

@@ -1,50 +1,36 @@
-import { useRef, useState } from 'preact/hooks';
-import type { Files } from '../zone/files';
+import { useRef } from 'preact/hooks';
 import type { Link } from '../zone/link';
 import type { Entry } from '../zone/pages';
-import { nameOf } from '../zone/paths';
-import { FailureNote } from './failure';
 import { size, title } from './format';
+import { Grid } from './grid';
 import { Icon } from './icon';
-import { useTask } from './task';
-import { typeOf } from './types';
+import { isVisual, typeOf } from './types';
+import type { Visit } from './visit';
 
-const ROWS = 100;
+/** The share of pictures and videos from which a folder gets a grid. A photo may come with a raw file and a sidecar file. */
+const MIN_VISUAL_SHARE = 0.3;
 
-/** One page of a folder. The history remembers which, so that Back from a file returns to it. */
-export function Listing({ files, link }: { files: Files; link: Link }) {
-  const [starts, setStarts] = useState<string[]>(history.state ?? []);
-  const [entries, setEntries] = useState<Entry[]>([]);
-  const { value: complete, error } = useTask(async signal => {
-    const found: Entry[] = [];
-    setEntries(found);
-    for await (const entry of files.list(link.path, starts.at(-1) ?? '', signal)) {
-      if (found.push(entry) > ROWS) break;
-      // Rows appear while a further page of the index is on its way.
-      if (entry.kind === 'folder') setTimeout(() => signal.aborted || setEntries([...found]));
-    }
-    signal.throwIfAborted();
-    setEntries([...found]);
-    return true;
-  }, [starts]);
+const isPicture = (entry: Entry) => typeOf(entry.path).family === 'image';
 
-  function go(to: string[]) {
-    history.replaceState(to, '');
-    setStarts(to);
-    document.querySelector('h1')?.focus();
-  }
-
-  const next = entries.at(ROWS);
+/** A folder of pictures shows its subfolders, a grid, and then its other files. Any other folder is one list. */
+export function Listing({ visit, link, entries, paused }: { visit: Visit; link: Link; entries: Entry[]; paused: boolean }) {
+  const rows = (some: Entry[]) => some.length > 0 && <ul class="card rows">{some.map(entry => <Row key={entry.path} entry={entry} link={link} />)}</ul>;
+  const files = entries.filter(it => it.kind !== 'folder');
+  const visual = files.filter(isVisual);
+  if (!visual.some(isPicture) || visual.length < MIN_VISUAL_SHARE * files.length) return <>{rows(entries)}</>;
   return <>
-    {(next || starts.length > 0) && <Jump to={name => go(name ? [name] : [])} />}
-    <ul class="card">{entries.slice(0, ROWS).map(entry => <Row key={entry.path} entry={entry} link={link} />)}</ul>
-    {error ? <FailureNote error={error} /> : !complete && <p class="notice" role="status">Loading…</p>}
-    {complete && !entries.length && <p class="card notice">{starts.length ? 'No name comes after that.' : 'This folder is empty.'}</p>}
-    <div class="steps">
-      {starts.length > 0 && <button onClick={() => go(starts.slice(0, -1))}><Icon name="back" />{starts.length > 1 ? 'Previous' : 'First'} page</button>}
-      {next && <button class="next" onClick={() => go([...starts, nameOf(next.path)])}>Next page<Icon name="forward" /></button>}
-    </div>
+    {rows(entries.filter(it => it.kind === 'folder'))}
+    <Grid thumbnails={visit.thumbnails} link={link} entries={visual} paused={paused} />
+    {rows(files.filter(it => !isVisual(it)))}
   </>;
+}
+
+/** Returns, for example, "60 pictures, 1 other file". */
+export function summaryOf(entries: Entry[], visual: Entry[]) {
+  const folder = entries.filter(it => it.kind === 'folder').length;
+  const picture = visual.filter(isPicture).length;
+  const counts = { folder, picture, video: visual.length - picture, [visual.length ? 'other file' : 'file']: entries.length - folder - visual.length };
+  return Object.entries(counts).filter(([, count]) => count).map(([noun, count]) => `${count} ${noun}${count === 1 ? '' : 's'}`).join(', ');
 }
 
 const Row = ({ entry, link }: { entry: Entry; link: Link }) => (
@@ -57,7 +43,7 @@ const Row = ({ entry, link }: { entry: Entry; link: Link }) => (
   </li>
 );
 
-function Jump({ to }: { to(name: string): void }) {
+export function Jump({ to }: { to(name: string): void }) {
   const input = useRef<HTMLInputElement>(null);
   function submit(event: Event) {
     event.preventDefault();

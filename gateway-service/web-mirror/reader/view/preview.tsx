@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { loadPicture } from '../pictures/picture';
 import { collect, MAX_MEMORY_BYTES, urlOf } from '../save/blobs';
 import { offerMedia } from '../save/media';
 import { startWorker } from '../save/streams';
@@ -10,7 +11,6 @@ import { Icon } from './icon';
 import { useTask } from './task';
 import { typeOf } from './types';
 
-const MAX_PICTURE_BYTES = 50_000_000;
 const MAX_TEXT_BYTES = 200_000;
 
 interface Props { files: Files; file: Entry }
@@ -19,11 +19,11 @@ export function Preview(props: Props) {
   const { family } = typeOf(props.file.path);
   if (!props.file.size) return <NotShown>This file is empty.</NotShown>;
   if (family === 'text') return <Text {...props} />;
-  if (family === 'image' && props.file.size <= MAX_PICTURE_BYTES) return <Picture {...props} />;
+  if (family === 'image') return <Picture {...props} />;
   return family === 'video' || family === 'audio' ? <Player {...props} Tag={family} /> : <NotShown />;
 }
 
-const NotShown = ({ children = 'This file is not shown here. Save it if you trust the sender.' }: { children?: string }) =>
+const NotShown = ({ children = 'This kind of file is not shown here. If you trust the sender, save it and open it in another app.' }: { children?: string }) =>
   <div class="card notice"><Icon name="file" /><p>{children}</p></div>;
 
 const Pending = ({ error }: { error: unknown }) => error ? <FailureNote error={error} /> : <p class="card notice" role="status">Loading…</p>;
@@ -36,16 +36,14 @@ function Text(props: Props) {
   if (text === undefined) return <Pending error={error} />;
   if (text.includes('\0')) return <NotShown />;
   return <>
-    {props.file.size > MAX_TEXT_BYTES && <p class="note">These are the first {size(MAX_TEXT_BYTES)}. Save the file for the rest.</p>}
+    {props.file.size > MAX_TEXT_BYTES && <p class="note">Only the first {size(MAX_TEXT_BYTES)} are shown. Save the file to read the rest.</p>}
     <pre class="card">{text}</pre>
   </>;
 }
 
-function Picture(props: Props) {
-  const [unreadable, setUnreadable] = useState(false);
-  const { value: url, error } = useTask(async signal => urlOf(await load(props, signal), signal), []);
-  if (unreadable) return <NotShown>This browser cannot show this picture. Save it to open it elsewhere.</NotShown>;
-  return url ? <img src={url} alt={title(props.file.path)} onError={() => setUnreadable(true)} /> : <Pending error={error} />;
+function Picture({ files, file }: Props) {
+  const { value: url, error } = useTask(async signal => urlOf((await loadPicture(files, file, typeOf(file.path).type, signal)).blob, signal), []);
+  return url ? <img src={url} alt={title(file.path)} /> : <Pending error={error} />;
 }
 
 function Player({ files, file, Tag }: Props & { Tag: 'video' | 'audio' }) {
@@ -56,7 +54,7 @@ function Player({ files, file, Tag }: Props & { Tag: 'video' | 'audio' }) {
     return file.size <= MAX_MEMORY_BYTES ? urlOf(await load({ files, file }, signal), signal) : null;
   }, []);
   if (failure || url === undefined) return <Pending error={failure ?? error} />;
-  if (url === null) return <NotShown>{`This browser plays files of at most ${size(MAX_MEMORY_BYTES)} here.`}</NotShown>;
-  if (unreadable) return <NotShown>This browser cannot play this file. Save it to open it elsewhere.</NotShown>;
+  if (url === null) return <NotShown>{`This browser cannot play files larger than ${size(MAX_MEMORY_BYTES)} on this page.`}</NotShown>;
+  if (unreadable) return <NotShown>This browser cannot play this file. You can save it and open it in another app.</NotShown>;
   return <Tag src={url} controls playsInline preload="metadata" controlsList="nodownload" aria-label={title(file.path)} onError={() => setUnreadable(true)} />;
 }

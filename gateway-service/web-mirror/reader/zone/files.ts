@@ -1,3 +1,4 @@
+import { Annexes, decodeAttributes, NO_ATTRIBUTES } from './annexes';
 import { times } from './bytes';
 import { Cache } from './cache';
 import { endOf, slice } from './extent';
@@ -7,22 +8,25 @@ import { decodeEntries, decodeExtents, decodeRoot, type Entry, type Page, type P
 import { beyond, compare, parentOf, prefixOf } from './paths';
 import { early, readAhead } from './promises';
 
-const CACHED_PAGES = 8;
-const PAGES_AHEAD = 4;
+const CACHED_PAGES = 32;
+const PAGES_AHEAD = 8;
+/** A folder is listed whole if the pages that hold its own entries have at most this many rows. */
+const MAX_WHOLE_ROWS = 6_000;
 
 /** Lists and reads one version. Pages of the index are loaded and checked when they are needed. */
 export class Files {
   private readonly entryCache = new Cache<number, Entry[]>(CACHED_PAGES);
   private readonly extentCache = new Cache<Page, PlacedExtent[]>(CACHED_PAGES);
+  private readonly extentLoads = new Map<Page, Promise<unknown>>();
 
-  private constructor(readonly root: Root, private readonly packs: Packs) {}
+  private constructor(readonly root: Root, private readonly packs: Packs, readonly annexes: Annexes) {}
 
   static async open(snapshot: Snapshot, source: ChunkSource, signal: AbortSignal) {
     const packs = new Packs(source);
     await packs.add(snapshot.root.pack, snapshot.packs[snapshot.packs.length - 1], snapshot.key, endOf(snapshot.root));
     const root = decodeRoot(await packs.read(snapshot.root, signal), snapshot.packs);
     for (const pack of root.packs) await packs.add(pack.number, pack.id, pack.key, pack.bytes);
-    return new Files(root, packs);
+    return new Files(root, packs, new Annexes(snapshot, packs));
   }
 
   /** The empty path gives the shared file, or the top folder. */
@@ -36,6 +40,22 @@ export class Files {
   async* list(folder: string, from: string, signal: AbortSignal) {
     let entry = await this.ceiling(prefixOf(folder) + from, signal);
     for (; entry?.path.startsWith(prefixOf(folder)); entry = await this.ceiling(beyond(entry.path), signal)) yield entry;
+  }
+
+  /** Returns all of a folder's own entries, or nothing if that would take too much of the index. */
+  async listWhole(folder: string, signal: AbortSignal) {
+    const all = this.root.entryPages;
+    const pages = this.pagesBelow(folder).filter(page => {
+      const { firstPath } = all[page];
+      const subfolder = firstPath.startsWith(prefixOf(folder)) && firstPath.slice(0, firstPath.indexOf('/', prefixOf(folder).length) + 1);
+      return !(subfolder && all.at(page + 1)?.firstPath.startsWith(subfolder));
+    });
+    if (pages.reduce((sum, page) => sum + all[page].rows, 0) > MAX_WHOLE_ROWS) return undefined;
+    const found: Entry[] = [];
+    for await (const entries of readAhead(pages, PAGES_AHEAD, page => early(this.entries(page, signal)))) {
+      found.push(...entries.filter(entry => parentOf(entry.path) === folder));
+    }
+    return found;
   }
 
   /** The paths before and after this one in its folder. */
@@ -55,9 +75,13 @@ export class Files {
 
   /** Everything below a folder, in path order. */
   async* walk(folder: string, signal: AbortSignal) {
-    const first = this.pageOf(folder);
-    const end = folder ? this.pageOf(beyond(folder)) + 1 : this.root.entryPages.length;
-    for await (const entries of readAhead(times(end - first, i => first + i), PAGES_AHEAD, page => early(this.entries(page, signal)))) {
+    const table = await this.annexes.attributePages(this.root.entryPages.length, signal);
+    const load = async (page: number) => {
+      const [entries, location] = [await this.entries(page, signal), table.at(page)];
+      const attributes = location && decodeAttributes(await this.packs.read(location, signal), entries.length);
+      return entries.map((entry, row) => ({ ...entry, ...attributes?.[row] ?? NO_ATTRIBUTES }));
+    };
+    for await (const entries of readAhead(this.pagesBelow(folder), PAGES_AHEAD, page => early(load(page)))) {
       yield* entries.filter(entry => entry.path.startsWith(prefixOf(folder)));
     }
   }
@@ -69,13 +93,29 @@ export class Files {
 
   private async* extents(start: number, end: number, signal: AbortSignal) {
     for (const page of this.root.extentPages.filter(it => it.end > start && it.start < end)) {
-      const rows = this.extentCache.get(page) ?? this.extentCache.set(page, decodeExtents(await this.packs.read(page.location, signal), page));
+      const rows = await this.extentRows(page, signal);
       for (const row of rows) {
         const from = Math.max(0, start - row.start);
         const to = Math.min(row.extent.length, end - row.start);
         if (from < to) yield slice(row.extent, from, to - from);
       }
     }
+  }
+
+  /** All thumbnails of a screen need the same page at once. One fetches it, and another takes over if that one is aborted. */
+  private async extentRows(page: Page, signal: AbortSignal) {
+    while (this.extentLoads.has(page)) await this.extentLoads.get(page);
+    const cached = this.extentCache.get(page);
+    if (cached) return cached;
+    const load = this.packs.read(page.location, signal).then(bytes => this.extentCache.set(page, decodeExtents(bytes, page)));
+    this.extentLoads.set(page, load.catch(() => {}).finally(() => this.extentLoads.delete(page)));
+    return load;
+  }
+
+  private pagesBelow(folder: string) {
+    const first = this.pageOf(folder);
+    const end = folder ? this.pageOf(beyond(folder)) + 1 : this.root.entryPages.length;
+    return times(end - first, i => first + i);
   }
 
   private pageOf(path: string) {

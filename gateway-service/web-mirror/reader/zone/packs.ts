@@ -9,7 +9,7 @@ import { check } from './refusal';
 const BATCH_CHUNKS = 16;
 const BATCH_EXTENTS = 4_096;
 const BATCHES_AHEAD = 3;
-const CACHED_CHUNKS = 32;
+const CACHED_CHUNKS = 64;
 
 /** Starts to fetch consecutive chunks of a pack, and gives the verified ciphertext of each. */
 export type ChunkSource = (pack: string, first: number, count: number, signal: AbortSignal) => Promise<Bytes>[];

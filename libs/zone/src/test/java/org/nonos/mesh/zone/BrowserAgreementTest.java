@@ -56,6 +56,9 @@ class BrowserAgreementTest {
             "\uffff",
             "RENAMED.txt");
 
+    /** The driver gives every version this time. */
+    private static final long SIGNED_AT_SECONDS = 1_780_000_000;
+
     private final Path archive;
     private final DiskPacks packs;
     private final TreeMap<String, Optional<byte[]>> tree = new TreeMap<>(ZoneEntry.PATH_ORDER);
@@ -87,6 +90,18 @@ class BrowserAgreementTest {
             }
             previous = Optional.of(new PreviousVersion(java, random));
         }
+    }
+
+    @Test
+    void namesSortAsPeopleExpectAndLargeSubfoldersAreSkipped() throws IOException {
+        String files = "0,a.jpg,a (2).jpg,apple,Éclair,page 2,page 03,Page 10,v1.9,v1.10,Zebra";
+        List.of(files.split(",", -1)).forEach(it -> tree.put(it, Optional.of(new byte[0])));
+        tree.put("many", Optional.empty());
+        IntStream.range(0, 7_000).forEach(i -> tree.put("many/" + i, Optional.of(new byte[0])));
+        write(ZoneWriter.create(packs, new Random(1)));
+
+        assertThat(BrowserReader.ask("sorted")).isEqualTo(BrowserReader.word("many," + files));
+        assertThat(BrowserReader.ask("whole", "many")).isEmpty();
     }
 
     @Test
@@ -148,10 +163,13 @@ class BrowserAgreementTest {
             ZoneEntry.Kind kind = content.length % 2 == 0 ? ZoneEntry.Kind.FILE : ZoneEntry.Kind.EXECUTABLE;
             writer.add(
                     new ZoneEntry(it.getKey(), it.getValue().isEmpty() ? ZoneEntry.Kind.FOLDER : kind, content.length),
+                    FileAttributes.of(0644, content.length % 3 * 1_500_000_001L),
                     new ByteArrayInputStream(content));
         }
+        writer.nameFolder("Été " + tree.size());
         ZoneWriter.Result result = writer.finish();
         BrowserReader.open(result.snapshot(), packs);
+        assertThat(BrowserReader.ask("name")).isEqualTo(BrowserReader.word("Été " + tree.size()));
         return packs.open(result);
     }
 
@@ -159,6 +177,7 @@ class BrowserAgreementTest {
         List<ZoneEntry> entries = entries(java, folder);
         assertThat(BrowserReader.ask("walk", folder)).isEqualTo(describe(java, entries));
         assertThat(BrowserReader.ask("list", folder, "", 50)).isEqualTo(describe(java, java.list(folder, "", 50)));
+        assertThat(BrowserReader.ask("whole", folder)).isEqualTo(describe(java, java.list(folder, "", 6_000)));
 
         BrowserReader.ask("zip", folder, archive);
         try (ZipFile zip = new ZipFile(archive.toFile());
@@ -172,6 +191,8 @@ class BrowserAgreementTest {
                         .isEqualTo(
                                 "top/" + names.next(entry.path().substring(folder.isEmpty() ? 0 : folder.length() + 1))
                                         + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : ""));
+                long seconds = java.attributes(entry).modifiedSeconds();
+                assertThat(member.getTime() / 1_000).isEqualTo(seconds == 0 ? SIGNED_AT_SECONDS : seconds);
                 assertThat(sha256(zip.getInputStream(member))).isEqualTo(sha256(java.read(entry, 0, entry.bytes())));
             }
             assertThat(zip.size()).isEqualTo(entries.size() + (renamed.isEmpty() ? 1 : 2));

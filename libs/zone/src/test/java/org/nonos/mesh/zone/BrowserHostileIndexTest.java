@@ -19,6 +19,7 @@ class BrowserHostileIndexTest extends HostileIndexTest {
     @Override
     void read(Snapshot snapshot, DiskPacks source) throws IOException {
         open(snapshot, source);
+        BrowserReader.ask("name");
         BrowserReader.ask("walk", "");
     }
 }

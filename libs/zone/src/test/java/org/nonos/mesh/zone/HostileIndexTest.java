@@ -1,5 +1,6 @@
 package org.nonos.mesh.zone;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.nonos.mesh.zone.TestZone.assertRefused;
 
@@ -68,6 +69,7 @@ class HostileIndexTest {
 
     void read(Snapshot snapshot, DiskPacks source) throws IOException {
         ZoneReader reader = new ZoneReader(snapshot, source);
+        assertThat(reader.folderName()).isEmpty();
         reader.walk("", entry -> reader.read(entry, 0, entry.bytes()).transferTo(OutputStream.nullOutputStream()));
     }
 
@@ -89,6 +91,14 @@ class HostileIndexTest {
         assertThat(reader.read(file, file.bytes() - block.length, 9).readAllBytes())
                 .isEqualTo(Arrays.copyOf(block, 9));
         assertThat(reader.find("b/c")).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({".., 1, bad-path", "a/b, 1, bad-path", "a\\b, 1, bad-path", "a, 1025, bad-attributes"})
+    void aFolderNameThatIsAPathOrTooLongIsRefused(String name, int repeats, String code) throws IOException {
+        page("a");
+        writer.writeAnnex(Annex.FOLDER_NAME, name.repeat(repeats).getBytes(UTF_8));
+        assertRefused(this::readAll, code);
     }
 
     @ParameterizedTest

@@ -211,6 +211,10 @@ final class Browser implements AutoCloseable {
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
     }
 
+    void devTools(String command, Map<String, Object> parameters) {
+        driver.executeCdpCommand(command, parameters);
+    }
+
     void screenshot(Path file) throws IOException {
 
         Files.createDirectories(file.toAbsolutePath().getParent());

@@ -6,8 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import java.awt.image.BufferedImage;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,6 +48,8 @@ class WebLinkIT {
     private static final String MARKUP = "<svg xmlns='http://www.w3.org/2000/svg' onload='top.shown=1'></svg>";
     private static final String LARGE = "Raw scans.bin";
 
+    private static final FileTime WRITTEN = FileTime.from(Instant.parse("2025-06-01T12:00:01Z"));
+
     @TempDir
     static Path work;
 
@@ -59,6 +64,8 @@ class WebLinkIT {
     private Path shared;
     private Path proxies;
     private String link;
+    private String album;
+    private String cards;
     private String grant;
 
     private <T extends AutoCloseable> T keep(T resource) {
@@ -100,13 +107,11 @@ class WebLinkIT {
     private void writeFiles() throws IOException {
         shared = Files.createDirectory(work.resolve("holiday"));
         Path more = Files.createDirectory(shared.resolve("Postcards"));
-        for (int i = 100; i < 220; i++) {
-            Files.writeString(more.resolve("card " + i + ".txt"), "Greetings " + i);
-        }
         for (String name : List.of("<img src=x onerror=shown=1>.html", "a.svg", "b.png", "c\u202egpj.exe")) {
             Files.writeString(more.resolve(name), MARKUP);
         }
         Files.writeString(shared.resolve("Itinerary.txt"), NOTE);
+        Files.setLastModifiedTime(shared.resolve("Itinerary.txt"), WRITTEN);
         Files.copy(Path.of("src/test/resources/minute.webm"), shared.resolve("Harbour.webm"));
         BufferedImage picture = new BufferedImage(768, 512, BufferedImage.TYPE_INT_RGB);
         for (int i = 0; i < 768 * 512; i++) {
@@ -117,6 +122,17 @@ class WebLinkIT {
         byte[] large = new byte[24_000_000];
         new Random(1).nextBytes(large);
         Files.write(shared.resolve(LARGE), large);
+    }
+
+    /** The cards are too many to be listed whole. */
+    private void shareAlbumAndCards() throws IOException {
+        Photos.writeAlbum(work.resolve("Lisbon trip"));
+        album = owner.mesh("share", work.resolve("Lisbon trip"), "--web").done();
+        Path many = Files.createDirectory(work.resolve("Cards"));
+        for (int i = 1_000; i < 7_100; i++) {
+            Files.createFile(many.resolve("card " + i + ".txt"));
+        }
+        cards = owner.mesh("share", many, "--web").done();
     }
 
     @AfterEach
@@ -151,7 +167,7 @@ class WebLinkIT {
     }
 
     private Path awaitSaved(Path file) {
-        user.sees("#download", "Complete and verified");
+        user.sees("#download", "verified");
         await().atMost(TestMesh.LIMIT).untilAsserted(() -> assertThat(file).isNotEmptyFile());
         return file;
     }
@@ -165,7 +181,7 @@ class WebLinkIT {
         open(link + "/Raw%20scans.bin", LARGE);
         relay.after(9_000_000, FaultyRelay.Fault.OUTAGE);
         Path folder = pressSave();
-        user.sees(".bars", "Trying again", "MB of 24 MB");
+        user.sees(".bars", "keeps trying", "MB of 24 MB");
         await().atMost(TestMesh.LIMIT).untilAsserted(() -> assertThat(folder).isNotEmptyDirectory());
         return folder;
     }
@@ -224,6 +240,7 @@ class WebLinkIT {
             PageIT.shows(laptop, "document.querySelectorAll('#details .qr').length", "1");
             sender.review("web-link");
         }
+        shareAlbumAndCards();
         owner.process().kill();
         link = Typed.other("zbarimg", "-q", "--raw", "target/view-web-link-light.png")
                 .done()
@@ -232,24 +249,20 @@ class WebLinkIT {
                 .findFirst()
                 .orElseThrow();
 
-        open(link, "Shared files");
-        user.sees("ul", "Harbour.webm", "Itinerary.txt", "Postcards", "24 MB", "Sunset.png");
+        open(link, "holiday");
+        user.sees("main", "Harbour.webm", "Itinerary.txt", "Postcards", "24 MB", "1 picture");
         user.activate(PageUser.element("summary"));
-        user.sees("footer", "not anonymous", "steals", "abuse@example.org");
+        user.sees("footer", "not anonymous", "could change this page to read them", "abuse@example.org");
         review("folder");
     }
 
     @Test
     @Order(3)
     void itShowsPicturesAndTextAndSeeksInVideo() throws IOException {
-        user.press("ul", "Sunset.png");
-        PageIT.shows(phone, "document.querySelector('img').naturalWidth", "768");
+        user.press(".grid", "Sunset.png");
+        PageIT.shows(phone, "document.querySelector('.original').naturalWidth", "768");
         review("picture");
-        user.press("main", "Shared files");
-        user.press("ul", "Itinerary.txt");
-        user.sees("pre", NOTE);
-        review("text");
-        user.press("main", "Previous");
+        user.press(".viewer", "Previous");
         PageIT.shows(
                 phone,
                 "(video = document.querySelector('video')).duration > 55 && video.src.includes('/stream/')",
@@ -257,25 +270,85 @@ class WebLinkIT {
         phone.resolve("(video.currentTime = 50, video.play())");
         PageIT.shows(phone, "video.currentTime > 50.2 && video.played.start(0) >= 50", "true");
         review("video");
+        user.press(".viewer", "Close");
+        user.press("main", "Itinerary.txt");
+        user.sees("pre", NOTE);
+        review("text");
+    }
+
+    @Test
+    @Order(4)
+    void photosAreAGridWithAViewer() throws IOException {
+        AlbumVisitor visitor = new AlbumVisitor(phone, user);
+        open(album, "Lisbon trip");
+        visitor.seesThumbnailsOfTheFirstScreenOnly();
+        visitor.swipesAndReturnsToTheSamePlace();
+        phone.open("about:blank");
+        phone.open(album + "/Odd/bare.JPG");
+        visitor.stepsThroughOddPicturesByKeyboard();
+    }
+
+    @Test
+    @Order(4)
+    void aHugeFolderIsShownInPages() throws IOException {
+        open(cards, "Cards");
+        user.press("main", "Next page");
+        user.sees("li", "card 1120.txt");
+        user.submit("input", "card 7095");
+        user.press("ul", "card 7096.txt");
+        user.press("nav", "Cards");
+        user.sees("li", "card 7095.txt");
+        review("pages");
+        user.press("main", "First page");
+        user.sees("li", "card 1000.txt");
+    }
+
+    @Test
+    @Order(4)
+    void anAppsBrowserGetsAdviceAndIsNotToldThatAFileWasSaved() throws IOException {
+        Map<String, String> browserByAgent = Map.of(
+                "Mozilla/5.0 (Linux; Android 15; wv) Version/4.0 Chrome/140.0.0.0 Mobile Safari/537.36", "Chrome",
+                "Mozilla/5.0 (iPhone; CPU iPhone OS 17_5 like Mac OS X) AppleWebKit/605.1.15 Mobile/15E148", "Safari");
+        try {
+            for (Map.Entry<String, String> app : browserByAgent.entrySet()) {
+                phone.devTools("Emulation.setUserAgentOverride", Map.of("userAgent", app.getKey()));
+                open(link + "/Itinerary.txt", "Itinerary.txt");
+                pressSave();
+                user.sees("#download", "cannot save files", app.getValue(), "Copy link");
+                user.press("#download", "Try anyway");
+                user.sees("#download", "may not have saved", app.getValue());
+            }
+        } finally {
+            phone.devTools("Emulation.setUserAgentOverride", Map.of("userAgent", ""));
+        }
+    }
+
+    @Test
+    @Order(4)
+    void aLinkWithAnEscapedNumberSignOpensAndWarns() {
+        String note = album + "/Odd/notes.txt";
+        for (String escaped : List.of(
+                note.replace("#", "%23"), caddy.url() + URLEncoder.encode(note.substring(note.indexOf('#')), UTF_8))) {
+            open(escaped, "notes.txt");
+            user.sees("main", "its key was sent to localhost", "Tram 28");
+            assertThat(phone.evaluate("location.href")).isEqualTo(note);
+        }
     }
 
     @Test
     @Order(4)
     void namesStayTextAndMarkupIsOnlyDownloaded() throws IOException {
         open(link + "/Postcards", "Postcards");
-        user.press("main", "Next page");
-        user.sees("ul", "card 219.txt", "c\ufffdgpj.exe");
-        user.submit("input", "card 215");
-        user.sees("li", "card 215.txt");
-        review("pages");
-        user.press("main", "First page");
+        user.sees("ul", "c\ufffdgpj.exe");
         user.press("ul", "<img src=x");
         user.sees("main", "not shown here");
         user.press("main", "Next");
         user.sees("main", "a.svg", "not shown here");
         assertThat(awaitSaved(pressSave().resolve("a.svg"))).hasContent(MARKUP);
         review("saved");
-        user.press("main", "Next");
+        assertThat(user.text("#download")).doesNotContainIgnoringCase("complete");
+        user.press("nav", "Postcards");
+        user.press("ul", "b.png");
         user.sees("main", "cannot show this picture");
         assertThat(phone.evaluate("typeof shown")).isEqualTo("undefined");
     }
@@ -284,13 +357,17 @@ class WebLinkIT {
     @Order(5)
     void aZipArrivesThroughNginxOverConnectionsThatBreak() throws IOException {
         try (WebProxy nginx = WebProxy.nginx(proxies, FreePorts.tcp(), relay.port())) {
-            open(link.replace(caddy.url(), nginx.url()), "Shared files");
+            open(link.replace(caddy.url(), nginx.url()), "holiday");
             relay.after(3_000_000, FaultyRelay.Fault.CUT);
-            Path zip = awaitSaved(pressSave().resolve("Shared files.zip"));
+            Path zip = awaitSaved(pressSave().resolve("holiday.zip"));
 
             assertThat(relay.cuts).hasValueGreaterThan(5);
-            Typed.other("env", "LC_ALL=C.UTF-8", "unzip", "-q", zip, "-d", work).done();
-            Path unzipped = work.resolve("Shared files");
+            Typed.other("env", "LC_ALL=C.UTF-8", "unzip", "-q", zip, "-d", zip.getParent())
+                    .done();
+            Path unzipped = zip.resolveSibling("holiday");
+            assertThat(Files.getLastModifiedTime(unzipped.resolve("Itinerary.txt")))
+                    .isEqualTo(WRITTEN);
+            user.sees("#download", "complete and verified");
             Path report = unzipped.resolve("RENAMED.txt");
             List<String> renamed = Files.readAllLines(report);
             assertThat(renamed).hasSize(2);
@@ -306,9 +383,14 @@ class WebLinkIT {
     void aDownloadContinuesAfterAnOutage() throws IOException {
         Path folder = saveUntilAnOutage();
         review("progress");
+        // A headless browser has no screen to keep on, so a stand-in counts the locks.
+        phone.evaluate("locks = 0, navigator.wakeLock.request = async () => (locks++, {release: () => locks--})");
+        phone.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
+        PageIT.shows(phone, "locks", "1");
         repair();
         assertThat(Files.mismatch(awaitSaved(folder.resolve(LARGE)), shared.resolve(LARGE)))
                 .isNegative();
+        PageIT.shows(phone, "locks", "0");
     }
 
     @Test
@@ -316,14 +398,14 @@ class WebLinkIT {
     void anAlteredCancelledOrAbandonedDownloadLeavesNoFile() throws IOException {
         Path altered = saveUntilAnOutage();
         relay.after(0, FaultyRelay.Fault.ALTER);
-        user.sees("#download", "Not saved", "altered");
+        user.sees("#download", "not saved", "altered");
         awaitDiscarded(altered);
         review("altered");
 
         repair();
         Path cancelled = saveUntilAnOutage();
         user.press("#download", "Cancel");
-        user.sees("#download", "Cancelled");
+        user.sees("#download", "cancelled");
         awaitDiscarded(cancelled);
 
         repair();
@@ -374,6 +456,8 @@ class WebLinkIT {
                         "Itinerary",
                         "Postcards",
                         "scans.bin",
+                        "holiday",
+                        "Lisbon",
                         "lighthouse"))
                 .noneMatch(it -> Needles.holds(it, seen));
         assertThat(List.of(secret, Arrays.copyOfRange(Files.readAllBytes(shared.resolve(LARGE)), 500_000, 500_016)))
@@ -389,7 +473,7 @@ class WebLinkIT {
         mirror.mesh("deny", phone.evaluate("document.querySelector('footer code').textContent"))
                 .done();
         repair();
-        user.sees("#download", "Not saved", "does not know this link");
+        user.sees("#download", "not saved", "does not know this link");
         awaitDiscarded(folder);
     }
 }

@@ -21,6 +21,10 @@ import reactor.netty.http.server.HttpServerResponse;
 record WebResponse(HttpServerRequest request, HttpServerResponse response, VisitorLimits limits, WebMetrics metrics) {
     private static final Pattern ZONE =
             Pattern.compile("/v1/zones/([0-9a-f]{64})/(?:head|packs/([0-9a-f]{64})/(\\d{1,5})/([1-9]|1[0-6]))");
+
+    /** Some chat programs escape the # of a link. The page repairs such an address. */
+    private static final Pattern ESCAPED_LINK = Pattern.compile("/%23mesh", Pattern.CASE_INSENSITIVE);
+
     private static final Duration WRITE_TIMEOUT = Duration.ofMinutes(2);
 
     Outcome answer(ReaderFiles files, WebContent content) throws InterruptedException {
@@ -29,7 +33,7 @@ record WebResponse(HttpServerRequest request, HttpServerResponse response, Visit
             return Outcome.BAD_REQUEST;
         }
         String path = request.uri().split("\\?", 2)[0];
-        ReaderFiles.Asset asset = files.byPath().get(path);
+        ReaderFiles.Asset asset = files.byPath().get(ESCAPED_LINK.matcher(path).lookingAt() ? ReaderFiles.PAGE : path);
         if (asset != null) {
             return sendAsset(asset);
         }

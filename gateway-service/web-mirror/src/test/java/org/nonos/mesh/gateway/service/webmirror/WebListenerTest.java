@@ -93,6 +93,12 @@ class WebListenerTest {
     }
 
     @Test
+    void aLinkWhoseNumberSignWasEscapedGetsThePage() throws IOException {
+        assertThat(ask("GET /%23mesh:secret/a.jpg?min=1.2")).endsWith("\npage").doesNotContain("secret");
+        assertThat(ask("GET /%23other")).contains(" 404 ");
+    }
+
+    @Test
     void thePageIsNeitherIndexedNorCached() throws IOException {
         assertThat(ask("GET /?tracking=1"))
                 .contains("noindex", "no-store", "nosniff", "default-src 'none'")
