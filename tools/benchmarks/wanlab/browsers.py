@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Links for browsers behind nginx with TLS: checks, real sizes and speed. Needs root; see docs/web.md."""
+"""Links for browsers behind nginx with TLS: checks, real sizes, speed and photos. Needs root; see docs/web.md."""
 
 import argparse
 import hashlib
@@ -12,6 +12,7 @@ from functools import cache
 from pathlib import Path
 
 from lines import CLIENT, PROFILES, SERVER, Lines, until
+from photos import photos
 from web_mirror import REPOSITORY, URL, WebMirror, write_noise
 from webdriver import KINDS, Browser
 
@@ -58,7 +59,7 @@ def verify_download(browser: Browser, original: Path) -> None:
         with zipfile.ZipFile(saved) as archive:
             found = {
                 it.name: digest(it)
-                for it in zipfile.Path(archive, "Shared files/").iterdir()
+                for it in zipfile.Path(archive, f"{original.name}/").iterdir()
             }
         assert found == {it.name: digest(it) for it in original.iterdir()}
     else:
@@ -76,12 +77,14 @@ def check_views(browser: Browser, link: str) -> None:
     browser.open(link)
     browser.click("a[href$='note.txt']")
     browser.sees("lighthouse")
-    browser.click("a.next")
-    browser.holds("document.querySelector('img').naturalWidth")
+    browser.click("a.up")
+    browser.holds("document.querySelector('.grid img').naturalWidth")
+    browser.click("a[href$='page.png']")
+    browser.holds("document.querySelector('.original').naturalWidth")
     player = "document.querySelector('video')"
     browser.open(f"{link}/minute.webm")
     browser.holds(f"{player}.duration > 55")
-    browser.click("h1")
+    browser.click(".viewer h1")
     browser.value(
         f"void Object.assign({player}, {{muted: true, currentTime: 50}}).play()"
     )
@@ -100,11 +103,11 @@ def check_faults(mirror: WebMirror, browser: Browser, link: str) -> None:
     mirror.stop_proxy()
     mirror.allow("off")
     mirror.start_proxy()
-    browser.sees("Not saved")
+    browser.sees("not saved")
     mirror.allow("200G")
     start_saving(browser, f"{link}/noise.bin")
     browser.click("#download button")
-    browser.sees("Cancelled")
+    browser.sees("cancelled")
     start_saving(browser, f"{link}/noise.bin")
     browser.open("about:blank")
     until("no file is left", lambda: not any(browser.downloads.iterdir()), 30)
@@ -141,7 +144,7 @@ def sizes(mirror: WebMirror, kind: str) -> None:
             while browser.value("!!document.querySelector('progress')"):
                 memory.append(browser.memory_mib())
                 time.sleep(1)
-            browser.sees("Complete", 1)
+            browser.sees("verified", 1)
             early, peak = max(memory[: len(memory) // 4]), max(memory)
             seconds = time.monotonic() - started
             print(
@@ -169,11 +172,7 @@ def download_rate(browser: Browser, url: str, selector: str, original: Path) -> 
 def cold_listing(mirror: WebMirror, url: str) -> float:
     """In milliseconds, with TCP, TLS and all computing."""
     with Browser(mirror.lines, CLIENT, "chromium") as browser:
-        command = {
-            "cmd": "Page.addScriptToEvaluateOnNewDocument",
-            "params": {"source": NOTE_LISTING},
-        }
-        browser.call("POST", "/goog/cdp/execute", command)
+        browser.devtools("Page.addScriptToEvaluateOnNewDocument", source=NOTE_LISTING)
         # The browser's own start is not measured.
         time.sleep(4)
         browser.call("POST", "/url", {"url": url})
@@ -213,11 +212,13 @@ def speed(mirror: WebMirror, kind: str) -> None:
 
 
 if __name__ == "__main__":
-    jobs = {job.__name__: job for job in (checks, sizes, speed)}
+    jobs = {job.__name__: job for job in (checks, sizes, speed, photos)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("job", choices=jobs)
     parser.add_argument("browsers", nargs="+", choices=KINDS)
     arguments = parser.parse_args()
+    if arguments.job == "photos" and arguments.browsers != ["chromium"]:
+        parser.error("the job photos runs only in chromium")
     with Lines() as lines:
         lines.build(PROFILES["even"], "cubic")
         server = WebMirror(lines)

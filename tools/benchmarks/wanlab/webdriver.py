@@ -89,6 +89,10 @@ class Browser(contextlib.AbstractContextManager):
             raise OSError(value["message"])
         return value
 
+    def devtools(self, command: str, **parameters: object) -> None:
+        """Only Chromium takes these commands."""
+        self.call("POST", "/goog/cdp/execute", {"cmd": command, "params": parameters})
+
     def open(self, url: str) -> None:
         for each in ("about:blank", url):
             self.call("POST", "/url", {"url": each})
