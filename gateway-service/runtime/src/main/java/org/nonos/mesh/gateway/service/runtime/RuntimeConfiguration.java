@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -17,12 +18,11 @@ import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.health.DoctorCheck;
+import org.nonos.mesh.gateway.service.health.RuntimeCheck;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.gateway.service.site.SiteServer;
-import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.health.RuntimeCheck;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -46,7 +46,10 @@ public class RuntimeConfiguration {
     @Bean
     RuntimeCheck gatewayRuntimeCheck(RuntimeProperties properties) {
         Path socket = properties.runtimeSocket();
-        return timeout -> socket == null ? Mono.empty() : Blocking.call(() -> RuntimeProbe.answers(socket, timeout));
+        return timeout -> socket == null
+                ? Mono.empty()
+                : Mono.fromFuture(() -> CompletableFuture.supplyAsync(
+                        () -> RuntimeProbe.answers(socket, timeout), Thread::startVirtualThread));
     }
 
     @Bean

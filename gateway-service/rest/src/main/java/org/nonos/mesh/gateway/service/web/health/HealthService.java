@@ -16,6 +16,7 @@ import org.nonos.mesh.admin.node.ProcessJson;
 import org.nonos.mesh.gateway.service.LayersHealth;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.health.RuntimeCheck;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.gateway.GatewayGrpc;

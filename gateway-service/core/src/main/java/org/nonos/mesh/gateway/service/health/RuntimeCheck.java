@@ -1,4 +1,4 @@
-package org.nonos.mesh.gateway.service.web.health;
+package org.nonos.mesh.gateway.service.health;
 
 import java.time.Duration;
 import reactor.core.publisher.Mono;
