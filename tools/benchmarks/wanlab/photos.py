@@ -45,7 +45,8 @@ def first_screen(browser: Browser, screen: str, url: str) -> dict[str, float]:
 
 
 def scroll_through(browser: Browser) -> None:
-    for name, step, at_end in (
+    """Goes down and up twice, which shows whether the memory levels off."""
+    for name, step, at_end in 2 * (
         (
             "down",
             "innerHeight",
