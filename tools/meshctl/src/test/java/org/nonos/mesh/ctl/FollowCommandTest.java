@@ -149,7 +149,7 @@ class FollowCommandTest extends WithFakeZone {
         serveFolder(2, "a=2");
         for (String list : List.of("[]", "[{", "[{\"path\":\"../a\",\"bytes\":1}]")) {
             node.onBytes("GET reads/r/entries", list.getBytes(UTF_8));
-            assertFails(follow(), 1, "their list");
+            assertFails(follow(), 1, "list of files");
         }
         assertThat(tree(out())).containsExactly("a=1");
     }

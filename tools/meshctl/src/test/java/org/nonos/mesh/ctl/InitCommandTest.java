@@ -82,7 +82,7 @@ class InitCommandTest {
                 .isEqualTo(new Ran(
                         78,
                         "",
-                        "error: there can be no data folder " + file.resolve("node") + ": " + file
+                        "error: cannot create the data folder " + file.resolve("node") + ": " + file
                                 + " is a file; name another with --data\n"));
     }
 
@@ -93,7 +93,7 @@ class InitCommandTest {
 
         assertThat(ran.status()).isEqualTo(78);
         assertThat(ran.err())
-                .startsWith("error: there can be no data folder /proc/foo: ")
+                .startsWith("error: cannot create the data folder /proc/foo: ")
                 .endsWith(" in /proc; name another with --data\n")
                 .containsOnlyOnce("/proc/foo");
     }

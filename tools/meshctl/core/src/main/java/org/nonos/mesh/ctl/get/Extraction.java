@@ -145,7 +145,7 @@ final class Extraction {
             case TarConstants.LF_DIR -> ZoneEntry.Kind.FOLDER;
             case TarConstants.LF_NORMAL ->
                 (header.getMode() & 0100) == 0 ? ZoneEntry.Kind.FILE : ZoneEntry.Kind.EXECUTABLE;
-            default -> throw new BadArchive("one is a link or a device");
+            default -> throw new BadArchive("one of them is a symbolic link or a device");
         };
         // On Windows the library drops what looks like a drive, so the node repeats such a name.
         String name = Objects.requireNonNullElse(header.getExtraPaxHeader("comment"), header.getName());

@@ -259,7 +259,7 @@ final class FollowPlan {
         String name = localPath(entry);
         if (isNeeded(entry)) {
             tree.staging().discard();
-            throw new Extraction.BadArchive("they are not those of their list");
+            throw new Extraction.BadArchive("they differ from the zone's list of files");
         }
         entries.put(name, current.entries().getOrDefault(name, FileListing.FOREIGN));
         Optional.ofNullable(current.stamps().get(name)).ifPresent(stamp -> stamps.put(name, stamp));

@@ -23,7 +23,7 @@ record NodeVersion(ReadSession session, ReadJson read, boolean terminal) impleme
         try (Download download = session.client().download(ReadApi.entries(read.readId()))) {
             return Optional.of(checked(EntryJson.readAll(download.stream(), read.entries() + 1)));
         } catch (JacksonException | IllegalArgumentException e) {
-            throw new Extraction.BadArchive("their list is malformed");
+            throw new Extraction.BadArchive("the list of files is malformed");
         } catch (CtlFailure e) {
             if (e.exitCode() == ExitCode.NOT_FOUND && NodeRefusal.hasCode(e, RefusalCode.OTHER)) {
                 return Optional.empty();
@@ -46,7 +46,7 @@ record NodeVersion(ReadSession session, ReadJson read, boolean terminal) impleme
             bytes += entry.bytes();
         }
         if (entries.size() != read.entries() || bytes != read.bytes()) {
-            throw new Extraction.BadArchive("their list is not as announced");
+            throw new Extraction.BadArchive("the list of files differs from what the zone announces");
         }
         return entries;
     }

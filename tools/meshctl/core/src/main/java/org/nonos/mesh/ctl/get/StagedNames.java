@@ -61,7 +61,8 @@ final class StagedNames {
 
     /** Where to write the next entry. */
     Path claim(String path) throws IOException {
-        String local = localPath(path).orElseThrow(() -> new Extraction.BadArchive("they are not those of their list"));
+        String local = localPath(path)
+                .orElseThrow(() -> new Extraction.BadArchive("they differ from the zone's list of files"));
         if (!local.equals(path)) {
             try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(
                     staging.resolve(JOURNAL), StandardOpenOption.CREATE, StandardOpenOption.APPEND)))) {

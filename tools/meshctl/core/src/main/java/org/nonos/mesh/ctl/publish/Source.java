@@ -193,7 +193,7 @@ public final class Source implements AutoCloseable {
                         failure = e;
                     }
                 }
-                throw new IOException("the upload is broken off", failure);
+                throw new IOException("the upload was interrupted", failure);
             }
         };
     }

@@ -37,7 +37,7 @@ public final class NodeFolder {
         } catch (IOException e) {
             throw new CtlFailure(
                     ExitCode.CONFIG,
-                    "there can be no data folder " + data + ": " + inItsWay(data, e) + "; name another with --data");
+                    "cannot create the data folder " + data + ": " + inItsWay(data, e) + "; name another with --data");
         }
     }
 
@@ -51,9 +51,9 @@ public final class NodeFolder {
         }
         // The sentence has named the folder already.
         return switch (e) {
-            case AccessDeniedException denied -> "this user may not make one in " + there;
+            case AccessDeniedException denied -> "this user may not create a folder in " + there;
             case FileSystemException failed when failed.getReason() != null -> failed.getReason() + " in " + there;
-            default -> "none can be made in " + there;
+            default -> "no folder can be created in " + there;
         };
     }
 

@@ -45,9 +45,11 @@ public final class NodeMemory {
                 + " unless --heap says otherwise, and the rest of it needs about " + BESIDE_HEAP_MIB;
         return switch (exitStatus) {
             case KILLED ->
-                Optional.of("the node was killed, as the kernel does for want of memory: " + share
-                        + "; give it more, or a smaller --heap");
-            case HEAP_FULL -> Optional.of("the node's heap was full: " + share + "; give it more, or a larger --heap");
+                Optional.of("the node was killed, probably because memory ran out: " + share
+                        + "; give the node more memory, or use a smaller --heap");
+            case HEAP_FULL ->
+                Optional.of(
+                        "the node's heap was full: " + share + "; give the node more memory, or use a larger --heap");
             default -> Optional.empty();
         };
     }

@@ -39,7 +39,7 @@ class NodeMemoryTest {
     void onlyAnEndForWantOfMemoryIsToldAsOne() {
         assertThat(NodeMemory.want(137))
                 .hasValueSatisfying(why -> assertThat(why)
-                        .startsWith("the node was killed, as the kernel does for want of memory")
+                        .startsWith("the node was killed, probably because memory ran out")
                         .contains("--heap"));
         assertThat(NodeMemory.want(3))
                 .hasValueSatisfying(why -> assertThat(why).startsWith("the node's heap was full"));

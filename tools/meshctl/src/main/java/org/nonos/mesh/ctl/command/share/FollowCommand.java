@@ -73,17 +73,20 @@ public final class FollowCommand implements Callable<Integer> {
     @Mixin
     DirectOption direct = new DirectOption();
 
-    @Parameters(arity = "1..*", paramLabel = "NAME", description = "a name or link; - reads it from standard input")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "NAME",
+            description = "Give a name or a link, or - to read it from standard input.")
     List<String> words = List.of();
 
     @Option(
             names = {"-o", "--output"},
             required = true,
             paramLabel = "DIR",
-            description = "the folder; files that you add or change in it are kept")
+            description = "Keep this folder up to date. Files that you add or change in it are left alone.")
     Path output = Path.of("");
 
-    @Option(names = "--once", description = "update the folder once, and exit")
+    @Option(names = "--once", description = "Update the folder once, and exit.")
     boolean once;
 
     @Option(
@@ -91,13 +94,14 @@ public final class FollowCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             converter = TypedDuration.class,
             description =
-                    "only look the zone up, with this mean interval (default: at once while it changes, else within half an hour)")
+                    "Check for a new version about this often. By default, versions arrive at once while the zone keeps changing, and otherwise within half an hour.")
     @Nullable
     Duration every;
 
     @Option(
             names = "--live",
-            description = "have a mirror tell of each version at once, also after a quiet time; about 150 MB a day")
+            description =
+                    "Stay connected to a mirror, so that every version arrives at once. This uses about 150 MB a day.")
     boolean live;
 
     @Mixin
