@@ -52,6 +52,7 @@ final class ZoneFilesTarget {
                         "IndexRoot.decode",
                         "IndexPage.decodeEntries",
                         "IndexPage.decodeExtents",
+                        "Annex.find",
                         "AttributeTable.decode",
                         "AttributeRow.decodePage",
                         "ZonePaths.decode",

@@ -47,6 +47,7 @@ class EveryDecoderTest {
             Map.entry("Standard.encapsulate", THROUGH),
             Map.entry("Observation.check", OF_THIS_NODE),
             Map.entry("ExposedService.of", OF_THIS_NODE),
+            Map.entry("ExposeHandler.add", OF_THIS_NODE),
             Map.entry("ExposeHandler.clients", OF_THIS_NODE),
             Map.entry("SettingValue.read", OF_THIS_NODE),
             Map.entry("ReceiptChecker.reread", THROUGH),

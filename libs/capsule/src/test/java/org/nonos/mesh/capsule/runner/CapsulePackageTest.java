@@ -18,7 +18,7 @@ class CapsulePackageTest {
             delimiter = '|',
             value = {
                 "capsule.json|{\"as\": \"site\",}|broken in line 1",
-                "capsule.json|{\"asks\": []}|has asks",
+                "capsule.json|{\"asks\": []}|repeated field asks",
                 "capsule.json|{\"ask\": [\"network\"]}|clock and random",
                 "capsule.json|{\"format\": 2}|only format 1",
                 "capsule.json|{\"memoryMiB\": 257}|1 to 256",
