@@ -482,7 +482,13 @@ final class NettyLink implements Link {
         noteReason(why);
         Frame goodbye = new Frame(Layer.GATEWAY, LinkMessage.GOODBYE.wireNumber(), new byte[0]);
         ByteBuf bytes = FrameBytes.of(channel.alloc(), goodbye);
-        channel.writeAndFlush(bytes).addListener(done -> channel.close());
+        channel.writeAndFlush(bytes).addListener(done -> {
+            // The traffic limit ends busy links. Closing a socket with unread data would reset it and lose the goodbye,
+            // so the peer closes.
+            if (why != LinkEnd.TRAFFIC_LIMIT) {
+                channel.close();
+            }
+        });
         // A peer that reads nothing must not keep the socket.
         channel.eventLoop().schedule(() -> channel.close(), 2, TimeUnit.SECONDS);
     }
