@@ -349,7 +349,7 @@ public class StateServiceTest {
                         .importReceipt(ReceiptBytes.newBuilder()
                                 .setEncoded(ByteString.copyFrom(new byte[9_000]))
                                 .build()))
-                .hasMessageContaining("got 9000");
+                .hasMessageContaining("this one has 9000");
         assertThat(first.state()
                         .verifyReceipt(ReceiptBytes.newBuilder()
                                 .setEncoded(ByteString.copyFrom(new byte[] {1, 2, 3}))
@@ -444,7 +444,7 @@ public class StateServiceTest {
                                 .setCapsuleId(ByteString.copyFrom(new byte[32]))
                                 .setLegs(5)
                                 .build()))
-                .hasMessageContaining("1 to 4 legs");
+                .hasMessageContaining("1 to 4 circuits");
     }
 
     @Test

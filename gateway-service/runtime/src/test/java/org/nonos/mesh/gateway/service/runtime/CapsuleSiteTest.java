@@ -77,7 +77,7 @@ class CapsuleSiteTest {
                         new String(two, ISO_8859_1).replace("indey", "index").getBytes(ISO_8859_1),
                         "damaged",
                         Arrays.copyOf(two, two.length - 30),
-                        "../a lies outside",
+                        "../a has a path outside",
                         zip(Map.of("../a", "")),
                         "64 MiB",
                         zip(Map.of("index.html", " ".repeat((64 << 20) + 1))),
