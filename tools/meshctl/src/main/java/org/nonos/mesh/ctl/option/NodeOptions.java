@@ -21,6 +21,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.publish.NodeSecrets;
 import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.run.NodeUse;
 import org.nonos.mesh.ctl.run.OnDemandNode;
 import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.ctl.view.Table;
@@ -95,15 +96,15 @@ public final class NodeOptions {
 
     /** Starts the node of the data folder for this work if it does not run. */
     public int withNode(Work work) {
-        return withStartingNode(false, running -> {
+        return withStartingNode(NodeUse.TRANSFER, running -> {
             running.awaitReady();
             return work.run(running);
         });
     }
 
     /** The work begins while the node starts; see {@link OnDemandNode#begin}. */
-    public int withStartingNode(boolean dialled, Work work) {
-        try (OnDemandNode running = OnDemandNode.begin(own(), dialled)) {
+    public int withStartingNode(NodeUse use, Work work) {
+        try (OnDemandNode running = OnDemandNode.begin(own(), use)) {
             return work.run(running);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -115,8 +116,8 @@ public final class NodeOptions {
 
     /** Likewise, for calls that need no other node and can only succeed or throw. */
     public int withClient(Consumer<NodeClient> work) {
-        return withNode(_ -> {
-            try (NodeClient client = connect()) {
+        return withStartingNode(NodeUse.BRIEF, running -> {
+            try (NodeClient client = running.connect()) {
                 work.accept(client);
             }
             return ExitCode.OK;

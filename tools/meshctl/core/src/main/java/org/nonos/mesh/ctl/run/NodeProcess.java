@@ -31,6 +31,7 @@ public final class NodeProcess {
     }
 
     private static final long READY_MILLIS = 120_000;
+    private static final String QUICK_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
 
     private final Path data;
     private final Process process;
@@ -68,8 +69,11 @@ public final class NodeProcess {
     }
 
     /** Starts a node that exits once that file is unlocked. Ctrl-C does not reach it, since other commands may be using it. */
-    static NodeProcess startOnDemand(Path data, List<String> arguments, Path lockFile) throws IOException {
+    static NodeProcess startOnDemand(Path data, List<String> arguments, Path lockFile, NodeUse use) throws IOException {
         JvmOptions options = forCommand().and("-Dnode.exit-when-unlocked=" + lockFile.toAbsolutePath());
+        if (use == NodeUse.BRIEF && !options.decide(QUICK_COMPILER_ONLY)) {
+            options = options.and(QUICK_COMPILER_ONLY);
+        }
         List<String> command = program().command(java(), NodeMemory.heapMib(NodeMemory.totalMib()), options);
         // Until the node writes its new address, the old one would be asked in vain.
         Files.deleteIfExists(data.resolve("gateway/admin-url"));

@@ -57,7 +57,7 @@ public final class OnDemandNode implements AutoCloseable {
 
     /** Returns once the node answers. */
     public static OnDemandNode open(OwnNode own) throws IOException, InterruptedException {
-        OnDemandNode node = begin(own, false);
+        OnDemandNode node = begin(own, NodeUse.TRANSFER);
         try {
             node.awaitReady();
             return node;
@@ -69,15 +69,13 @@ public final class OnDemandNode implements AutoCloseable {
 
     /**
      * Returns while the node is still starting, so that the caller can do other work before {@link #awaitReady}.
-     *
-     * @param dialled whether strangers will dial the node; only then does it ask the router for a port
      */
-    public static OnDemandNode begin(OwnNode own, boolean dialled) throws IOException {
+    public static OnDemandNode begin(OwnNode own, NodeUse use) throws IOException {
         OnDemandNode node = new OnDemandNode(own);
         Path file = own.data().resolve(FolderSettings.COMMANDS_LOCK);
         try {
             if (isNeeded(own) || (!own.remote() && Files.isWritable(file))) {
-                node.join(file, dialled);
+                node.join(file, use);
             }
             return node;
         } catch (IOException | CtlFailure e) {
@@ -91,7 +89,7 @@ public final class OnDemandNode implements AutoCloseable {
         return (!own.exists() || Files.exists(own.data().resolve("gateway/identity.key"))) && own.isStopped();
     }
 
-    private void join(Path file, boolean dialled) throws IOException {
+    private void join(Path file, NodeUse use) throws IOException {
         NodeFolder.make(own.data());
         if (isNeeded(own)) {
             requireOwner(own.data());
@@ -104,10 +102,9 @@ public final class OnDemandNode implements AutoCloseable {
         held.add(FileLocks.lockByte(channel, COMMANDS, true));
         FileLock starting = FileLocks.lockByte(channel, STARTING, false);
         if (isNeeded(own)) {
-            NodeProcess process =
-                    NodeProcess.startOnDemand(own.data(), arguments(FolderSettings.of(own.data()), dialled), file);
-            // Another thread releases the lock, since the caller may be reading the output of a command that waits for
-            // it.
+            NodeProcess process = NodeProcess.startOnDemand(
+                    own.data(), arguments(FolderSettings.of(own.data()), use == NodeUse.SERVING), file, use);
+            // Another thread releases the lock, since the caller may read the output of a waiting command.
             FutureTask<Boolean> task = new FutureTask<>(() -> {
                 try (starting) {
                     process.requireReady("the node of " + own.data());

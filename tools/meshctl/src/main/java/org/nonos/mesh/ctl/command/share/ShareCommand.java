@@ -35,6 +35,7 @@ import org.nonos.mesh.ctl.publish.ReadPolicy;
 import org.nonos.mesh.ctl.publish.ShareSource;
 import org.nonos.mesh.ctl.publish.SharedFiles;
 import org.nonos.mesh.ctl.publish.Source;
+import org.nonos.mesh.ctl.run.NodeUse;
 import org.nonos.mesh.ctl.run.OnDemandNode;
 import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.ctl.view.PeerText;
@@ -270,6 +271,13 @@ public final class ShareCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    private NodeUse nodeUse() {
+        if (form.invite) {
+            return NodeUse.SERVING;
+        }
+        return watch ? NodeUse.TRANSFER : NodeUse.toShare(paths);
+    }
+
     private int share() {
         OwnNode own = node.own();
         if (!Terminal.isInteractive() && !watch && !own.exists() && own.isStopped()) {
@@ -277,7 +285,7 @@ public final class ShareCommand implements Callable<Integer> {
         }
         // The node knows what a named zone excludes, and a new node has yet to make the secrets to look for.
         boolean scansEarly = name == null && own.exists();
-        return node.withStartingNode(form.invite, running -> {
+        return node.withStartingNode(nodeUse(), running -> {
             try (SharedFiles early =
                             scansEarly && running.isStarting() ? scan(typed(), includeSecrets, policy(typed())) : null;
                     NodeClient client = running.connect()) {
