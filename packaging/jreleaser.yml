@@ -18,6 +18,8 @@ assemble:
         - input: tree
         - input: sources/docs
           output: docs
+        - input: sources/observability
+          output: observability
         - input: sources/examples
           output: examples
           excludes: ['**/node_modules/**']

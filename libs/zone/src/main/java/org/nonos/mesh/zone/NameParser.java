@@ -68,7 +68,10 @@ final class NameParser {
                         .map(Decoded::ok)
                         .orElse(Decoded.refused(
                                 ZoneRefusal.UNKNOWN_PETNAME.code(),
-                                "this node does not know that name; add it, or give the link")));
+                                "this node does not know that name; add it, or give the link"
+                                        + (part.matches("\\p{XDigit}{8,}")
+                                                ? ". If you mean a capsule, give all 64 characters of its id"
+                                                : ""))));
     }
 
     /** A petname may stand for a folder. Paths are then relative to that folder, while labels remain the zone's. */

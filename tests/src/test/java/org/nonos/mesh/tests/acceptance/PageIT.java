@@ -159,7 +159,10 @@ class PageIT {
         browser.evaluate("document.querySelector('#ceremonies button').focus()");
         browser.press("Enter");
         shows(browser, "document.getElementById('ceremony').open", "true");
-        shows(browser, "document.getElementById('ceremony-next').textContent.startsWith('Waits for')", "true");
+        shows(
+                browser,
+                "document.getElementById('ceremony-next').textContent.startsWith('The ceremony is waiting for')",
+                "true");
         shows(browser, "document.querySelectorAll('#ceremony-turns li').length", "4");
         shows(browser, "document.querySelector('#ceremony-turns li.now').title", waitsFor);
         shows(browser, "document.getElementById('ceremony-facts').textContent.includes('none yet')", "true");

@@ -67,6 +67,9 @@ public final class InvitationText {
     }
 
     private static Decoded<String> noneFound(String text) {
+        if (text.contains("mesh-ticket:")) {
+            return Decoded.refused("not-an-invitation", "this is a mirror's ticket; give it to mesh mirror use");
+        }
         Matcher version = VERSION.matcher(text);
         return version.find()
                 ? newer(version.group(1))

@@ -151,4 +151,9 @@ class InvitationTextTest {
                     .isEqualTo(INVITATION);
         }
     }
+
+    @Test
+    void aTicketIsSentToItsOwnCommand() {
+        assertThat(refusal("mesh-ticket:abcdefgh")).contains("mesh mirror use");
+    }
 }

@@ -37,7 +37,8 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
                 channel.close();
                 throw new OperatorError(
                         "data-folder-locked",
-                        "the data folder " + path + " is in use by another node; stop it, or set mesh.data-dir");
+                        "the data folder " + path
+                                + " is in use by another node; if that node is still starting, wait and try again. Otherwise stop it, or set mesh.data-dir");
             }
             signWithProcess(channel);
             try {

@@ -30,7 +30,7 @@ final class SilenceNotice {
 
     private synchronized void print() {
         if (!Thread.currentThread().isInterrupted()) {
-            System.err.println("nobody who has the files has answered yet, so the link may be dead; still trying");
+            System.err.println("nobody who has the files has answered yet; still trying");
         }
     }
 

@@ -46,8 +46,8 @@ public final class NameCommand {
                             description = "Replace the name if it already refers to another link.")
                     boolean force) {
         Call<NameJson> call = ReadApi.addName(name(name), TextInput.pasted(link), force);
-        return node.withNode(
-                _ -> node.ask(call, added -> System.out.println("added; mesh get " + added.name() + " reads it")));
+        return node.withNode(_ -> node.ask(
+                call, added -> System.out.println("added; you can now use " + added.name() + " in place of the link")));
     }
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the names with their links.")
