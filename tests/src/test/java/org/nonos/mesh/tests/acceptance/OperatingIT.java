@@ -260,7 +260,7 @@ class OperatingIT {
             assertThat(user.download(folder, "proxied.txt")).hasContent("through the proxy");
             user.press("nav", "Operator");
             user.press("#peers", "Why");
-            PageIT.shows(browser, "document.getElementById('details').textContent.includes('Linked by')", "true");
+            PageIT.shows(browser, "document.getElementById('details').textContent.includes('Linked at')", "true");
             browser.press("Escape");
             browser.resize(390, 1_900);
             browser.darken();

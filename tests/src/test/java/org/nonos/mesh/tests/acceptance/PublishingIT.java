@@ -97,7 +97,9 @@ class PublishingIT {
 
         String reader =
                 "Authorization: Bearer " + Files.readString(node.folder().resolve("gateway/read-token")) + "\r\n";
-        String head = head(reader) + "Content-Length: 64\r\n\r\n";
+        // With one trace id for both requests, the answers can be compared byte for byte.
+        String trace = "traceparent: 00-" + "1".repeat(32) + "-" + "2".repeat(16) + "-00\r\n";
+        String head = head(reader) + trace + "Content-Length: 64\r\n\r\n";
         assertThat(http.raw(head + token))
                 .isEqualTo(http.raw(head + "0".repeat(64)))
                 .extracting(RawHttp.Answer::status)
