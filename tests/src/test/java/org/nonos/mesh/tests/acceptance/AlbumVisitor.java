@@ -19,8 +19,8 @@ record AlbumVisitor(Browser phone, PageUser user) {
     /** The upper right corner is blue as the picture is stored, and red once it is turned clockwise. */
     private void seesCorner(String name, String colour) {
         shows("""
-                (pen = new OffscreenCanvas(8, 8).getContext('2d')).drawImage(%s.querySelector('img'), 0, 0, 8, 8),
-                (dot = pen.getImageData(7, 0, 1, 1).data)[0] > 200 ? 'red' : dot[2] > 200 && 'blue'""".formatted(tile(name)), colour);
+                ((pen = new OffscreenCanvas(8, 8).getContext('2d')).drawImage(%s.querySelector('img'), 0, 0, 8, 8),
+                (dot = pen.getImageData(7, 0, 1, 1).data)[0] > 200 ? 'red' : dot[2] > 200 && 'blue')""".formatted(tile(name)), colour);
     }
 
     private void awaitFullScreen() {
