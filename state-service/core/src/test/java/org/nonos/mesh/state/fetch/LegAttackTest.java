@@ -352,11 +352,13 @@ class LegAttackTest {
             asking.circuitsAtOnce = 1;
             asking.step(fetch(1, Profile.FRUGAL));
             for (int millis = 0; millis < 20_000 && asked() < 33; millis++) {
-                mesh.run(1);
+                mesh.time.passMillis(1);
             }
             if (drains) {
                 Way expiring = new Way(List.of(publisher.id()), "1 hop", 1);
                 asking.step(new StateInput.SessionOpened(asking.legSessions.getLast(), expiring));
+                assertThat(asked()).as("some padding is still to be requested").isLessThan(answers.getFirst());
+                asking.step(new StateInput.Tick());
             }
             mesh.run(20_000);
             assertThat(asking.transfer().state()).isEqualTo(TransferState.DONE);
