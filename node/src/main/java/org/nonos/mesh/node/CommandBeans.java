@@ -1,7 +1,7 @@
 package org.nonos.mesh.node;
 
 import java.util.List;
-import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.admin.GatewayWebConfiguration;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -33,7 +33,7 @@ final class CommandBeans implements ApplicationContextInitializer<ConfigurableAp
     }
 
     private static boolean mayWait(Class<?> type) {
-        return type.getName().startsWith("org.spring") || type.isAnnotationPresent(ApiEndpoint.class);
+        return type.getName().startsWith("org.spring") || GatewayWebConfiguration.isEndpoint(type);
     }
 
     private static void removeUnused(ConfigurableListableBeanFactory beans) {

@@ -59,7 +59,7 @@ import reactor.core.publisher.Mono;
         useDefaultFilters = false,
         includeFilters = @ComponentScan.Filter(ApiEndpoint.class),
         nameGenerator = FullyQualifiedAnnotationBeanNameGenerator.class)
-class GatewayWebConfiguration {
+public class GatewayWebConfiguration {
 
     @Bean
     AdminServer gatewayAdminServer(AdminProperties properties) {
@@ -176,5 +176,10 @@ class GatewayWebConfiguration {
     @Bean
     HealthMetrics gatewayHealthMetrics(HealthService health, MeterRegistry registry) {
         return new HealthMetrics(health, registry);
+    }
+
+    /** Returns whether a bean of this type is a REST endpoint, which does no work before its first request. */
+    public static boolean isEndpoint(Class<?> type) {
+        return type.isAnnotationPresent(ApiEndpoint.class);
     }
 }
