@@ -21,7 +21,7 @@ import org.nonos.mesh.local.trust.TrustGrpc;
 import org.nonos.mesh.protocol.layer.Layer;
 import tools.jackson.databind.ObjectMapper;
 
-/** What a monitor learns about a node whose services are stopped, frozen or not connected. */
+/** These tests check what a monitor learns about a node whose services are stopped, frozen or not connected. */
 @Tag("slow")
 class HealthApiTest {
 

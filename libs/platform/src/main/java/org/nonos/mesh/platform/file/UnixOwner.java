@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The numeric user and group of a file or of this process. Containers often have no names for them. */
+/** This record holds the numeric user and group of a file or of this process. Containers often have no names for them. */
 public record UnixOwner(int uid, int gid) {
 
     /** Returns nothing if the path cannot be examined, or if its file system has no Unix owners. */

@@ -22,7 +22,7 @@ import org.springframework.core.env.StandardEnvironment;
  */
 final class SpanExport implements AutoCloseable {
 
-    /** With the default of one second for Zipkin, a busy machine loses its first spans. */
+    /** This timeout is longer than Zipkin's default of one second, with which a busy machine loses its first spans. */
     private static final String CONNECT_TIMEOUT = "10s";
 
     private final AnnotationConfigApplicationContext beans = new AnnotationConfigApplicationContext();

@@ -8,12 +8,12 @@ import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.Content;
 
 /**
- * Bytes that the gateway streams from the state layer. If that layer restarts, the gateway can only break the connection, so this
+ * Reads the bytes that the gateway streams from the state layer. If that layer restarts, the gateway can only break the connection, so this
  * stream waits for the layer and asks for the rest. That is safe because an id always stands for the same bytes.
  */
 final class ResumingContent extends InputStream {
 
-    /** It is shorter than {@link Download#PATIENCE}, so that the error names the layer. */
+    /** This timeout is shorter than {@link Download#PATIENCE}, so that the error names the layer. */
     private static final Duration LAYER_TIMEOUT = Duration.ofSeconds(45);
 
     private static final Set<String> PATHS = Set.of("capsules/{id}/content", "ceremony/{id}/key");

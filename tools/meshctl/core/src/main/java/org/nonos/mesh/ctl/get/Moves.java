@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.platform.file.DurableFiles;
 
 /**
- * The journal of the files that an update takes from other paths of the folder instead of downloading them. They are all gathered
+ * This journal lists the files that an update takes from other paths of the folder instead of downloading them. They are all gathered
  * among the downloaded files before any is placed, so swaps and cycles need no special order.
  *
  * @param byTarget the moves by their new paths

@@ -6,7 +6,7 @@ import org.nonos.mesh.admin.node.LayerJson;
 import org.nonos.mesh.admin.node.ProcessJson;
 
 /**
- * What the layers have said about themselves, and what the gateway concludes from it.
+ * This report holds what the layers have said about themselves, and what the gateway concludes from it.
  *
  * @param hasRuntime whether the capsule runtime is a separate service
  */

@@ -4,7 +4,7 @@ import org.nonos.mesh.admin.node.HealthJson;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.protocol.layer.Layer;
 
-/** The findings about services that cannot report their own failure. */
+/** These findings describe services that cannot report their own failure. */
 final class LayerFindings {
 
     static final Finding RUNTIME_DOWN = Finding.critical(
