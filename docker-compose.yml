@@ -51,7 +51,7 @@ x-proof-settings: &proof-settings
 services:
   gateway:
     <<: *service
-    image: sovereign-mesh/gateway:${MESH_VERSION:-0.3.0}
+    image: sovereign-mesh/gateway:${MESH_VERSION:-0.4.0}
     build:
       <<: *build
       args: &build-args
@@ -91,7 +91,7 @@ services:
   # Runs capsules: no key, no token, no network.
   runtime:
     <<: *service
-    image: sovereign-mesh/runtime:${MESH_VERSION:-0.3.0}
+    image: sovereign-mesh/runtime:${MESH_VERSION:-0.4.0}
     build:
       <<: *build
       args: *build-args
@@ -108,7 +108,7 @@ services:
 
   discovery:
     <<: *service
-    image: sovereign-mesh/discovery:${MESH_VERSION:-0.3.0}
+    image: sovereign-mesh/discovery:${MESH_VERSION:-0.4.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: discovery}
@@ -125,7 +125,7 @@ services:
 
   trust:
     <<: *service
-    image: sovereign-mesh/trust:${MESH_VERSION:-0.3.0}
+    image: sovereign-mesh/trust:${MESH_VERSION:-0.4.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: trust}
@@ -141,7 +141,7 @@ services:
 
   routing:
     <<: *service
-    image: sovereign-mesh/routing:${MESH_VERSION:-0.3.0}
+    image: sovereign-mesh/routing:${MESH_VERSION:-0.4.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: routing}
@@ -157,7 +157,7 @@ services:
 
   gossip:
     <<: *service
-    image: sovereign-mesh/gossip:${MESH_VERSION:-0.3.0}
+    image: sovereign-mesh/gossip:${MESH_VERSION:-0.4.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: gossip}
@@ -173,7 +173,7 @@ services:
 
   state:
     <<: *service
-    image: sovereign-mesh/state:${MESH_VERSION:-0.3.0}
+    image: sovereign-mesh/state:${MESH_VERSION:-0.4.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: state}
@@ -190,7 +190,7 @@ services:
   # Backs up and restores the six volumes. It runs only for "docker compose run".
   volumes:
     <<: *service
-    image: sovereign-mesh/gateway:${MESH_VERSION:-0.3.0}
+    image: sovereign-mesh/gateway:${MESH_VERSION:-0.4.0}
     profiles: [tools]
     restart: "no"
     entrypoint: [/opt/mesh/volumes]
