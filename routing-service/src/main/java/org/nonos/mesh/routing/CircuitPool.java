@@ -41,6 +41,15 @@ final class CircuitPool {
         byHandle.put(circuit.handle, circuit);
     }
 
+    /** Destroys the idle short circuits that will never be lent again, so that the status stops reporting their anonymity. */
+    void dropOutdone(Clocks clocks, Effects<RoutingEffect> out) {
+        circuits()
+                .filter(circuit -> circuit.isIdle() && circuit.path.hops().size() < Path.FULL_HOPS)
+                .filter(circuit -> paths.isOutdone(circuit.path, clocks.wallMillis()))
+                .toList()
+                .forEach(circuit -> destroy(circuit, "outdone", out));
+    }
+
     void clear() {
         byHandle.clear();
     }

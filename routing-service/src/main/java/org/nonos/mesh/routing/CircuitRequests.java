@@ -218,6 +218,9 @@ final class CircuitRequests {
         Optional<CircuitRequest> request = outcome.request().filter(waiting::contains);
         switch (outcome) {
             case BuildOutcome.Built built -> {
+                if (built.circuit().path.hops().size() >= Path.FULL_HOPS) {
+                    pool.dropOutdone(clocks, out);
+                }
                 pool.add(
                         built.circuit(),
                         outcome.request().map(asked -> asked.purpose).orElse(CircuitPurpose.GENERAL));

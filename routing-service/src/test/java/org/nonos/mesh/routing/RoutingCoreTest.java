@@ -281,6 +281,19 @@ class RoutingCoreTest {
     }
 
     @Test
+    void aShortCircuitCountsForTheStatusOnlyWhileItCanStillBeUsed() {
+        LentCircuit direct = mesh.acquire(1, 4, Set.of(id(1), id(2), id(3)));
+        mesh.acquire(2, 3, Set.of());
+        mesh.pass(2_000);
+        assertThat(mesh.facts(0).anonymity()).isEqualTo("reduced anonymity: no relay between");
+
+        mesh.give(0, new RoutingInput.Release(direct.handle(), CircuitOutcome.WORKED));
+        mesh.acquire(3, 2, Set.of());
+        mesh.pass(2_000);
+        assertThat(mesh.facts(0).anonymity()).isEqualTo("3 hops");
+    }
+
+    @Test
     void whileLinkStatesAreStillToComeARequestPrefersWaitingToAShortPath() {
         RoutingInput.Acquire request = new RoutingInput.Acquire(asker(1), id(4), Set.of());
         RoutingCore fresh = mesh.freshCore(0);
