@@ -55,6 +55,13 @@ public sealed interface LocalTransport {
         private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
         /**
+         * A layer has one address, so nothing is balanced. But the default, pick_first, gives up its connection after a
+         * failed lookup, and adopts that connection again if it becomes ready before it is shut down. Every later call
+         * then waits forever.
+         */
+        private static final String BALANCER = "round_robin";
+
+        /**
          * Lets this JVM notice within a second that a service has a new address. By default, gRPC and the JDK each cache
          * an address for 30 seconds. The JDK reads its setting once, so this must be called before the first lookup.
          */
@@ -80,6 +87,7 @@ public sealed interface LocalTransport {
         public ManagedChannelBuilder<?> channel(Layer layer) {
             return NettyChannelBuilder.forTarget("dns:///" + properties.target(layer))
                     .usePlaintext()
+                    .defaultLoadBalancingPolicy(BALANCER)
                     .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                     .executor(executor)
                     .maxInboundMessageSize(MAX_MESSAGE_BYTES);

@@ -162,7 +162,7 @@ class LocalApiTest {
         return LocalTransport.Network.create(properties, port, token);
     }
 
-    private static int freePort() throws Exception {
+    static int freePort() throws Exception {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
