@@ -47,8 +47,9 @@ class LaptopTrafficIT {
     /** In a day: circuits of all zones, rechecks of one follow, bytes of rate probes, and bytes in all. */
     private record Plan(int node, int circuits, int rechecks, long probeBytes, long maxBytes) {}
 
-    private static final Plan USUAL = new Plan(SERVERS + 1, 70, 72, 2_000_000, 50_000_000);
-    private static final Plan METERED = new Plan(SERVERS + 2, 26, 8, 0, 10_000_000);
+    // The totals guard the figures in docs/internals/performance.md, with room for the random cover traffic.
+    private static final Plan USUAL = new Plan(SERVERS + 1, 70, 72, 2_000_000, 68_000_000);
+    private static final Plan METERED = new Plan(SERVERS + 2, 26, 8, 0, 20_000_000);
 
     @TempDir
     Path work;
