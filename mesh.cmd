@@ -11,7 +11,8 @@ endlocal & set "leave=%leave%"
 
 set "root=%~dp0"
 set "ctl="
-for /r "%root%app" %%f in (meshctl-*.jar) do set "ctl=%%~ff"
+rem The search also finds the library meshctl-core in app\lib, so only a jar in app itself counts.
+for /r "%root%app" %%f in (meshctl-*.jar) do if exist "%root%app\%%~nxf" set "ctl=%%~ff"
 for /r "%root%app" %%f in (mesh-node-*.jar) do set "MESH_NODE_JAR=%%~ff"
 if not defined ctl goto no_package
 
