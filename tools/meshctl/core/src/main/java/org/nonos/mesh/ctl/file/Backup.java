@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.platform.OperatingSystem;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.SystemPaths;
 
@@ -92,7 +93,9 @@ public final class Backup {
     }
 
     private static void addDatabases(SortedMap<String, Path> databases, Archive archive, Path copy) throws IOException {
-        if (!databases.isEmpty()) {
+        // Windows cannot delete a loaded library, so there it stays in LibraryFolder
+        // until a later process removes that folder.
+        if (!databases.isEmpty() && !OperatingSystem.isWindows()) {
             loadSqlite();
         }
         for (Map.Entry<String, Path> each : databases.entrySet()) {
