@@ -81,6 +81,11 @@ public final class LibraryFolder {
         }
     }
 
+    /** Returns whether a process may delete a library that it has loaded. If not, a later process removes {@link #current}. */
+    public static boolean canDeleteLoaded() {
+        return !OperatingSystem.isWindows();
+    }
+
     /** Creates a private folder within {@link #current}. If this process does not delete it, a later one does. */
     public static Path createPrivate() throws IOException {
         Path own = PrivateFiles.createTempFolder(current(), ownPrefix());

@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.platform.OperatingSystem;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.SystemPaths;
+import org.nonos.mesh.platform.process.LibraryFolder;
 
 /** A data folder as one {@link Archive}, taken while its node runs or not. */
 public final class Backup {
@@ -93,9 +93,7 @@ public final class Backup {
     }
 
     private static void addDatabases(SortedMap<String, Path> databases, Archive archive, Path copy) throws IOException {
-        // Windows cannot delete a loaded library, so there it stays in LibraryFolder
-        // until a later process removes that folder.
-        if (!databases.isEmpty() && !OperatingSystem.isWindows()) {
+        if (!databases.isEmpty() && LibraryFolder.canDeleteLoaded()) {
             loadSqlite();
         }
         for (Map.Entry<String, Path> each : databases.entrySet()) {
