@@ -213,10 +213,12 @@ class RestoredFolderTest {
             now += 1_000;
             for (TrustCore copy : copies) {
                 NodeId subject = mesh.node(1 + random.nextInt(3)).id();
+                // With this much work, both have a statement due when a cycle begins.
+                // Quieter copies may take turns, and then contradict nothing.
+                int work = 100 + random.nextInt(100);
                 copy.step(
                         new TrustInput.Observed(
-                                List.of(new Observation(subject, EvidenceClass.GOSSIP, random.nextInt(9) + 1, 0, "")),
-                                kept -> true),
+                                List.of(new Observation(subject, EvidenceClass.GOSSIP, work, 0, "")), kept -> true),
                         now);
                 for (TrustEffect effect : copy.step(new TrustInput.Tick(), now)) {
                     if (effect instanceof TrustEffect.Sign(var statement)) {
