@@ -3,8 +3,8 @@
 import contextlib
 import re
 import secrets
+import socket
 import tempfile
-import time
 from collections.abc import Iterator
 from pathlib import Path
 from xml.sax.saxutils import quoteattr
@@ -12,6 +12,12 @@ from xml.sax.saxutils import quoteattr
 from processes import TIMEOUT_SECONDS, Word, background, run, until
 
 OWNER, READER = 1, 2
+CROC_PORTS = range(9009, 9014)
+
+
+def is_listening(port: int) -> bool:
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
 class Mesh:
@@ -126,7 +132,7 @@ class Croc:
         self.home = home
         self.variables = {
             "CROC_CONFIG_DIR": str(home / "croc"),
-            "CROC_RELAY": "127.0.0.1:9009",
+            "CROC_RELAY": f"127.0.0.1:{CROC_PORTS[0]}",
         }
         stack.enter_context(
             background(
@@ -138,6 +144,7 @@ class Croc:
                 **self.variables,
             )
         )
+        until("croc's relay listens", lambda: all(map(is_listening, CROC_PORTS)))
 
     def send(self, file: Path, folder: Path) -> None:
         croc = [
@@ -151,8 +158,6 @@ class Croc:
         log = self.home / "croc.log"
         with background(log, *croc, "send", "--no-local", file, **variables) as sender:
             until("croc has printed its code", lambda: b"Code is" in log.read_bytes())
-            # It prints the code before it has reached the relay.
-            time.sleep(0.05)
             run(*croc, "--out", folder, **variables)
             sender.wait(TIMEOUT_SECONDS)
 
