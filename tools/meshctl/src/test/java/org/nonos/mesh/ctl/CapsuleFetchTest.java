@@ -130,7 +130,7 @@ class CapsuleFetchTest extends WithFakeNode {
 
             assertThat(ran.status()).isZero();
             assertThat(ran.out()).isEqualTo("what crossed the mesh");
-            assertThat(ran.err()).endsWith("verified 1 chunks, rebuilt 0 of them from parities, refused 0 shards\n");
+            assertThat(ran.err()).endsWith("verified 1 chunk, rebuilt 0 of them from parities, refused 0 shards\n");
         }
     }
 

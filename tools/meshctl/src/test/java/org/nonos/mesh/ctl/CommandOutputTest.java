@@ -149,7 +149,7 @@ class CommandOutputTest extends WithFakeNode {
 
         assertThat(ran).isEqualTo(new Ran(0, """
                 capsule  %s
-                size     18 B in 1 chunks
+                size     18 B in 1 chunk
                 receipt  %s
                 """.formatted(CAPSULE, RECEIPT), PublishCommand.NOTICE + "\n"));
         FakeNode.Call call = node.calls().getFirst();

@@ -19,6 +19,10 @@ public final class Sizes {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
+    public static String chunks(long number) {
+        return number + (number == 1 ? " chunk" : " chunks");
+    }
+
     public static String rate(long bytes, long millis) {
         return bytes(bytes * 1000 / Math.max(1, millis)) + "/s";
     }

@@ -151,7 +151,7 @@ public final class CapsuleCommand {
         }
 
         private static String summary(TransferJson transfer) {
-            return "verified " + transfer.verifiedChunks() + " chunks, rebuilt "
+            return "verified " + Sizes.chunks(transfer.verifiedChunks()) + ", rebuilt "
                     + transfer.rebuiltChunks() + " of them from parities, refused "
                     + transfer.refusedShards() + " shards"
                     + (transfer.reusedBytes() == 0

@@ -218,7 +218,7 @@ public final class PublishCommand implements Callable<Integer> {
     private static void print(PublishedJson answer) {
         CapsuleJson capsule = answer.capsule();
         System.out.println("capsule  " + capsule.capsuleId());
-        System.out.println("size     " + Sizes.bytes(capsule.length()) + " in " + capsule.chunks() + " chunks");
+        System.out.println("size     " + Sizes.bytes(capsule.length()) + " in " + Sizes.chunks(capsule.chunks()));
         System.out.println("receipt  " + answer.receipt().receiptId());
         if (capsule.proof() != null) {
             System.out.println("proof    " + capsule.proof().name());
