@@ -120,11 +120,12 @@
     <!-- Unit tests are compiled as a node is: C2 alone uses the CPU's AES and SHA instructions, and these options keep it cheap. -->
     <mesh.node.jit>-XX:+UnlockDiagnosticVMOptions "@${maven.multiModuleProjectDirectory}/docker/compiler-options"</mesh.node.jit>
     <mesh.test.jit>${mesh.node.jit}</mesh.test.jit>
-    <!-- Maven on an older JDK starts javac twice for each module. The first, in libs/protocol, records an AOT cache for the others. -->
+    <!-- Maven on an older JDK starts javac twice for each module. The javac for the tests of libs/protocol records an AOT cache
+         for all later ones, because "./mesh" may already have compiled the sources of that module. -->
     <mesh.javac.cache-file>${maven.multiModuleProjectDirectory}/libs/protocol/target/javac.aot</mesh.javac.cache-file>
     <mesh.javac.record-cache>-J-XX:AOTCacheOutput=${mesh.javac.cache-file}</mesh.javac.record-cache>
     <mesh.javac.use-cache>-J-XX:AOTCache=${mesh.javac.cache-file}</mesh.javac.use-cache>
-    <mesh.javac.cache>${mesh.javac.use-cache}</mesh.javac.cache>
+    <mesh.javac.test-cache>${mesh.javac.use-cache}</mesh.javac.test-cache>
     <mesh.test-jar.phase>package</mesh.test-jar.phase>
     <!-- Looked for in the toolchain. -->
     <mesh.java>java</mesh.java>
@@ -564,7 +565,7 @@
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms256m</arg>
             <arg>-J-Xlog:disable</arg>
-            <arg>${mesh.javac.cache}</arg>
+            <arg>${mesh.javac.use-cache}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -584,7 +585,7 @@
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-Xms256m</arg>
                 <arg>-J-Xlog:disable</arg>
-                <arg>${mesh.javac.use-cache}</arg>
+                <arg>${mesh.javac.test-cache}</arg>
                 <arg>-Werror</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.self="override"/>

@@ -13,7 +13,7 @@
   <name>Mesh protocol</name>
 
   <properties>
-    <mesh.javac.cache>${mesh.javac.record-cache}</mesh.javac.cache>
+    <mesh.javac.test-cache>${mesh.javac.record-cache}</mesh.javac.test-cache>
   </properties>
 
   <dependencies>
