@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
@@ -19,6 +20,7 @@ import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Honest nodes pass on a flood of validly signed items, which comes in over four links at each of them. */
+@Tag("slow")
 class SignerFloodTest {
 
     private static final int HONEST = 12;

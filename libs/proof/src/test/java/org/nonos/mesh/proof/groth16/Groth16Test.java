@@ -47,6 +47,7 @@ import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
+@Tag("slow")
 class Groth16Test {
 
     private final Random random = Seeds.random("Groth16Test");
@@ -233,7 +234,6 @@ class Groth16Test {
     }
 
     @Test
-    @Tag("slow")
     void batchesGiveEachClaimTheVerdictThatItGetsAlone() {
         List<Claim> claims = new ArrayList<>();
         for (int i = 0; i < 9; i++) {
