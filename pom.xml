@@ -117,9 +117,10 @@
     <mesh.it.tags>main-job</mesh.it.tags>
     <it.prepare>false</it.prepare>
     <mesh.error-prone.checks>-Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF -Xep:EffectivelyPrivate:OFF</mesh.error-prone.checks>
-    <!-- Unit tests are compiled as a node is: C2 alone uses the CPU's AES and SHA instructions, and these options keep it cheap. -->
+    <!-- A node compiles with these options. Only C2 uses the CPU's AES and SHA instructions, and the options keep C2 cheap. -->
     <mesh.node.jit>-XX:+UnlockDiagnosticVMOptions "@${maven.multiModuleProjectDirectory}/docker/compiler-options"</mesh.node.jit>
-    <mesh.test.jit>${mesh.node.jit}</mesh.test.jit>
+    <!-- Most quick tests end before C2 would pay. The slow tiers, and modules that encrypt or hash much, use the node's options. -->
+    <mesh.test.jit>-XX:TieredStopAtLevel=1</mesh.test.jit>
     <!-- Maven on an older JDK starts javac twice for each module. The javac for the tests of libs/protocol records an AOT cache
          for all later ones, because "./mesh" may already have compiled the sources of that module. -->
     <mesh.javac.cache-file>${maven.multiModuleProjectDirectory}/libs/protocol/target/javac.aot</mesh.javac.cache-file>
@@ -812,6 +813,7 @@
       </activation>
       <properties>
         <mesh.test.excluded-tags>nothing</mesh.test.excluded-tags>
+        <mesh.test.jit>${mesh.node.jit}</mesh.test.jit>
       </properties>
     </profile>
     <profile>
@@ -824,6 +826,7 @@
       </activation>
       <properties>
         <mesh.test.excluded-tags>containers</mesh.test.excluded-tags>
+        <mesh.test.jit>${mesh.node.jit}</mesh.test.jit>
         <mesh.it.tags>!containers</mesh.it.tags>
         <it.prepare>true</it.prepare>
       </properties>
@@ -833,6 +836,7 @@
       <id>containers</id>
       <properties>
         <mesh.test.excluded-tags>nothing</mesh.test.excluded-tags>
+        <mesh.test.jit>${mesh.node.jit}</mesh.test.jit>
         <mesh.it.tags>any() | none()</mesh.it.tags>
         <it.prepare>true</it.prepare>
         <mesh.prepare-beans.skip>false</mesh.prepare-beans.skip>

@@ -12,6 +12,10 @@
   <artifactId>gateway-core</artifactId>
   <name>Gateway: links, forwarding and keys</name>
 
+  <properties>
+    <mesh.test.jit>${mesh.node.jit}</mesh.test.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>

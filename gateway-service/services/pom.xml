@@ -12,6 +12,10 @@
   <artifactId>gateway-services</artifactId>
   <name>Gateway: SOCKS and onion services</name>
 
+  <properties>
+    <mesh.test.jit>${mesh.node.jit}</mesh.test.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>

@@ -12,6 +12,10 @@
   <artifactId>gateway-zones</artifactId>
   <name>Gateway: zones</name>
 
+  <properties>
+    <mesh.test.jit>${mesh.node.jit}</mesh.test.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>

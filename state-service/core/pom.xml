@@ -12,6 +12,10 @@
   <artifactId>state-core</artifactId>
   <name>State: the protocol</name>
 
+  <properties>
+    <mesh.test.jit>${mesh.node.jit}</mesh.test.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
