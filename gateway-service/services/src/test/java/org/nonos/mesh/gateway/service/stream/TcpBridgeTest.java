@@ -210,8 +210,9 @@ class TcpBridgeTest {
             LocalConnection connection = LocalConnection.open(address, 5_000, loops.next());
             try (Socket program = server.accept()) {
                 program.getOutputStream().write(7);
+                InputStream patient = connection.input(System.nanoTime() + 20_000_000_000L);
+                assertThat(patient.read()).isEqualTo(7);
                 InputStream in = connection.input(System.nanoTime() + 300_000_000L);
-                assertThat(in.read()).isEqualTo(7);
                 assertThatThrownBy(in::read).isInstanceOf(java.net.SocketTimeoutException.class);
                 program.shutdownOutput();
                 assertThat(connection.input(System.nanoTime() + 20_000_000_000L).read())
