@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,8 @@ import org.nonos.mesh.admin.ceremony.CeremonyApi;
 import org.nonos.mesh.admin.ceremony.NewCeremonyJson;
 import org.nonos.mesh.admin.event.EventApi;
 import org.nonos.mesh.admin.event.NewOperatorEventJson;
+import org.nonos.mesh.admin.receipt.ReceiptApi;
+import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 
 /** The web page in a real browser, while a capsule is on its way. */
@@ -38,7 +41,9 @@ class PageIT {
         String program = Browser.program().orElse("");
         Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium with chromedriver.");
         TestNode fetcher = mesh.node(3);
-        String id = published(mesh, fetcher);
+        PublishedJson published = published(mesh, fetcher);
+        String id = published.capsule().capsuleId();
+        String receiptId = published.receipt().receiptId();
         try (Browser browser = Browser.start(program, profile)) {
             browser.open(fetcher.client().loginUrl() + "#operator");
             shows(browser, "document.querySelectorAll('svg .node').length", "5");
@@ -68,15 +73,9 @@ class PageIT {
                     .satisfies(capsule ->
                             assertThat(capsule.holders().toString()).doesNotContain(TestMesh.address(fetcher)));
 
-            shows(browser, "document.querySelectorAll('#receipts button').length > 0", "true");
-            browser.evaluate("document.querySelector('#receipts button').click()");
-            shows(browser, "document.getElementById('receipt').open", "true");
-            shows(browser, "document.querySelectorAll('#receipt-proves li').length >= 2", "true");
-            shows(browser, "document.getElementById('receipt-not').textContent.includes('code ran')", "true");
-            shows(browser, "document.getElementById('receipt-facts').textContent.includes('verified here')", "true");
-            browser.screenshot(Path.of("target", "page-receipt.png"));
-
+            showsAVerifiedReceipt(browser, fetcher, receiptId);
             showsACeremony(browser, mesh, fetcher);
+            opensAReceiptByKeyboard(browser, receiptId);
             drawsAThousandNodesApart(browser);
             shows(browser, "document.querySelector('#fares tr')?.cells[1].textContent", "739,101 units");
             drawsAMonthOfEarningsByTheDay(browser);
@@ -92,7 +91,48 @@ class PageIT {
                                     || "127.0.0.1".equals(URI.create(url).getHost()))
                             .as(url)
                             .isTrue());
+            showsAReceiptWithoutItsVerification(browser, receiptId);
         }
+    }
+
+    /**
+     * A fetch or a reconciliation can store a receipt while gossip still delays its own copy. Until gossip has verified that
+     * copy, the node answers the page's request for the verification with 404, which Chromium logs as an error.
+     */
+    private static void showsAVerifiedReceipt(Browser browser, TestNode node, String receiptId) throws IOException {
+        await("gossip has verified the receipt")
+                .atMost(TestMesh.LIMIT)
+                .ignoreExceptionsInstanceOf(CtlFailure.class)
+                .untilAsserted(() -> assertThat(node.client()
+                                .send(ReceiptApi.verification(receiptId))
+                                .verdict())
+                        .isEqualTo("valid"));
+        browser.evaluate(receiptButton(browser, receiptId) + ".click()");
+        shows(browser, "document.getElementById('receipt').open", "true");
+        shows(browser, "document.querySelectorAll('#receipt-proves li').length >= 2", "true");
+        shows(browser, "document.getElementById('receipt-not').textContent.includes('code ran')", "true");
+        assertThat(browser.evaluate("document.getElementById('receipt-facts').textContent"))
+                .contains(receiptId)
+                .containsPattern("verified here.+, in [0-9.]+ ms");
+        browser.screenshot(Path.of("target", "page-receipt.png"));
+        browser.evaluate("document.getElementById('receipt').close()");
+    }
+
+    /** Chromium logs the failed request as an error, so this step must follow the check of the browser's log. */
+    private static void showsAReceiptWithoutItsVerification(Browser browser, String receiptId) {
+        browser.devTools("Network.setBlockedURLs", Map.of("urls", List.of("*/verification")));
+        browser.evaluate(receiptButton(browser, receiptId) + ".click()");
+        shows(browser, "document.getElementById('receipt').open", "true");
+        assertThat(browser.evaluate("document.getElementById('receipt-facts').textContent"))
+                .contains(receiptId, "when it was fetched");
+    }
+
+    /** Waits until the table lists the receipt among those of other tests, and returns a script that finds its button. */
+    private static String receiptButton(Browser browser, String receiptId) {
+        String button = "document.querySelector('#receipts [aria-label$=\"" + receiptId.substring(0, 8) + "\"]')";
+        String showMore = "document.querySelector('table:has(#receipts) ~ .buttons button')?.click()";
+        shows(browser, "(" + showMore + ", " + button + " !== null)", "true");
+        return button;
     }
 
     private static void drawsAThousandNodesApart(Browser browser) {
@@ -154,7 +194,6 @@ class PageIT {
         starter.client()
                 .send(CeremonyApi.start(
                         new NewCeremonyJson("receipt-20", List.of(waitsFor, TestMesh.address(starter)), 30)));
-        browser.evaluate("document.getElementById('receipt').close()");
         shows(browser, "document.querySelectorAll('#ceremonies button').length", "1");
         browser.evaluate("document.querySelector('#ceremonies button').focus()");
         browser.press("Enter");
@@ -172,7 +211,10 @@ class PageIT {
         browser.press("Escape");
         shows(browser, "document.getElementById('ceremony')", "null");
         shows(browser, "document.activeElement === document.querySelector('#ceremonies button')", "true");
-        browser.evaluate("(window.pressed = document.querySelector('#receipts button')).focus()");
+    }
+
+    private static void opensAReceiptByKeyboard(Browser browser, String receiptId) throws IOException {
+        browser.evaluate("(window.pressed = " + receiptButton(browser, receiptId) + ").focus()");
         browser.press("Enter");
         shows(browser, "document.getElementById('receipt').open", "true");
         browser.screenshot(Path.of("target", "page-receipt-dark.png"));
@@ -228,7 +270,7 @@ class PageIT {
         }
     }
 
-    private static String published(TestMesh mesh, TestNode fetcher) throws IOException {
+    private static PublishedJson published(TestMesh mesh, TestNode fetcher) throws IOException {
         byte[] bytes = new byte[CAPSULE_BYTES];
         new Random(3).nextBytes(bytes);
         PublishedJson published = TestMesh.publishCapsule(mesh.node(1), bytes, "on-its-way");
@@ -236,7 +278,7 @@ class PageIT {
         await("the manifest is known")
                 .atMost(TestMesh.LIMIT)
                 .until(() -> TestMesh.capsuleIds(fetcher).contains(id));
-        return id;
+        return published;
     }
 
     static void shows(Browser browser, String script, String wanted) {
