@@ -89,7 +89,7 @@ class GuestsIT {
     private static void accept(TestNode guest, String invitation) {
         await("discovery attached")
                 .atMost(TestMesh.LIMIT)
-                .ignoreException(CtlFailure.class)
+                .ignoreExceptionsInstanceOf(CtlFailure.class)
                 .untilAsserted(() -> guest.client().send(PeerApi.accept(invitation)));
     }
 
