@@ -1,11 +1,16 @@
 package org.nonos.mesh.ctl.get;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.zone.EntryJson;
@@ -16,12 +21,40 @@ import org.nonos.mesh.ctl.file.Target;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
 
 /**
- * The capsule that a followed label names, as one version of a folder. A published folder is unpacked, and any other capsule becomes
- * the folder's only file.
+ * The capsule that a followed label names, as one version of a folder. A published folder is always unpacked, and another ZIP file
+ * only on request. Any other capsule becomes the folder's only file.
  *
+ * @param unpack whether the capsule must be a ZIP file, whose files become the folder's content
  * @param fetch brings the whole capsule to the node, and checks any requirement
  */
-public record CapsuleVersion(NodeClient client, CapsuleJson capsule, Runnable fetch) implements VersionSource {
+public record CapsuleVersion(NodeClient client, CapsuleJson capsule, boolean unpack, Runnable fetch)
+        implements VersionSource {
+
+    /** These formats are ZIP files inside, but programs open them as they are. */
+    private static final Pattern USED_AS_A_FILE = Pattern.compile(
+            "(?is).*\\.(jar|war|ear|aar|apk|aab|ipa|whl|egg|pyz|pex|conda|nupkg|vsix|xpi|appx|msix|epub|cbz|kmz|3mf|npz"
+                    + "|pt|pth|keras|(doc|xls|ppt)[xm]|od[tspg])");
+
+    /** Returns whether the capsule is unpacked, so that its files become the folder's content. */
+    public boolean isTree() {
+        return unpack || capsule.name().endsWith(FolderCapsule.ENDING);
+    }
+
+    /**
+     * Returns whether the capsule is a ZIP file that would be written as it is. Its first bytes decide that, whatever it is called,
+     * so this may fetch the capsule. Formats that are used without unpacking, such as JAR files and Python wheels, do not count.
+     */
+    public boolean isBareArchive() {
+        if (isTree() || USED_AS_A_FILE.matcher(capsule.name()).matches() || capsule.length() < 4) {
+            return false;
+        }
+        fetch.run();
+        try (Download start = client.download(CapsuleApi.range(capsule.capsuleId(), 0, 4))) {
+            return Set.of("PK\3\4", "PK\5\6").contains(new String(start.stream().readAllBytes(), ISO_8859_1));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** Returns the label's read with this capsule as its content. */
     public ReadJson describe(ReadJson label) {
@@ -51,7 +84,7 @@ public record CapsuleVersion(NodeClient client, CapsuleJson capsule, Runnable fe
 
     @Override
     public void download(Part part, Staging staging) throws IOException {
-        boolean folder = capsule.name().endsWith(FolderCapsule.ENDING);
+        boolean folder = isTree();
         staging.discard();
         staging.requireSpace((folder ? 2 : 1) * capsule.length());
         fetch.run();

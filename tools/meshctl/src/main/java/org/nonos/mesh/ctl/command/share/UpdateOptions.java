@@ -105,6 +105,7 @@ final class UpdateOptions {
         return new CapsuleVersion(
                 client,
                 capsule,
+                false,
                 () -> new CapsuleFetch(client, id, System.err, required)
                         .run(FetchOptions.UNLISTED, 0, ProgressBar.logging(showsBars, "fetching")));
     }
