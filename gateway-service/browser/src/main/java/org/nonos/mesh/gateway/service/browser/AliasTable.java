@@ -48,11 +48,16 @@ final class AliasTable {
         return ALIAS.matcher(label).matches();
     }
 
-    /** Always the same for one target, also after it was evicted. */
-    synchronized String add(SiteTarget target) {
-        String alias = Hashes.domain("site-alias", secret, target.identity().getBytes(UTF_8))
+    /** The alias is always the same for one target, also after it was evicted. */
+    String aliasOf(SiteTarget target) {
+        return Hashes.domain("site-alias", secret, target.identity().getBytes(UTF_8))
                 .hex()
                 .substring(0, CHARS);
+    }
+
+    /** Stores the target, and returns its alias. */
+    synchronized String add(SiteTarget target) {
+        String alias = aliasOf(target);
         Row row = new Row(target.secretText(), TimeUnit.MILLISECONDS.toDays(clock.getAsLong()));
         if (!rows.get(keyOf(alias)).equals(Optional.of(row))) {
             makeRoom();

@@ -1,11 +1,13 @@
 package org.nonos.mesh.gateway.service.browser;
 
+import java.util.Optional;
 import java.util.function.IntFunction;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.runtime.CapsuleSites;
 import org.nonos.mesh.gateway.service.site.SiteServer;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
+import org.nonos.mesh.gateway.service.zone.FollowedLabels;
 import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.kit.local.LocalChannels;
@@ -24,12 +26,14 @@ public class BrowserConfiguration {
             CapsuleSites capsules,
             IdentityCustody identity,
             LocalChannels channels,
-            ObjectProvider<SocksServer> socks) {
+            ObjectProvider<SocksServer> socks,
+            ObjectProvider<FollowedLabels> follows) {
         IntFunction<SiteRouter> routers = socksPort -> {
             ZoneSites zones = new ZoneSites(roles, channels.clock());
+            SiteNames names = new SiteNames(zones, follows.getIfAvailable(() -> (_, _) -> Optional.empty()));
             AliasTable aliases =
                     new AliasTable(disk.records(), identity.key().deriveSecret("site-alias"), channels.clock());
-            return new SiteRouter(new SiteNames(zones), aliases, zones, capsules, new ServiceProxy(socksPort));
+            return new SiteRouter(names, aliases, zones, capsules::view, new ServiceProxy(socksPort));
         };
         return new LocalWebServer(server, routers, () -> socks.getObject().port());
     }

@@ -6,7 +6,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
-import org.nonos.mesh.gateway.service.runtime.CapsuleSites;
 import org.nonos.mesh.gateway.service.site.Exchange;
 import org.nonos.mesh.gateway.service.site.Site;
 import org.nonos.mesh.gateway.service.site.SitePolicy;
@@ -17,7 +16,7 @@ import org.nonos.mesh.zone.ZoneLink;
 import org.springframework.http.HttpStatus;
 
 /** Leads a request from its host name to a site. */
-record SiteRouter(SiteNames names, AliasTable aliases, ZoneSites zones, CapsuleSites capsules, ServiceProxy services) {
+record SiteRouter(SiteNames names, AliasTable aliases, ZoneSites zones, Capsules capsules, ServiceProxy services) {
 
     static final String LOCALHOST = ".localhost";
     static final String MESH = ".mesh";
@@ -25,6 +24,11 @@ record SiteRouter(SiteNames names, AliasTable aliases, ZoneSites zones, CapsuleS
     /** A link's contacts are dropped: a web page has no say in whom the node asks. */
     private static final Pattern LINK = Pattern.compile(
             "(?is)/\\.mesh/(?:mesh:)?([a-z0-9.-]{1,240}?)(?:\\+[a-z2-7+]++)?(?:\\.mesh)?(?:/|(?=\\?)|$)(.*)");
+
+    /** Opens site capsules, and fetches them if necessary. */
+    interface Capsules {
+        Site view(Bytes32 id);
+    }
 
     /** @param suffix of the request's host: {@link #LOCALHOST} or {@link #MESH} */
     void route(Exchange exchange, String suffix) throws IOException {
@@ -35,7 +39,7 @@ record SiteRouter(SiteNames names, AliasTable aliases, ZoneSites zones, CapsuleS
             exchange.redirect(HttpStatus.FOUND, exchange.originOf(link.group(1) + suffix) + "/" + link.group(2));
         } else if (AliasTable.isAlias(name)) {
             Initiator.admitToAlias(exchange);
-            serve(targetOf(name), exchange);
+            serveAlias(name, exchange, suffix);
         } else if (suffix.equals(MESH) && name.endsWith(SiteNames.CAPSULE_SUFFIX)) {
             Site site = capsules.view(((SiteTarget.Capsule) names.locate(name).target()).id());
             SitePolicy.openToMesh(exchange);
@@ -52,13 +56,19 @@ record SiteRouter(SiteNames names, AliasTable aliases, ZoneSites zones, CapsuleS
         }
     }
 
-    private SiteTarget targetOf(String alias) {
+    /** A label's alias redirects once a follow has begun or ended, or once the label no longer names a capsule. */
+    private void serveAlias(String alias, Exchange exchange, String suffix) throws IOException {
         String stored = aliases.find(alias)
                 .orElseThrow(
                         () -> CallFailure.notFound(
                                 ErrorCodes.UNKNOWN_NAME,
                                 "This address works only on the node that made it. Run mesh open with the site's name or link."));
-        return names.locate(stored).target();
+        SiteNames.Located site = names.restore(stored, ZoneSites.isReload(exchange));
+        if (aliases.aliasOf(site.target()).equals(alias)) {
+            serve(site.target(), exchange);
+        } else {
+            enter(site, exchange.target(), exchange, suffix);
+        }
     }
 
     private SiteNames.Located locate(String name) {
@@ -91,6 +101,7 @@ record SiteRouter(SiteNames names, AliasTable aliases, ZoneSites zones, CapsuleS
         switch (target) {
             case SiteTarget.Zone(ZoneLink link) -> zones.serve(link, exchange);
             case SiteTarget.Capsule(Bytes32 id) -> new StaticFiles(capsules.view(id), exchange).serve();
+            case SiteTarget.Labelled it -> new StaticFiles(capsules.view(it.capsule()), exchange).serve();
             case SiteTarget.Service service -> services.forward(service, exchange);
         }
     }
@@ -101,6 +112,7 @@ record SiteRouter(SiteNames names, AliasTable aliases, ZoneSites zones, CapsuleS
         switch (site.target()) {
             case SiteTarget.Zone(ZoneLink link) -> zones.lookUp(link, stale);
             case SiteTarget.Capsule(Bytes32 id) -> capsules.view(id);
+            case SiteTarget.Labelled it -> capsules.view(it.capsule());
             case SiteTarget.Service _ -> {
                 // Only a request shows whether it answers.
             }

@@ -4,8 +4,6 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +18,7 @@ import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.reader.BrowsedZone;
 import org.nonos.mesh.gateway.zone.reader.FoundZone;
+import org.nonos.mesh.gateway.zone.reader.ZoneResolver;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Resolution;
 import org.nonos.mesh.zone.ZoneHead;
@@ -62,18 +61,22 @@ final class ZoneSites {
         return new ZoneLink(link.address(), "", link.min(), link.mirrors(), Optional.empty(), link.contacts());
     }
 
-    /** A label may have been set a moment ago, so a name that fails is looked up afresh the next time. */
-    Resolution resolve(String typed) {
-        List<ZoneLink> passed = new ArrayList<>();
-        try {
-            return roles.resolver().resolve(typed, link -> {
-                passed.add(rootOf(link));
-                return open(rootOf(link)).zone();
-            });
-        } catch (ZoneFailure e) {
-            opened.invalidateAll(passed);
-            throw e;
-        }
+    Resolution start(String typed) {
+        return roles.resolver().start(typed);
+    }
+
+    /** Resolves the next label of a name, with a recent lookup of its zone if there is one. */
+    Resolution next(Resolution.Pending pending) {
+        return ZoneResolver.next(pending, open(rootOf(pending.zone())).zone());
+    }
+
+    /** Makes the next use of this zone look it up again. */
+    void forget(ZoneLink link) {
+        opened.invalidate(rootOf(link));
+    }
+
+    void requireAllowed(ZoneLink link) {
+        roles.denied().requireAllowed(link.address().id().hash());
     }
 
     /** Throws if the zone cannot be shown now. */
@@ -126,13 +129,13 @@ final class ZoneSites {
     }
 
     /** Of a page; a browser may send the same header for each of its files. */
-    private static boolean isReload(Exchange exchange) {
+    static boolean isReload(Exchange exchange) {
         return Set.of("max-age=0", "no-cache").contains(exchange.header(HttpHeaders.CACHE_CONTROL))
                 && (Initiator.isNavigation(exchange) || !Initiator.isBrowser(exchange));
     }
 
     private Opened open(ZoneLink link) {
-        roles.denied().requireAllowed(link.address().id().hash());
+        requireAllowed(link);
         Opened cached = opened.getIfPresent(link);
         if (cached != null && !isCurrent(link, cached.zone().head())) {
             opened.asMap().remove(link, cached);

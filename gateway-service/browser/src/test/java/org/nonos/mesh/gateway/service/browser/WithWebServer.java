@@ -3,21 +3,31 @@ package org.nonos.mesh.gateway.service.browser;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.gateway.service.site.Site;
 import org.nonos.mesh.gateway.service.site.SiteServer;
+import org.nonos.mesh.gateway.service.zone.FollowedLabels;
 import org.nonos.mesh.gateway.zone.node.VirtualMesh;
 import org.nonos.mesh.gateway.zone.node.VirtualNode;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.Label;
 
-/** The web server of a node that owns the zone {@code blog}, in a virtual mesh. It has no capsules, and reaches no service. */
+/** The web server of a node that owns the zone {@code blog}, in a virtual mesh. Each capsule is a site whose file {@code f} holds the capsule's id. It reaches no service. */
 abstract class WithWebServer {
     static final int SOCKS_PORT = 1;
     static final String BROWSER = "User-Agent: Mozilla/5.0";
@@ -26,6 +36,30 @@ abstract class WithWebServer {
     VirtualNode node;
     LocalWebServer server;
     SiteNames names;
+
+    final Map<Map.Entry<Bytes32, Label>, FollowedLabels.Followed> follows = new ConcurrentHashMap<>();
+
+    private record OneFile(Bytes32 id) implements Site {
+        @Override
+        public String version() {
+            return id.hex();
+        }
+
+        @Override
+        public Optional<Instant> modified() {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<Entry> find(String path) {
+            return Optional.of(new Entry(path, false, id.hex().length())).filter(_ -> path.equals("f"));
+        }
+
+        @Override
+        public InputStream open(Entry file, long offset, long length) {
+            return new ByteArrayInputStream(id.hex().getBytes(UTF_8), (int) offset, (int) length);
+        }
+    }
 
     record Answer(String text) {
         int status() {
@@ -52,11 +86,11 @@ abstract class WithWebServer {
         node = mesh.add();
         node.share("blog", "first".getBytes(UTF_8));
         ZoneSites zones = new ZoneSites(node.roles, mesh::nowMillis);
-        names = new SiteNames(zones);
+        names = new SiteNames(zones, (zone, label) -> Optional.ofNullable(follows.get(Map.entry(zone, label))));
         AliasTable aliases = new AliasTable(node.storage.records(), new byte[32], mesh::nowMillis);
         server = new LocalWebServer(
                 new SiteServer(new SimpleMeterRegistry().counter("requests")),
-                port -> new SiteRouter(names, aliases, zones, null, new ServiceProxy(port)),
+                port -> new SiteRouter(names, aliases, zones, OneFile::new, new ServiceProxy(port)),
                 () -> SOCKS_PORT);
     }
 

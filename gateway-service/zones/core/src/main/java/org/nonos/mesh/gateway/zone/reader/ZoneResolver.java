@@ -67,12 +67,21 @@ public final class ZoneResolver {
 
     /** The same with the caller's lookups, which it may cache. */
     public Resolution resolve(String typed, Function<ZoneLink, FoundZone> lookup) {
-        Resolution state = ZoneFailure.require(Resolution.start(typed, names), ZoneFailure.Reason.BAD_LINK);
+        Resolution state = start(typed);
         while (state instanceof Resolution.Pending pending) {
-            state = ZoneFailure.require(
-                    pending.next(lookup.apply(pending.zone()).content()), ZoneFailure.Reason.BAD_LINK);
+            state = next(pending, lookup.apply(pending.zone()));
         }
         return state;
+    }
+
+    /** Reads a typed name with this node's petnames, and looks nothing up. */
+    public Resolution start(String typed) {
+        return ZoneFailure.require(Resolution.start(typed, names), ZoneFailure.Reason.BAD_LINK);
+    }
+
+    /** Resolves one label with the zone that the caller has looked up. */
+    public static Resolution next(Resolution.Pending pending, FoundZone zone) {
+        return ZoneFailure.require(pending.next(zone.content()), ZoneFailure.Reason.BAD_LINK);
     }
 
     /** For a name that must mean a zone. */
