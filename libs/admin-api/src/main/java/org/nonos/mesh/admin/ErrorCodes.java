@@ -256,6 +256,9 @@ public final class ErrorCodes {
     /** 507: a limit of a layer is reached, or the disk is full. */
     public static final String RESOURCE_EXHAUSTED = "resource-exhausted";
 
+    /** 409: a follow's download needs more than is left of the monthly traffic limit, so it waits. */
+    public static final String TRAFFIC_POSTPONED = "traffic-postponed";
+
     /**
      * 503: the layer that the call needs timed out; the header {@code Retry-After} says after how many seconds to try
      * again.

@@ -92,9 +92,9 @@ final class Restorer {
                     catalogue.hold(Bytes32.of(key), until, writes);
                     return Outcome.NEW;
                 });
-            case Tables.RUNNING ->
+            case Tables.RUNNING, Tables.PUBLIC_RUNNING ->
                 taken(
-                        Tables.readRunning(Bytes32.of(key), value),
+                        Tables.readRunning(table, Bytes32.of(key), value),
                         running -> catalogue.running().add(running, writes) ? Outcome.NEW : Outcome.GIVES_WAY);
             case Tables.CYCLE ->
                 taken(Tables.readAnchor(value), closed -> {
@@ -117,6 +117,8 @@ final class Restorer {
                 catalogue.marks().restore(Bytes32.of(key), value[0]);
                 yield "";
             }
+            case Tables.CLAIM -> catalogue.claims().restore(key, value) ? "" : "bad-claim";
+            case Tables.CACHE -> catalogue.cache().restore(key, value) ? "" : "bad-cache-entry";
             case Tables.DENIED ->
                 key.length == Bytes32.LENGTH && catalogue.denied().add(Set.of(Bytes32.of(key)), writes)
                         ? ""

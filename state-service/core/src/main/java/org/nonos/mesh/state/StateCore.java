@@ -16,6 +16,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.FailureCause;
 import org.nonos.mesh.state.api.Limits;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateEffect.Advertise;
@@ -157,13 +158,14 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.transfers = new Transfers(parts, foundContent);
         this.ranges = new RangeReads(parts);
         this.responder = new Responder(catalogue, new OfferIntake(intake), swarms);
-        this.questions = new StateQuestions(catalogue, cycles, transfers, exchange, outbox);
+        this.retention = new Retention(self, catalogue, transfers, cycles, random);
+        this.questions = new StateQuestions(catalogue, cycles, transfers, exchange, outbox, retention);
         this.publications = new Publications(catalogue, cycles, intake, time, questions);
         this.imports = new Imports(catalogue, intake, transfers, questions);
         this.offers = new HolderOffers(self, timing.holderLeaseCycles(), catalogue, cycles, handovers);
         this.running = new RunningReports(catalogue.running());
         this.damaged = new DamagedCapsules(catalogue, transfers);
-        this.retention = new Retention(self, catalogue, transfers, cycles, random);
+
         this.denials = new Denials(catalogue, transfers, ranges, retention);
         this.bindings = new BindingChecks(catalogue, transfers, retention);
         this.proofLookups = new ProofLookups(parts, questions);
@@ -253,14 +255,20 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.SessionEnded ended -> sessions.ended(ended, nowMillis, out);
             case StateInput.GenerationsFound(String id, var present) ->
                 transfers.with(id, out, transfer -> transfer.found(present, nowMillis, out));
-            case StateInput.ChunksReused(String id, var chunks) -> transfers.reused(id, chunks, nowMillis, out);
+            case StateInput.ChunksReused(String id, var chunks) -> {
+                retention.written(id, out);
+                transfers.reused(id, chunks, nowMillis, out);
+            }
             case StateInput.RoomAnswered answer -> transfers.roomAnswered(answer, nowMillis, out);
             case StateInput.GenerationsStored(String id, List<Integer> generations) -> {
+                retention.written(id, out);
                 transfers.stored(id, generations, nowMillis, out);
                 damaged.tick(out);
             }
-            case StateInput.StoringFailed(String id, String sentence) ->
-                transfers.with(id, out, transfer -> transfer.fail(sentence, nowMillis, out));
+            case StateInput.StoringFailed(String id, FailureCause cause, String sentence) -> {
+                retention.written(id, out);
+                transfers.with(id, out, transfer -> transfer.fail(cause, sentence, nowMillis, out));
+            }
             case StateInput.ChunkDamaged(Bytes32 capsuleId, int ignoredIndex) ->
                 damaged.found(capsuleId, nowMillis, out);
             case StateInput.ContentFound(var files) -> foundContent.found(files, out);
@@ -309,7 +317,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                         Math.min(exchange.dueMillis(), handovers.dueMillis()),
                         Math.min(intake.declined().dueMillis(), outbox.dueMillis()))
                 : nowMillis;
-        dueMillis = Math.min(dueMillis, missingProofs.dueMillis());
+        dueMillis = Math.min(dueMillis, Math.min(missingProofs.dueMillis(), retention.dueMillis()));
         return Math.clamp(dueMillis, nowMillis, nowMillis + cycles.millisLeft(clocks.wallMillis())) - nowMillis;
     }
 
@@ -363,6 +371,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         ranges.tick(nowMillis, out);
         handovers.tick(nowMillis, out);
         transfers.tick(nowMillis, out);
+        retention.tick(nowMillis, out);
         damaged.tick(out);
         intake.declined().tick(nowMillis);
         exchange.tick(nowMillis, out);
@@ -381,8 +390,8 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     }
 
     private void fetch(StateInput.Fetch fetch, long nowMillis, Effects<StateEffect> out) {
-        retention.fetching(fetch, transfers.isFetching(fetch.capsuleId()), out);
-        out.add(new Answer<>(fetch.ask(), transfers.fetch(fetch.capsuleId(), fetch.options(), nowMillis, out)));
+        retention.fetching(fetch, nowMillis, out);
+        out.add(new Answer<>(fetch.ask(), transfers.fetch(fetch, nowMillis, out)));
         // Somebody waits for it: it begins now, if it is its turn.
         transfers.tick(nowMillis, out);
     }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -41,12 +42,15 @@ import org.nonos.mesh.simulation.SimulatedProcess;
 import org.nonos.mesh.simulation.SimulatedWire;
 import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.Eviction;
+import org.nonos.mesh.state.api.FailureCause;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.Limits;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.RootsInfo;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.StoredContent;
 import org.nonos.mesh.state.api.Timing;
 import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferShape;
@@ -160,6 +164,15 @@ public final class SimulatedMesh {
 
         public Predicate<Bytes32> hasRoom = _ -> true;
 
+        /** The content may take this much of the disk. When a fetch needs more, the core is asked to evict, as in the shell. */
+        public long roomBytes = Long.MAX_VALUE;
+
+        /** Whether {@link #roomBytes} is the operator's quota, and not merely the size of the disk. */
+        public boolean hasQuota;
+
+        private long cacheLimitBytes = Long.MAX_VALUE;
+        private final Map<String, StoredContent> reserved = new HashMap<>();
+
         /** Ids of the transfers for which room is reserved. */
         public final Set<String> reservations = new HashSet<>();
 
@@ -232,7 +245,58 @@ public final class SimulatedMesh {
             streams.values().removeIf(stream -> stream.from() == this || stream.to() == this);
             start();
             store.rows(Tables.RESTORED).forEach(row -> core.restore(row.table(), row.key(), row.value()));
+            if (cacheLimitBytes != Long.MAX_VALUE) {
+                limitCache(cacheLimitBytes);
+            }
             links.keySet().forEach(peer -> step(new StateInput.LinkUp(peer.id())));
+        }
+
+        /** Sets the cache's limit, which also holds after a restart. */
+        public void limitCache(long bytes) {
+            cacheLimitBytes = bytes;
+            step(new StateInput.LimitCache(bytes));
+        }
+
+        /** Returns the size of each capsule's content on the disk, whole or not. */
+        public Map<Bytes32, Long> files() {
+            Map<Bytes32, Long> files = new TreeMap<>();
+            disk.forEach((place, chunks) -> files.merge(
+                    place.capsule(),
+                    chunks.stream().mapToLong(chunk -> chunk.length).sum(),
+                    Long::sum));
+            return files;
+        }
+
+        public long usedBytes() {
+            return files().values().stream().mapToLong(Long::longValue).sum();
+        }
+
+        private void reserve(StateEffect.ReserveRoom wanted) {
+            Eviction outcome = hasRoom.test(wanted.capsuleId()) ? makeRoom(wanted) : Eviction.LATER;
+            if (outcome == Eviction.IMPOSSIBLE) {
+                step(new StateInput.StoringFailed(wanted.transferId(), FailureCause.ROOM, "There is no room."));
+                return;
+            }
+            if (outcome == Eviction.DONE) {
+                reservations.add(wanted.transferId());
+                reserved.put(wanted.transferId(), new StoredContent(wanted.capsuleId(), wanted.bytes(), 0));
+            }
+            step(new StateInput.RoomAnswered(wanted.transferId(), reservations.contains(wanted.transferId())));
+        }
+
+        private Eviction makeRoom(StateEffect.ReserveRoom wanted) {
+            reserved.keySet().retainAll(reservations);
+            Map<Bytes32, Long> others = files();
+            reserved.values().forEach(whole -> others.put(whole.capsuleId(), whole.bytes()));
+            others.remove(wanted.capsuleId());
+            long missing = others.values().stream().mapToLong(Long::longValue).sum() + wanted.bytes() - roomBytes;
+            List<StoredContent> files = others.entrySet().stream()
+                    .map(file -> new StoredContent(file.getKey(), file.getValue(), 0))
+                    .toList();
+            return missing <= 0
+                    ? Eviction.DONE
+                    : ask(ask ->
+                            new StateInput.MakeRoom(missing, hasQuota, Optional.of(wanted.capsuleId()), files, ask));
         }
 
         public NodeId id() {
@@ -355,16 +419,14 @@ public final class SimulatedMesh {
                     }
                     later(() -> step(new StateInput.GenerationsFound(transfer, present)));
                 }
-                case StateEffect.ReserveRoom wanted -> {
-                    if (hasRoom.test(wanted.capsuleId())) {
-                        reservations.add(wanted.transferId());
-                    }
-                    boolean reserved = reservations.contains(wanted.transferId());
-                    process.after(0, () -> step(new StateInput.RoomAnswered(wanted.transferId(), reserved)));
-                }
+                case StateEffect.ReserveRoom wanted -> process.after(0, () -> reserve(wanted));
                 case StateEffect.ReleaseRoom(String transfer) -> reservations.remove(transfer);
-                case StateEffect.DeleteContent(Bytes32 capsule) ->
+                case StateEffect.DeleteContent(Bytes32 capsule) -> {
                     disk.keySet().removeIf(place -> place.capsule().equals(capsule));
+                    reused.remove(capsule);
+                    beside.remove(capsule);
+                    proofsBeside.remove(capsule);
+                }
                 case StateEffect.StoreGeneration stored -> {
                     write(stored.capsuleId(), stored.layout(), stored.generation(), stored.chunks());
                     later(() ->

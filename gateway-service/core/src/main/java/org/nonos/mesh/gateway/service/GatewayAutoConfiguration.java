@@ -327,7 +327,8 @@ public class GatewayAutoConfiguration {
             RoutingHandler gatewayRoutingLines,
             LocalChannels channels,
             Refusals gatewayRefusals,
-            GatewayStatus gatewayStatus) {
+            GatewayStatus gatewayStatus,
+            MonthlyTraffic gatewayMonthlyTraffic) {
         GatewayParts parts = new GatewayParts(
                 gatewayLinks,
                 gatewayAttachments,
@@ -346,7 +347,8 @@ public class GatewayAutoConfiguration {
                         gatewayForwarding,
                         gatewayRoutingLines,
                         caller -> new OpenedStream(gatewayForwarding, channels, caller, acquireMillis),
-                        gatewayStatus::current),
+                        gatewayStatus::current,
+                        gatewayMonthlyTraffic::downloadLeftBytes),
                 Set.of(GatewayGrpc.getCircuitsMethod()));
     }
 

@@ -51,6 +51,13 @@ public final class TrafficCount {
         };
     }
 
+    /** Returns how much the node may download before it reaches its limit, or {@link Long#MAX_VALUE} if downloads do not count. */
+    public long downloadLeftBytes() {
+        return plan.hasLimit() && plan.direction() == TrafficPlan.Direction.BOTH
+                ? Math.max(0, plan.limitBytes() - usedBytes())
+                : Long.MAX_VALUE;
+    }
+
     public TrafficStage stage() {
         return TrafficStage.of(usedBytes(), plan.limitBytes());
     }

@@ -114,6 +114,11 @@ public final class CapsuleApi {
         return Call.delete("capsules/{id}", capsuleId);
     }
 
+    /** Deletes the node's copy; with {@code force}, it does so even if a label of this node points to the capsule. */
+    public static Call<NoContent> remove(String capsuleId, boolean force) {
+        return remove(capsuleId).query("force", force, false);
+    }
+
     /** Protects a capsule from eviction. */
     public static Call<NoContent> pin(String capsuleId) {
         return Call.put(NoContent.class, "capsules/{id}/pin", capsuleId);

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param length bytes
  * @param held whether all of it is here
  * @param readableBytes from the beginning, without a gap
+ * @param pinned whether the operator has pinned the copy or a follow keeps it
  * @param proof what its publisher has attached; null for a capsule without a proof
+ * @param owners who keeps the copy: {@code operator}, {@code cache}, {@code follow:NAME} or {@code label:NAME}
+ * @param offered whether this node uploads the copy to others now
  */
 public record CapsuleJson(
         String capsuleId,
@@ -28,7 +31,50 @@ public record CapsuleJson(
         List<String> holders,
         long storedAtMillis,
         boolean pinned,
-        @Nullable AttachedProofJson proof) {
+        @Nullable AttachedProofJson proof,
+        List<String> owners,
+        boolean offered) {
+
+    /** Describes a capsule without owners, as release 0.4.0 did. */
+    public CapsuleJson(
+            String capsuleId,
+            String name,
+            String version,
+            String publisher,
+            long length,
+            int chunks,
+            int chunkBytes,
+            int dataShards,
+            int parityShards,
+            String shardRoot,
+            boolean held,
+            long readableBytes,
+            long publishedCycle,
+            List<String> holders,
+            long storedAtMillis,
+            boolean pinned,
+            @Nullable AttachedProofJson proof) {
+        this(
+                capsuleId,
+                name,
+                version,
+                publisher,
+                length,
+                chunks,
+                chunkBytes,
+                dataShards,
+                parityShards,
+                shardRoot,
+                held,
+                readableBytes,
+                publishedCycle,
+                holders,
+                storedAtMillis,
+                pinned,
+                proof,
+                List.of(),
+                false);
+    }
 
     /** Describes a capsule without a proof. */
     public CapsuleJson(

@@ -9,8 +9,21 @@ import org.nonos.mesh.admin.node.DiskJson;
  * @param quotaBytes 0: none
  * @param freeBytes the free space on the volume that holds capsules
  * @param disks the volumes of all layers that answer; zones are on that of the gateway
+ * @param cacheBytes the part of the used bytes that only the cache owns
  */
-public record StorageJson(long usedBytes, long quotaBytes, long freeBytes, long freeFloorBytes, List<DiskJson> disks) {
+public record StorageJson(
+        long usedBytes,
+        long quotaBytes,
+        long freeBytes,
+        long freeFloorBytes,
+        List<DiskJson> disks,
+        long cacheBytes,
+        long cacheLimitBytes) {
+
+    /** Creates an answer without the cache, as release 0.4.0 did. */
+    public StorageJson(long usedBytes, long quotaBytes, long freeBytes, long freeFloorBytes, List<DiskJson> disks) {
+        this(usedBytes, quotaBytes, freeBytes, freeFloorBytes, disks, 0, 0);
+    }
 
     /** Creates an answer without disks, as release 0.3.0 did. */
     public StorageJson(long usedBytes, long quotaBytes, long freeBytes, long freeFloorBytes) {

@@ -11,6 +11,9 @@ import org.nonos.mesh.protocol.identity.NodeId;
  * @param held all chunks are here
  * @param readableBytes content that is here from the beginning without a gap
  * @param holders who offers it now, this node included when it does
+ * @param pinned whether the operator has pinned it
+ * @param owners are named as in {@link Owners}
+ * @param offered whether this node uploads it now
  * @param proof what its publisher has attached, once that is here
  */
 public record CapsuleInfo(
@@ -20,9 +23,12 @@ public record CapsuleInfo(
         List<NodeId> holders,
         long storedAtMillis,
         boolean pinned,
+        List<String> owners,
+        boolean offered,
         Optional<KnownProof> proof) {
 
     public CapsuleInfo {
         holders = List.copyOf(holders);
+        owners = List.copyOf(owners);
     }
 }

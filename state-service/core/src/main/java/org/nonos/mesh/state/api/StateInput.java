@@ -121,9 +121,25 @@ public sealed interface StateInput {
 
     record CloseRange(long read) implements OfRange {}
 
-    /** Answered as soon as the transfer has begun; asked for again, it is the same one. An unknown capsule is looked up first. */
-    record Fetch(Bytes32 capsuleId, FetchOptions options, boolean unlisted, Ask<Reply<TransferInfo>> ask)
+    /**
+     * Answered as soon as the transfer has begun; asked for again, it is the same one. An unknown capsule is looked up first.
+     *
+     * @param forFollow whether a follow asks, so that the operator does not become an owner
+     * @param trafficLeftBytes is what the node may still download; a follow's fetch that needs more is postponed
+     */
+    record Fetch(
+            Bytes32 capsuleId,
+            FetchOptions options,
+            boolean unlisted,
+            boolean forFollow,
+            long trafficLeftBytes,
+            Ask<Reply<TransferInfo>> ask)
             implements NeedsManifest<TransferInfo> {
+
+        /** Fetches for the operator, or for the cache if the fetch is unlisted. */
+        public Fetch(Bytes32 capsuleId, FetchOptions options, boolean unlisted, Ask<Reply<TransferInfo>> ask) {
+            this(capsuleId, options, unlisted, false, Long.MAX_VALUE, ask);
+        }
 
         /** Of a copy that is offered to others. */
         public Fetch(Bytes32 capsuleId, FetchOptions options, Ask<Reply<TransferInfo>> ask) {
@@ -146,13 +162,48 @@ public sealed interface StateInput {
 
     record Pin(Bytes32 capsuleId, boolean pinned, Ask<Reply<Bytes32>> ask) implements OfRetention {}
 
-    record Remove(Bytes32 capsuleId, Ask<Reply<Bytes32>> ask) implements OfRetention {}
+    /** @param force whether a copy that only labels need is deleted too */
+    record Remove(Bytes32 capsuleId, boolean force, Ask<Reply<Bytes32>> ask) implements OfRetention {
+
+        public Remove(Bytes32 capsuleId, Ask<Reply<Bytes32>> ask) {
+            this(capsuleId, false, ask);
+        }
+    }
 
     /**
-     * @param anyCopy false: only unlisted copies may go, since the operator has set no limit
+     * Replaces everything that a follow or a label keeps, and is answered with the owner's name. Two empty sets end the owner.
+     *
+     * @param owner begins with {@link Owners#FOLLOW} or {@link Owners#LABEL}
+     * @param needed are never evicted
+     * @param spare are evicted after the cache when something else needs their room
+     * @param listed whether the owner fetches publicly; its copies become unlisted when only hidden owners remain
+     */
+    record Claim(String owner, Set<Bytes32> needed, Set<Bytes32> spare, boolean listed, Ask<Reply<String>> ask)
+            implements OfRetention {
+
+        /** Claims for an owner that announces nothing. */
+        public Claim(String owner, Set<Bytes32> needed, Set<Bytes32> spare, Ask<Reply<String>> ask) {
+            this(owner, needed, spare, false, ask);
+        }
+    }
+
+    /** Sets the cache's limit. The shell sends this at each start, and until then the cache evicts nothing by itself. */
+    record LimitCache(long bytes) implements OfRetention {}
+
+    /**
+     * @param anyCopy whether the operator has set a limit, which lets the copies that she has fetched be evicted too
+     * @param wantedFor is the capsule whose fetch needs the room, and is empty for a publication
      * @param files those with a reservation at their final length
      */
-    record MakeRoom(long bytes, boolean anyCopy, List<StoredContent> files, Ask<Eviction> ask) implements OfRetention {}
+    record MakeRoom(
+            long bytes, boolean anyCopy, Optional<Bytes32> wantedFor, List<StoredContent> files, Ask<Eviction> ask)
+            implements OfRetention {
+
+        /** Makes room for a publication. */
+        public MakeRoom(long bytes, boolean anyCopy, List<StoredContent> files, Ask<Eviction> ask) {
+            this(bytes, anyCopy, Optional.empty(), files, ask);
+        }
+    }
 
     /** Keeps a capsule from eviction until the lease of this number is closed. Stores nothing, so reading works on a full disk. */
     record OpenLease(long lease, Bytes32 capsuleId, Ask<Reply<Bytes32>> ask) implements OfRetention, Question {}
@@ -179,6 +230,11 @@ public sealed interface StateInput {
             implements Asked {}
 
     record AskCapsule(Bytes32 capsuleId, Ask<Reply<CapsuleInfo>> ask) implements Asked {}
+
+    /** Lists the follows and labels that have claims. */
+    record AskOwners(Ask<List<String>> ask) implements Asked {}
+
+    record AskCache(Ask<CacheInfo> ask) implements Asked {}
 
     record AskDenied(Ask<List<Bytes32>> ask) implements Asked {}
 
@@ -230,7 +286,7 @@ public sealed interface StateInput {
     }
 
     /** A generation could not be written, or there will be no room for it. */
-    record StoringFailed(String transferId, String sentence) implements StateInput {}
+    record StoringFailed(String transferId, FailureCause cause, String sentence) implements StateInput {}
 
     /** A chunk of a held capsule is missing or damaged on this node's own disk. */
     record ChunkDamaged(Bytes32 capsuleId, int index) implements StateInput {}

@@ -22,6 +22,7 @@ public record TransferInfo(
         TransferState state,
         TransferProgress progress,
         String failure,
+        FailureCause cause,
         List<NodeId> holders,
         long startedAtMillis,
         long endedAtMillis,

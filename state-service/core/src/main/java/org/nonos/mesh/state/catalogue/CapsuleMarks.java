@@ -3,13 +3,20 @@ package org.nonos.mesh.state.catalogue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
-/** What the operator wants of capsules on this node's disk: which are never evicted, and which are offered to nobody. */
+/**
+ * Says of each copy whether the operator has pinned it, whether it is unlisted, and who its {@link Keeper} is. Without a keeper's
+ * bit, a listed copy is the operator's and an unlisted one is the cache's, which also covers the marks of earlier releases.
+ */
 public final class CapsuleMarks {
     private static final int PINNED = 1;
     private static final int UNLISTED = 2;
+    private static final int ONLY_CLAIMED = 4;
+    private static final int LISTED_CACHE = 8;
+    private static final int KEEPING = UNLISTED | ONLY_CLAIMED | LISTED_CACHE;
 
     /** Stands for all capsules that others have published. */
     static final Bytes32 OF_OTHERS = Bytes32.ZERO;
@@ -29,25 +36,51 @@ public final class CapsuleMarks {
         return (marks.getOrDefault(capsuleId, 0) & UNLISTED) != 0;
     }
 
+    /** Returns the keeper that the copy has when it is not pinned. */
+    public Keeper keeper(Bytes32 capsuleId) {
+        int bits = marks.getOrDefault(capsuleId, 0);
+        if ((bits & ONLY_CLAIMED) != 0) {
+            return Keeper.NOBODY;
+        }
+        return (bits & KEEPING) == 0 ? Keeper.OPERATOR : Keeper.CACHE;
+    }
+
+    /** Returns the capsules that have any mark. */
+    public Stream<Bytes32> marked() {
+        return marks.keySet().stream().filter(id -> !id.equals(OF_OTHERS));
+    }
+
     public List<Write> pin(Bytes32 capsuleId, boolean on) {
-        return set(capsuleId, PINNED, on);
+        return set(capsuleId, PINNED, on ? PINNED : 0);
     }
 
-    public List<Write> unlist(Bytes32 capsuleId, boolean on) {
-        return set(capsuleId, UNLISTED, on);
+    /** A copy of the operator is always listed. */
+    List<Write> keep(Bytes32 capsuleId, Keeper keeper, boolean listed) {
+        return set(
+                capsuleId,
+                KEEPING,
+                switch (keeper) {
+                    case OPERATOR -> 0;
+                    case CACHE -> listed ? LISTED_CACHE : UNLISTED;
+                    case NOBODY -> listed ? ONLY_CLAIMED : ONLY_CLAIMED | UNLISTED;
+                });
     }
 
-    public List<Write> clear(Bytes32 capsuleId) {
-        return set(capsuleId, PINNED | UNLISTED, false);
+    List<Write> unlist(Bytes32 capsuleId, boolean on) {
+        return set(capsuleId, UNLISTED, on ? UNLISTED : 0);
+    }
+
+    List<Write> clear(Bytes32 capsuleId) {
+        return set(capsuleId, PINNED | KEEPING, 0);
     }
 
     long changes() {
         return changes;
     }
 
-    private List<Write> set(Bytes32 capsuleId, int bits, boolean on) {
+    private List<Write> set(Bytes32 capsuleId, int mask, int bits) {
         int before = marks.getOrDefault(capsuleId, 0);
-        int after = on ? before | bits : before & ~bits;
+        int after = (before & ~mask) | bits;
         if (after == before) {
             return List.of();
         }

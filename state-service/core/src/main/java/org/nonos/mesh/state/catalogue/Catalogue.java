@@ -24,6 +24,7 @@ import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.Owners;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
 import org.nonos.mesh.state.message.RootsFrame;
 import org.nonos.mesh.state.message.StreamMessage.Tree;
@@ -55,6 +56,12 @@ public final class Catalogue {
     private final PrivateRecords privateRecords;
     private final TreeMap<Bytes32, Long> held = new TreeMap<>();
     private final CapsuleMarks marks = new CapsuleMarks();
+    private final ClaimTable claims = new ClaimTable();
+    private final CacheTable cache = new CacheTable();
+
+    /** These unfinished copies have lost their manifests, and their files are still to be deleted. */
+    private final List<Bytes32> abandoned = new ArrayList<>();
+
     private final DenyList denied = new DenyList();
     private final OfferReviews reviews = new OfferReviews();
     private final ContentLeases leases = new ContentLeases();
@@ -152,7 +159,7 @@ public final class Catalogue {
     }
 
     private boolean isNeededPrivately(Bytes32 capsuleId) {
-        return holds(capsuleId) || isInUse(capsuleId);
+        return holds(capsuleId) || isInUse(capsuleId) || claims.isClaimed(capsuleId);
     }
 
     private void end(Manifest manifest, List<Write> writes) {
@@ -193,9 +200,24 @@ public final class Catalogue {
     }
 
     private void forgetPrivate(Bytes32 capsuleId, List<Write> writes) {
-        Optional.ofNullable(manifest(capsuleId)).map(StoredManifest::manifest).ifPresent(proofs::forgetPrivate);
+        StoredManifest known = manifest(capsuleId);
+        if (known != null) {
+            proofs.forgetPrivate(known.manifest());
+            if (keeper(capsuleId) != Keeper.OPERATOR) {
+                // Without its manifest and marks, nothing would ever count or evict this file.
+                writes.addAll(noGenerations(known.manifest()));
+                abandoned.add(capsuleId);
+            }
+        }
         privateRecords.remove(capsuleId, writes);
-        writes.addAll(marks.clear(capsuleId));
+        writes.addAll(unmark(capsuleId));
+    }
+
+    /** Returns the capsules whose unfinished files must be deleted because their manifests have ended, and forgets them. */
+    public List<Bytes32> takeAbandoned() {
+        List<Bytes32> taken = List.copyOf(abandoned);
+        abandoned.clear();
+        return taken;
     }
 
     /** Ends what is over in this cycle. */
@@ -343,7 +365,12 @@ public final class Catalogue {
         return held.containsKey(capsuleId);
     }
 
-    /** Whether others may know that it is here, and are served. */
+    /** Returns whether others may know that the copy is here. That stays so while the node uploads nothing. */
+    public boolean isListed(Bytes32 capsuleId) {
+        return holds(capsuleId) && !marks.isUnlisted(capsuleId);
+    }
+
+    /** Returns whether the node offers and uploads the copy now. */
     public boolean serves(Bytes32 capsuleId) {
         return holds(capsuleId) && mayServe(capsuleId);
     }
@@ -366,6 +393,51 @@ public final class Catalogue {
 
     public CapsuleMarks marks() {
         return marks;
+    }
+
+    public ClaimTable claims() {
+        return claims;
+    }
+
+    public CacheTable cache() {
+        return cache;
+    }
+
+    /** Returns who owns the copy apart from its claims. What this node has published or pinned is always the operator's. */
+    public Keeper keeper(Bytes32 capsuleId) {
+        StoredManifest known = manifest(capsuleId);
+        boolean own = known != null && isOwn(known.manifest());
+        return own || marks.isPinned(capsuleId) ? Keeper.OPERATOR : marks.keeper(capsuleId);
+    }
+
+    /** Sets the copy's keeper, and whether others may know of the copy. An offer of a copy that becomes unlisted is withdrawn. */
+    public List<Write> keep(Bytes32 capsuleId, Keeper keeper, boolean listed) {
+        if (!listed && isListed(capsuleId)) {
+            reviews.add(capsuleId);
+        }
+        List<Write> writes = new ArrayList<>(marks.keep(capsuleId, keeper, listed));
+        if (keeper != Keeper.CACHE) {
+            writes.addAll(cache.remove(capsuleId));
+        }
+        return writes;
+    }
+
+    /** Forgets the pin and the keeper of a copy that is deleted. Its claims stay. */
+    public List<Write> unmark(Bytes32 capsuleId) {
+        return Stream.concat(marks.clear(capsuleId).stream(), cache.remove(capsuleId).stream())
+                .toList();
+    }
+
+    /** Returns the names of the capsule's owners. The operator or the cache comes first, but only if there is a copy. */
+    private List<String> owners(Bytes32 capsuleId) {
+        boolean hasCopy = holds(capsuleId) || cache.storedBytes(capsuleId).orElse(0) > 0;
+        Stream<String> keeper = switch (hasCopy ? keeper(capsuleId) : Keeper.NOBODY) {
+            case OPERATOR -> Stream.of(Owners.OPERATOR);
+            case CACHE -> Stream.of(Owners.CACHE);
+            case NOBODY -> Stream.empty();
+        };
+        return Stream.concat(keeper, claims.on(capsuleId).map(ClaimTable.Claim::owner))
+                .toList();
     }
 
     /** Sets whether this node serves what others have published. */
@@ -524,6 +596,8 @@ public final class Catalogue {
                 List.copyOf(offers),
                 stored.storedAtMillis(),
                 marks.isPinned(id),
+                owners(id),
+                serves(id),
                 proofs.of(stored.manifest()));
     }
 }

@@ -2,6 +2,7 @@ package org.nonos.mesh.state.catalogue;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.nonos.mesh.protocol.bound.BoundedMap;
@@ -34,13 +35,18 @@ public final class ContentLeases {
         return true;
     }
 
-    /** @param delivered whether the reader got all of the content, and so will not come back for it */
-    public void close(long lease, boolean delivered) {
+    /**
+     * Returns the capsule that was leased.
+     *
+     * @param delivered whether the reader got all of the content, and so will not come back for it
+     */
+    public Optional<Bytes32> close(long lease, boolean delivered) {
         Bytes32 capsuleId = open.remove(lease);
         if (capsuleId != null && delivered) {
             pickups.computeIfPresent(
                     capsuleId, (_, it) -> it.clients() == 1 ? null : new Pickup(it.clients() - 1, it.untilMillis()));
         }
+        return Optional.ofNullable(capsuleId);
     }
 
     /** So many clients learn now that the capsule is here. */
@@ -59,9 +65,12 @@ public final class ContentLeases {
 
     /** Tells the capsules that are leased at this moment. */
     public Predicate<Bytes32> at(long nowMillis) {
+        return locallyAt(nowMillis).or(id -> nowMillis < servedUntilMillis.getOrDefault(id, Long.MIN_VALUE));
+    }
+
+    /** Tells the capsules that a client of this node reads or is about to read. */
+    public Predicate<Bytes32> locallyAt(long nowMillis) {
         Set<Bytes32> read = Set.copyOf(open.values());
-        return id -> read.contains(id)
-                || expectedClients(id, nowMillis) > 0
-                || nowMillis < servedUntilMillis.getOrDefault(id, Long.MIN_VALUE);
+        return id -> read.contains(id) || expectedClients(id, nowMillis) > 0;
     }
 }

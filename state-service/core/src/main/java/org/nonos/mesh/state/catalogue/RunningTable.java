@@ -9,7 +9,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.Running;
 import org.nonos.mesh.state.tree.PrefixTree;
 
-/** The capsules that the local runtime says it runs, and the tree over them. */
+/** The capsules that the local runtime says it runs, and the tree over those that are not hidden. */
 public final class RunningTable {
 
     private final int most;
@@ -25,8 +25,14 @@ public final class RunningTable {
         if (!capsules.containsKey(capsule.capsuleId()) && capsules.size() >= most) {
             return false;
         }
+        Running before = capsules.get(capsule.capsuleId());
+        if (before != null && before.hidden() != capsule.hidden()) {
+            remove(capsule.capsuleId(), writes);
+        }
         capsules.put(capsule.capsuleId(), capsule);
-        tree.put(capsule.capsuleId(), capsule.digest());
+        if (!capsule.hidden()) {
+            tree.put(capsule.capsuleId(), capsule.digest());
+        }
         writes.add(Tables.running(capsule));
         return true;
     }
@@ -35,8 +41,10 @@ public final class RunningTable {
     public @Nullable Running remove(Bytes32 capsuleId, List<Write> writes) {
         Running stopped = capsules.remove(capsuleId);
         if (stopped != null) {
-            tree.remove(capsuleId);
-            writes.add(Tables.notRunning(capsuleId));
+            if (!stopped.hidden()) {
+                tree.remove(capsuleId);
+            }
+            writes.add(Tables.notRunning(stopped));
         }
         return stopped;
     }

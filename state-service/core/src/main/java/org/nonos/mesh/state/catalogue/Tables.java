@@ -11,6 +11,7 @@ import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.state.api.FailureCause;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.Running;
 import org.nonos.mesh.state.api.TransferInfo;
@@ -80,14 +81,26 @@ public final class Tables {
     /** Capsule id → the cycle until which this node offers it, u63; 0: not offered yet. */
     public static final String HELD = "held";
 
-    /** Capsule id → one byte: 1 pinned, 2 unlisted. */
+    /** Capsule id → one byte: 1 pinned, 2 unlisted, 4 owned only by its claims, 8 the cache's although it is listed. */
     public static final String MARK = "mark";
+
+    /** Owner in UTF-8 → {@code listed u8 | count u8 | needed ids | count u8 | spare ids}. */
+    public static final String CLAIM = "claim";
+
+    /** Capsule id → {@code number of its last use u63 | stored bytes i64}; the bytes are -1 if they are unknown. */
+    public static final String CACHE = "cache";
 
     /** {@link Manifest#denyHash} → one byte, 1. */
     public static final String DENIED = "denied";
 
-    /** Capsule id → {@code digest 32 | since i64}. */
+    /**
+     * Capsule id → {@code digest 32 | since i64}, for hidden entries. Release 0.4.0 and earlier stored every entry here, so theirs
+     * count as hidden until they are reported again.
+     */
     public static final String RUNNING = "running";
+
+    /** This table has the form of {@link #RUNNING}, and holds the entries of the tree whose root peers see. */
+    public static final String PUBLIC_RUNNING = "public_running";
 
     /** Transfer id in ASCII → see {@link #transfer}. */
     public static final String TRANSFER = "transfer";
@@ -109,6 +122,7 @@ public final class Tables {
     public static final List<String> RESTORED = List.of(
             CYCLE,
             HELD,
+            CLAIM,
             TRANSFER,
             PRIVATE_MANIFEST,
             PRIVATE_RECEIPT,
@@ -117,8 +131,10 @@ public final class Tables {
             RECEIPT,
             HOLDER,
             RUNNING,
+            PUBLIC_RUNNING,
             LOST,
             MARK,
+            CACHE,
             DENIED,
             OUTBOX,
             RING_USE);
@@ -245,7 +261,7 @@ public final class Tables {
 
     static Write running(Running running) {
         return Write.put(
-                RUNNING,
+                runningTable(running),
                 running.capsuleId().toArray(),
                 new ByteWriter(40)
                         .bytes32(running.digest())
@@ -253,13 +269,17 @@ public final class Tables {
                         .toArray());
     }
 
-    static Write notRunning(Bytes32 capsuleId) {
-        return Write.delete(RUNNING, capsuleId.toArray());
+    static Write notRunning(Running running) {
+        return Write.delete(runningTable(running), running.capsuleId().toArray());
     }
 
-    public static Decoded<Running> readRunning(Bytes32 capsuleId, byte[] value) {
+    private static String runningTable(Running running) {
+        return running.hidden() ? RUNNING : PUBLIC_RUNNING;
+    }
+
+    public static Decoded<Running> readRunning(String table, Bytes32 capsuleId, byte[] value) {
         ByteReader reader = new ByteReader(value);
-        Running running = new Running(capsuleId, reader.bytes32(), reader.i64());
+        Running running = new Running(capsuleId, reader.bytes32(), reader.i64(), table.equals(RUNNING));
         return reader.finish(() -> running);
     }
 
@@ -348,6 +368,7 @@ public final class Tables {
                 state,
                 progress,
                 failure,
+                FailureCause.OTHER,
                 holders,
                 started,
                 ended,

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -71,6 +72,16 @@ final class GenerationWindow {
 
     boolean isStored(int generation) {
         return stored.get(generation);
+    }
+
+    /** Counts the chunks that are neither stored nor reused. */
+    long missingChunks() {
+        return IntStream.range(0, layout.generations())
+                .filter(generation -> !stored.get(generation))
+                .flatMap(generation -> IntStream.range(0, layout.chunksOf(generation))
+                        .map(shard -> layout.firstChunkOf(generation) + shard))
+                .filter(chunk -> !reusedChunks.get(chunk))
+                .count();
     }
 
     int missingGenerations() {

@@ -29,7 +29,7 @@ import org.nonos.mesh.state.reuse.IndexPage;
 import org.nonos.mesh.state.swarm.PartialCopy;
 
 /**
- * The first part of a public fetch by a node that offers another version of the capsule. It gets the index from the
+ * The first part of a public fetch by a node that has a listed copy of another version of the capsule. It gets the index from the
  * holders, and has the shell copy the chunks that both versions share. No shard is requested until that is over.
  */
 final class Reuse {
@@ -108,14 +108,14 @@ final class Reuse {
     }
 
     /**
-     * The chunks that a fetch asks for tell the holder what this node has. Only a copy that the node offers anyway may
+     * The chunks that a fetch asks for tell the holder what this node has. Only a copy that others may know of can
      * show in that way, and only one of the same publisher, who could otherwise test for any content that it guesses.
      */
     private Optional<Manifest> previousVersion() {
         CapsuleDescription wanted = manifest.description();
         return catalogue
                 .heldOrInUse()
-                .filter(catalogue::serves)
+                .filter(catalogue::isListed)
                 .map(catalogue::manifest)
                 .filter(Objects::nonNull)
                 .map(Tables.StoredManifest::manifest)

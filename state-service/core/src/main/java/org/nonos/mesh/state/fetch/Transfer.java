@@ -11,8 +11,10 @@ import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.ByteSizes;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.state.api.FailureCause;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.FetchOptions.Profile;
 import org.nonos.mesh.state.api.LegState;
@@ -78,7 +80,14 @@ public final class Transfer implements Leg.User {
     private String failure = "";
     private boolean searching;
     private boolean searched;
-    private int clients = 1;
+    private FailureCause cause = FailureCause.OTHER;
+
+    /** Counts the clients that wait for the capsule. Follows are not among them, because their claims keep the copy. */
+    private int clients;
+
+    /** Holds what the node may still download, until it has been compared with what is missing. */
+    private long trafficLeftBytes = Long.MAX_VALUE;
+
     private long paddingLeft;
     private long endedAtMillis;
 
@@ -169,6 +178,7 @@ public final class Transfer implements Leg.User {
     void advance(long nowMillis, Effects<StateEffect> out) {
         if (state == TransferState.RUNNING && !turn.tick(legs.knowsHolders(), nowMillis, out)) {
             fail(
+                    FailureCause.ROOM,
                     "There is no room for the capsule while others are read, served or run. Remove one of them, or raise mesh.state.storage.quota-bytes.",
                     nowMillis,
                     out);
@@ -193,6 +203,9 @@ public final class Transfer implements Leg.User {
         proofs.next(legs.open()).ifPresent(leg -> ask(leg, new Want.Proofs(), nowMillis, out));
         if (parts.catalogue().isProven(manifest)) {
             reuse.advance(legs, nowMillis, out);
+            if (reuse.isOver() && postponeBeyondTraffic(nowMillis, out)) {
+                return;
+            }
             if (reuse.isOver()) {
                 swarm.poll((leg, want) -> ask(leg, want, nowMillis, out), nowMillis);
             }
@@ -208,6 +221,36 @@ public final class Transfer implements Leg.User {
         legs.live().stream()
                 .filter(leg -> !leg.waits() && (leg.isDraining() || state == TransferState.DONE))
                 .forEach(leg -> leg.close(LegState.CLOSED, out));
+    }
+
+    /** Fails a fetch that only follows want, if it would run into the traffic limit. Returns whether it did. */
+    private boolean postponeBeyondTraffic(long nowMillis, Effects<StateEffect> out) {
+        long leftBytes = trafficLeftBytes;
+        trafficLeftBytes = Long.MAX_VALUE;
+        if (leftBytes == Long.MAX_VALUE || clients > 0 || state != TransferState.RUNNING) {
+            return false;
+        }
+        long neededBytes = expectedTrafficBytes();
+        if (neededBytes > leftBytes) {
+            fail(
+                    FailureCause.TRAFFIC,
+                    "The download is postponed, because it needs about " + ByteSizes.formatRounded(neededBytes)
+                            + " and only " + ByteSizes.formatRounded(leftBytes)
+                            + " of the monthly traffic limit remain. Wait for the next period, or raise mesh.gateway.monthly-traffic-bytes.",
+                    nowMillis,
+                    out);
+        }
+        return neededBytes > leftBytes;
+    }
+
+    /** Every answer has the same size, padding included. Cells, requests and TLS add less than a tenth. */
+    private long expectedTrafficBytes() {
+        long chunks = window.missingChunks();
+        long parities = options.profile() == Profile.FAST
+                ? (long) window.missingGenerations() * layout.coding().parityShards()
+                : 0;
+        long bytes = (chunks + parities + paddingLeft) * TransferShape.ANSWER_BYTES;
+        return bytes + bytes / 10;
     }
 
     private void keepConnected(long nowMillis, Effects<StateEffect> out) {
@@ -419,7 +462,9 @@ public final class Transfer implements Leg.User {
         endedAtMillis = nowMillis;
         turn.end(out);
         membership.end();
-        parts.catalogue().leases().awaitPickup(capsuleId, clients, nowMillis);
+        if (clients > 0) {
+            parts.catalogue().leases().awaitPickup(capsuleId, clients, nowMillis);
+        }
         return true;
     }
 
@@ -481,7 +526,12 @@ public final class Transfer implements Leg.User {
     }
 
     public void fail(String sentence, long nowMillis, Effects<StateEffect> out) {
+        fail(FailureCause.OTHER, sentence, nowMillis, out);
+    }
+
+    public void fail(FailureCause why, String sentence, long nowMillis, Effects<StateEffect> out) {
         if (state == TransferState.RUNNING) {
+            cause = why;
             state = TransferState.FAILED;
             failure = sentence;
             endedAtMillis = nowMillis;
@@ -498,6 +548,15 @@ public final class Transfer implements Leg.User {
     /** One more client waits for this fetch. */
     void joined() {
         clients++;
+    }
+
+    /** A follow waits for this fetch, and the node may still download this much. */
+    void wantedByFollow(long leftBytes) {
+        trafficLeftBytes = leftBytes;
+    }
+
+    long storedBytes() {
+        return window.storedBytes();
     }
 
     /** Whether it waits for room, and could begin anew. */
@@ -532,6 +591,7 @@ public final class Transfer implements Leg.User {
                 state,
                 content.progress(),
                 failure,
+                cause,
                 content.holders(),
                 parts.time().of(startedAtMillis),
                 state == TransferState.RUNNING ? 0 : parts.time().of(endedAtMillis),

@@ -28,6 +28,7 @@ import org.nonos.mesh.state.api.StateEffect.Persist;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferState;
+import org.nonos.mesh.state.catalogue.Keeper;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
 import org.nonos.mesh.state.intake.FoundContent;
@@ -58,7 +59,21 @@ public final class Transfers {
         }
     }
 
-    public Reply<TransferInfo> fetch(
+    public Reply<TransferInfo> fetch(StateInput.Fetch request, long nowMillis, Effects<StateEffect> out) {
+        resumeAll(nowMillis);
+        Bytes32 capsuleId = request.capsuleId();
+        Reply<TransferInfo> reply = fetch(capsuleId, request.options(), nowMillis, out);
+        if (request.forFollow()) {
+            ofCapsule(capsuleId).ifPresent(transfer -> transfer.wantedByFollow(request.trafficLeftBytes()));
+        } else if (parts.catalogue().holds(capsuleId)) {
+            parts.catalogue().leases().awaitPickup(capsuleId, 1, nowMillis);
+        } else {
+            ofCapsule(capsuleId).ifPresent(Transfer::joined);
+        }
+        return reply;
+    }
+
+    private Reply<TransferInfo> fetch(
             Bytes32 capsuleId, FetchOptions options, long nowMillis, Effects<StateEffect> out) {
         StoredManifest stored = parts.catalogue().manifest(capsuleId);
         if (stored == null) {
@@ -68,7 +83,6 @@ public final class Transfers {
                             + " announcement has arrived.");
         }
         if (parts.catalogue().holds(capsuleId)) {
-            parts.catalogue().leases().awaitPickup(capsuleId, 1, nowMillis);
             return Reply.refused(Why.BAD_REQUEST, "This node holds the capsule already.");
         }
         Manifest manifest = stored.manifest();
@@ -80,7 +94,7 @@ public final class Transfers {
         }
         Optional<Transfer> running = ofCapsule(capsuleId);
         if (running.isPresent()) {
-            running.get().joined();
+
             return Reply.given(running.get().info());
         }
         if (live.size() >= parts.limits().maxTransfers() + parts.limits().maxQueuedTransfers()) {
@@ -170,14 +184,16 @@ public final class Transfers {
         StoredManifest stored = parts.catalogue().manifest(info.capsuleId());
         if (stored != null && !parts.catalogue().holds(info.capsuleId())) {
             long startedAtMillis = Math.min(nowMillis, parts.time().steadyAt(info.startedAtMillis()));
-            live.put(
+            Transfer transfer = new Transfer(
                     info.transferId(),
-                    new Transfer(
-                            info.transferId(),
-                            stored.manifest(),
-                            info.options().paying(FareOrder.FREE),
-                            parts,
-                            startedAtMillis));
+                    stored.manifest(),
+                    info.options().paying(FareOrder.FREE),
+                    parts,
+                    startedAtMillis);
+            if (parts.catalogue().keeper(info.capsuleId()) != Keeper.NOBODY) {
+                transfer.joined();
+            }
+            live.put(info.transferId(), transfer);
         } else {
             parts.catalogue().release(info.capsuleId());
         }
@@ -235,7 +251,11 @@ public final class Transfers {
         if (transfer == null) {
             return;
         }
-        List<Write> writes = records.apply(transfer);
+        List<Write> writes = new ArrayList<>(records.apply(transfer));
+        Bytes32 capsuleId = transfer.manifest().capsuleId();
+        if (parts.catalogue().marks().keeper(capsuleId) == Keeper.CACHE) {
+            writes.add(parts.catalogue().cache().stored(capsuleId, transfer.storedBytes()));
+        }
         if (!writes.isEmpty()) {
             out.add(new Persist(writes));
         }
@@ -286,7 +306,8 @@ public final class Transfers {
     }
 
     public boolean isFetching(Bytes32 capsuleId) {
-        return ofCapsule(capsuleId).isPresent();
+        return ofCapsule(capsuleId).isPresent()
+                || toResume.stream().anyMatch(info -> info.capsuleId().equals(capsuleId));
     }
 
     private Optional<Transfer> ofCapsule(Bytes32 capsuleId) {
@@ -313,6 +334,14 @@ public final class Transfers {
                 .map(Reply::given)
                 .orElseGet(() -> Reply.refused(
                         Why.NOT_FOUND, "This node has no transfer with that id. It remembers only recent transfers."));
+    }
+
+    /** Returns the id of the capsule's newest transfer, if it is still remembered. */
+    public Optional<String> latest(Bytes32 capsuleId) {
+        return list().stream()
+                .filter(info -> info.capsuleId().equals(capsuleId))
+                .findFirst()
+                .map(TransferInfo::transferId);
     }
 
     public Optional<TransferInfo> ended(String transferId) {

@@ -45,12 +45,8 @@ public record Denials(Catalogue catalogue, Transfers transfers, RangeReads range
     private void purge(Bytes32 id, long nowMillis, Effects<StateEffect> out) {
         transfers.abort(id, DenyList.SENTENCE, nowMillis, out);
         ranges.abort(id, DenyList.SENTENCE, nowMillis, out);
-        out.add(new StateEffect.Persist(catalogue.marks().clear(id)));
-        if (catalogue.manifest(id) == null) {
-            out.add(new StateEffect.DeleteContent(id));
-        } else {
-            retention.delete(id, "capsule-removed", out);
-        }
+        out.add(new StateEffect.Persist(catalogue.unmark(id)));
+        retention.delete(id, "capsule-removed", out);
     }
 
     /** Whether an input is about a denied capsule; then it has been dealt with. */

@@ -3,15 +3,18 @@ package org.nonos.mesh.state.holding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.CacheInfo;
 import org.nonos.mesh.state.api.Eviction;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
@@ -19,22 +22,39 @@ import org.nonos.mesh.state.api.StateEffect.Answer;
 import org.nonos.mesh.state.api.StateEffect.Persist;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.StoredContent;
+import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.catalogue.CapsuleMarks;
 import org.nonos.mesh.state.catalogue.Catalogue;
+import org.nonos.mesh.state.catalogue.Keeper;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
 import org.nonos.mesh.state.fetch.Transfers;
 import org.nonos.mesh.state.intake.RecordIntake;
 import org.nonos.mesh.state.time.AnchorChain;
 
 /**
- * What leaves this node's disk. When room is short, unfinished fetches go first, then copies that were fetched only to be viewed or
- * run, then other fetched copies; within each, the oldest. Last comes what a fetch had stored before it began to wait for
- * room: two such fetches might otherwise wait for each other. What the node has published, what is pinned and what is being fetched,
- * read, served or run stays, and nothing goes unless that makes room enough.
+ * Deletes copies, according to the owners that {@link Ownership} gives them. A copy without an owner goes as soon as no local
+ * client uses it, and the cache keeps to its limit.
+ *
+ * <p>When room is short, copies go in the order of {@link Rank}, and nothing goes unless that makes enough room. What the node has
+ * published, what is pinned or needed, and what is being fetched, read, served or run stays.
  */
 public final class Retention {
     /** An hour of default cycles. */
     static final int MAX_WITHDRAWAL_DELAY_CYCLES = 60;
+
+    private static final long SWEEP_MILLIS = 1_000;
+    private static final int MAX_DELETED = 256;
+
+    /** Orders the copies that may be evicted. Within a rank, the least recently used or the oldest goes first. */
+    private enum Rank {
+        ORPHAN,
+        UNFINISHED,
+        CACHED,
+        SPARE,
+        FETCHED_BY_OPERATOR,
+        /** Its fetch waits for room itself. Two such fetches might wait for each other unless one begins anew. */
+        SUSPENDED
+    }
 
     private final NodeId self;
     private final Catalogue catalogue;
@@ -42,6 +62,18 @@ public final class Retention {
     private final Transfers transfers;
     private final AnchorChain cycles;
     private final RandomGenerator random;
+    private final Ownership ownership;
+    private final CachePolicy cache;
+
+    /** Maps recently deleted capsules to the ids of their last transfers, whose writes may still be under way. */
+    private final Map<Bytes32, String> lastFetchOfDeleted = new BoundedMap<>(MAX_DELETED);
+
+    /** Whether the last sweep has left something that must go when it is no longer in use. */
+    private boolean waiting = true;
+
+    private long seenChanges;
+    private long sweepAtMillis = Long.MIN_VALUE;
+    private long savedCycle;
 
     public Retention(
             NodeId self, Catalogue catalogue, Transfers transfers, AnchorChain cycles, RandomGenerator random) {
@@ -51,36 +83,109 @@ public final class Retention {
         this.transfers = transfers;
         this.cycles = cycles;
         this.random = random;
+        this.ownership = new Ownership(catalogue);
+        this.cache = new CachePolicy(catalogue, ownership);
     }
 
     public void take(StateInput.OfRetention input, long nowMillis, Effects<StateEffect> out) {
         switch (input) {
             case StateInput.Pin(Bytes32 id, boolean pinned, var ask) ->
                 out.add(new Answer<>(ask, pin(id, pinned, out)));
-            case StateInput.Remove(Bytes32 id, var ask) -> out.add(new Answer<>(ask, remove(id, out)));
+            case StateInput.Remove(Bytes32 id, boolean force, var ask) ->
+                out.add(new Answer<>(ask, remove(id, force, out)));
+            case StateInput.Claim claim -> {
+                Reply<String> reply = ownership.claim(claim, out);
+                if (seenChanges != changes()) {
+                    sweep(nowMillis, out);
+                }
+                out.add(new Answer<>(claim.ask(), reply));
+            }
+            case StateInput.LimitCache(long bytes) -> {
+                cache.limit(bytes);
+                waiting = true;
+            }
             case StateInput.MakeRoom wanted -> out.add(new Answer<>(wanted.ask(), makeRoom(wanted, nowMillis, out)));
-            case StateInput.OpenLease(long lease, Bytes32 id, var ask) -> out.add(new Answer<>(ask, lease(lease, id)));
+            case StateInput.OpenLease(long lease, Bytes32 id, var ask) ->
+                out.add(new Answer<>(ask, lease(lease, id, nowMillis)));
             case StateInput.CloseLease(long lease, boolean delivered) ->
-                catalogue.leases().close(lease, delivered);
+                catalogue.leases().close(lease, delivered).ifPresent(id -> cache.used(id, nowMillis));
             case StateInput.Seeding(boolean seeds) -> out.add(new Persist(catalogue.seed(seeds)));
         }
     }
 
-    /** Before the fetch begins. Whatever the operator has asked for in the ordinary way is offered. */
-    public void fetching(StateInput.Fetch fetch, boolean isRunning, Effects<StateEffect> out) {
-        Bytes32 id = fetch.capsuleId();
-        StoredManifest known = catalogue.manifest(id);
-        if (known != null && !(fetch.unlisted() && (catalogue.holds(id) || isRunning))) {
-            boolean wasUnlisted = marks.isUnlisted(id);
-            out.add(new Persist(marks.unlist(id, fetch.unlisted())));
-            if (wasUnlisted && catalogue.holds(id)) {
-                // Without it, the copy would be unlisted again after a loss of the records.
-                out.add(new StateEffect.KeepManifest(known.manifest()));
-            }
+    /** Sets the copy's owners before its fetch begins. */
+    public void fetching(StateInput.Fetch fetch, long nowMillis, Effects<StateEffect> out) {
+        ownership.fetching(fetch, transfers.isFetching(fetch.capsuleId()), out);
+        cache.used(fetch.capsuleId(), nowMillis);
+    }
+
+    public CacheInfo cacheInfo() {
+        return cache.info();
+    }
+
+    /** Returns when {@link #tick} has work next. */
+    public long dueMillis() {
+        return waiting || seenChanges != changes() ? sweepAtMillis : Long.MAX_VALUE;
+    }
+
+    private long changes() {
+        return catalogue.holdChanges()
+                + catalogue.claims().changes()
+                + catalogue.cache().changes();
+    }
+
+    public void tick(long nowMillis, Effects<StateEffect> out) {
+        catalogue.takeAbandoned().stream()
+                .filter(this::hasNoCopy)
+                .forEach(id -> out.add(new StateEffect.DeleteContent(id)));
+        if (savedCycle != cycles.current()) {
+            savedCycle = cycles.current();
+            out.add(new Persist(catalogue.cache().save()));
+        }
+        if (nowMillis >= dueMillis()) {
+            sweep(nowMillis, out);
         }
     }
 
-    private Reply<Bytes32> lease(long lease, Bytes32 id) {
+    /** Far readers do not delay this, because strangers could then keep every old version on the disk. */
+    private void sweep(long nowMillis, Effects<StateEffect> out) {
+        Predicate<Bytes32> used = catalogue.leases().locallyAt(nowMillis).or(catalogue.running()::contains);
+        waiting = false;
+        for (Bytes32 id : marks.marked().filter(ownership::isOrphan).sorted().toList()) {
+            if (!used.test(id)) {
+                transfers.abort(
+                        id, "The fetch was cancelled, because no follow needs the capsule any more.", nowMillis, out);
+                transfers.settle(out);
+            }
+            if (used.test(id) || catalogue.isInUse(id)) {
+                waiting = true;
+            } else {
+                delete(id, "capsule-removed", out);
+            }
+        }
+        cache.excess(used.or(catalogue::isInUse), nowMillis).forEach(id -> delete(id, "capsule-evicted", out));
+        CacheInfo left = cache.info();
+        waiting |= left.usedBytes() > left.limitBytes();
+        seenChanges = changes();
+        sweepAtMillis = nowMillis + SWEEP_MILLIS;
+    }
+
+    /** Deletes the file again if a write that was under way when its copy was deleted has made it anew. */
+    public void written(String transferId, Effects<StateEffect> out) {
+        transfers
+                .ended(transferId)
+                .map(TransferInfo::capsuleId)
+                .filter(id -> transferId.equals(lastFetchOfDeleted.get(id)) && hasNoCopy(id))
+                .filter(id -> transfers.latest(id).equals(Optional.of(transferId)))
+                .ifPresent(id -> out.add(new StateEffect.DeleteContent(id)));
+    }
+
+    private boolean hasNoCopy(Bytes32 id) {
+        return !catalogue.holds(id) && !catalogue.isInUse(id);
+    }
+
+    private Reply<Bytes32> lease(long lease, Bytes32 id, long nowMillis) {
+        cache.used(id, nowMillis);
         return catalogue.leases().open(lease, id)
                 ? Reply.given(id)
                 : Reply.refused(Reply.Why.TOO_MANY, "Too many capsules are being read at once; try again.");
@@ -93,16 +198,17 @@ public final class Retention {
         if (pinned && !catalogue.holds(id)) {
             return Reply.refused(Reply.Why.BAD_REQUEST, "This node does not hold the capsule; fetch it first.");
         }
-        out.add(new Persist(marks.pin(id, pinned)));
+        ownership.pin(id, pinned, out);
         return Reply.given(id);
     }
 
-    private Reply<Bytes32> remove(Bytes32 id, Effects<StateEffect> out) {
+    private Reply<Bytes32> remove(Bytes32 id, boolean force, Effects<StateEffect> out) {
         if (catalogue.manifest(id) == null) {
             return unknown();
         }
-        if (marks.isPinned(id)) {
-            return Reply.refused(Reply.Why.BAD_REQUEST, "The capsule is pinned; unpin it first.");
+        Optional<String> objection = ownership.objection(id, force);
+        if (objection.isPresent()) {
+            return Reply.refused(Reply.Why.BAD_REQUEST, objection.get());
         }
         if (catalogue.isInUse(id)) {
             return Reply.refused(
@@ -120,8 +226,14 @@ public final class Retention {
     }
 
     private Eviction makeRoom(StateInput.MakeRoom wanted, long nowMillis, Effects<StateEffect> out) {
+        // The publisher of a hidden site chooses when its follower needs room, and could watch which node withdraws an
+        // offer.
+        boolean hidden = wanted.wantedFor()
+                .filter(id -> marks.isUnlisted(id) && catalogue.claims().isFollowed(id))
+                .isPresent();
         List<StoredContent> copies = wanted.files().stream()
                 .filter(file -> mayGo(file.capsuleId(), wanted.anyCopy()))
+                .filter(file -> !hidden || marks.isUnlisted(file.capsuleId()))
                 .toList();
         List<StoredContent> order = unusedInOrder(copies, nowMillis);
         long missing = wanted.bytes();
@@ -146,11 +258,24 @@ public final class Retention {
                 .or(id -> catalogue.isInUse(id) && !suspended.contains(id));
         return copies.stream()
                 .filter(file -> !used.test(file.capsuleId()))
-                .sorted(Comparator.comparing((StoredContent file) -> suspended.contains(file.capsuleId()))
-                        .thenComparing(file -> catalogue.holds(file.capsuleId()))
-                        .thenComparing(file -> !marks.isUnlisted(file.capsuleId()))
+                .sorted(Comparator.comparing((StoredContent file) ->
+                                suspended.contains(file.capsuleId()) ? Rank.SUSPENDED : rank(file.capsuleId()))
+                        .thenComparingLong(file -> catalogue.cache().lastUse(file.capsuleId()))
                         .thenComparingLong(StoredContent::writtenAtMillis))
                 .toList();
+    }
+
+    private Rank rank(Bytes32 id) {
+        if (ownership.isOrphan(id)) {
+            return Rank.ORPHAN;
+        }
+        if (!catalogue.holds(id)) {
+            return Rank.UNFINISHED;
+        }
+        if (catalogue.keeper(id) == Keeper.OPERATOR) {
+            return Rank.FETCHED_BY_OPERATOR;
+        }
+        return ownership.isOnlyCached(id) ? Rank.CACHED : Rank.SPARE;
     }
 
     private void evict(Bytes32 id, Effects<StateEffect> out) {
@@ -168,17 +293,25 @@ public final class Retention {
         return known != null
                 && !known.manifest().description().publisher().equals(self)
                 && !marks.isPinned(id)
-                && (anyCopy || marks.isUnlisted(id));
+                && !catalogue.claims().isNeeded(id)
+                && (anyCopy || catalogue.keeper(id) != Keeper.OPERATOR);
     }
 
     void delete(Bytes32 id, String event, Effects<StateEffect> out) {
-        Manifest manifest = Objects.requireNonNull(catalogue.manifest(id)).manifest();
-        // A fetch that begins anew stays unlisted.
-        List<Write> writes = new ArrayList<>(catalogue.isInUse(id) ? List.of() : marks.clear(id));
+        Optional<Manifest> manifest =
+                Optional.ofNullable(catalogue.manifest(id)).map(StoredManifest::manifest);
+        List<Write> writes = new ArrayList<>();
+        // A fetch that begins anew keeps its marks.
+        if (!catalogue.isInUse(id)) {
+            writes.addAll(catalogue.unmark(id));
+        } else if (marks.keeper(id) == Keeper.CACHE) {
+            writes.add(catalogue.cache().stored(id, 0));
+        }
         catalogue.loseHold(id, writes);
-        writes.addAll(catalogue.noGenerations(manifest));
+        manifest.map(catalogue::noGenerations).ifPresent(writes::addAll);
+        transfers.latest(id).ifPresent(transferId -> lastFetchOfDeleted.put(id, transferId));
         out.add(new Persist(writes));
         out.add(new StateEffect.DeleteContent(id));
-        out.add(new StateEffect.Notify(event, RecordIntake.about(manifest)));
+        manifest.ifPresent(it -> out.add(new StateEffect.Notify(event, RecordIntake.about(it))));
     }
 }

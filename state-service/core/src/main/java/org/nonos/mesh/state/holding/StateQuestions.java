@@ -31,9 +31,16 @@ public final class StateQuestions {
     private final Transfers transfers;
     private final RootExchange exchange;
     private final ReceiptOutbox outbox;
+    private final Retention retention;
 
     public StateQuestions(
-            Catalogue catalogue, AnchorChain cycles, Transfers transfers, RootExchange exchange, ReceiptOutbox outbox) {
+            Catalogue catalogue,
+            AnchorChain cycles,
+            Transfers transfers,
+            RootExchange exchange,
+            ReceiptOutbox outbox,
+            Retention retention) {
+        this.retention = retention;
         this.outbox = outbox;
         this.catalogue = catalogue;
         this.cycles = cycles;
@@ -81,6 +88,9 @@ public final class StateQuestions {
                                 .toList());
             case StateInput.AskRing(Bytes32 root, var ask) ->
                 new Answer<>(ask, catalogue.rings().get(root));
+            case StateInput.AskOwners(var ask) ->
+                new Answer<>(ask, catalogue.claims().owners());
+            case StateInput.AskCache(var ask) -> new Answer<>(ask, retention.cacheInfo());
             case StateInput.AskDenied(var ask) ->
                 new Answer<>(ask, catalogue.denied().hashes());
             case StateInput.AskAllowed(Bytes32 id, var ask) ->

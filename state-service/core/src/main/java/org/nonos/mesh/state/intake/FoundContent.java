@@ -20,6 +20,7 @@ import org.nonos.mesh.state.api.StateEffect.KeepManifest;
 import org.nonos.mesh.state.api.StateEffect.Persist;
 import org.nonos.mesh.state.api.StateInput.ContentFile;
 import org.nonos.mesh.state.catalogue.Catalogue;
+import org.nonos.mesh.state.catalogue.Keeper;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
 import org.nonos.mesh.state.time.TimeOfDay;
@@ -167,13 +168,21 @@ public final class FoundContent {
         StoredManifest stored = catalogue.manifest(capsuleId);
         boolean allowed = !catalogue.denied().contains(capsuleId);
         boolean damaged = wasHeld && allowed;
+        if (allowed
+                && stored != null
+                && !wasHeld
+                && !catalogue.holds(capsuleId)
+                && !fetching
+                && !catalogue.isOwn(stored.manifest())) {
+            // Unlisted and unfinished copies have no manifest beside them, and their marks may have been lost with the
+            // records.
+            boolean followed = catalogue.marks().keeper(capsuleId) == Keeper.NOBODY;
+            out.add(new Persist(catalogue.keep(capsuleId, followed ? Keeper.NOBODY : Keeper.CACHE, false)));
+        }
         if (allowed && stored != null && stored.manifest().describes(generations)) {
             // The repair finds every chunk on the disk, and only compares them with the proof.
             damaged = wasHeld && catalogue.proofs().isUnchecked(stored.manifest());
-            if (!wasHeld && !catalogue.holds(capsuleId) && !fetching && !catalogue.isOwn(stored.manifest())) {
-                // Unlisted copies have no manifest beside them, and their marks were lost with the records.
-                out.add(new Persist(catalogue.marks().unlist(capsuleId, true)));
-            }
+
             hold(stored.manifest(), generations, out);
             if (!wasHeld && !catalogue.marks().isUnlisted(capsuleId)) {
                 out.add(new KeepManifest(stored.manifest()));

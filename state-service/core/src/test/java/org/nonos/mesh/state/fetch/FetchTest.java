@@ -11,6 +11,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.FailureCause;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.Limits;
 import org.nonos.mesh.state.api.Reply;
@@ -233,7 +234,8 @@ class FetchTest {
     void aFullDiskEndsTheFetchWithItsSentence() {
         second.step(fetch(capsule));
         mesh.run(200);
-        second.step(new StateInput.StoringFailed(second.transfer().transferId(), "The disk is full."));
+        second.step(
+                new StateInput.StoringFailed(second.transfer().transferId(), FailureCause.ROOM, "The disk is full."));
         assertThat(second.transfer().state()).isEqualTo(TransferState.FAILED);
         assertThat(second.transfer().failure()).isEqualTo("The disk is full.");
         mesh.run(5_000);

@@ -7,6 +7,7 @@ import static org.nonos.mesh.state.reuse.PreviousVersions.random;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +16,7 @@ import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
+import org.nonos.mesh.state.api.FailureCause;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
@@ -164,11 +166,38 @@ class ReuseTest {
     }
 
     @Test
-    void aNodeThatDoesNotSeedReusesNothing() {
+    void aNodeThatDoesNotSeedReusesWhatItFetchedPublicly() {
         fetcher.step(new StateInput.Seeding(false));
         havePrevious();
         fetchAt(fetcher);
-        assertNoReuseWasTried();
+        assertOnlyTheChangeWasFetched();
+        assertThat(fetcher.known(capsule).offered()).isFalse();
+    }
+
+    private void followWithTrafficLeft(long bytes) {
+        fetcher.step(new StateInput.Claim("follow:tool", Set.of(capsule), Set.of(), true, _ -> true));
+        fetcher.step(new StateInput.Fetch(capsule, FetchOptions.DEFAULT, false, true, bytes, _ -> true));
+        mesh.run(10_000);
+    }
+
+    @Test
+    void aFollowIsPostponedOnlyIfWhatRemainsAfterReuseExceedsItsTraffic() {
+        havePrevious();
+        followWithTrafficLeft(2L * CHUNK);
+        assertThat(fetcher.transfer().cause()).isEqualTo(FailureCause.TRAFFIC);
+        assertThat(fetcher.transfer().failure()).contains("postponed", "monthly-traffic-bytes");
+        assertThat(fetcher.requests(GET_SHARD) + fetcher.requests(GET_PADDING)).isZero();
+
+        followWithTrafficLeft(next.length / 2);
+        assertThat(fetcher.content(capsule, next.length)).isEqualTo(next);
+    }
+
+    @Test
+    void aFetchThatTheOperatorWaitsForIsNotPostponed() {
+        havePrevious();
+        fetcher.step(SimulatedMesh.fetch(capsule));
+        followWithTrafficLeft(0);
+        assertOnlyTheChangeWasFetched();
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.FailureCause;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferPhase;
@@ -24,6 +25,7 @@ class TransferHistoryTest {
                 state,
                 new TransferProgress(0, 1, 0, 0, 0, 0, 0, 0),
                 "",
+                FailureCause.OTHER,
                 List.of(),
                 startedAtMillis,
                 state == TransferState.RUNNING ? 0 : startedAtMillis + 1,

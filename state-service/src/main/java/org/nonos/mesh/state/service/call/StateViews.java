@@ -7,6 +7,7 @@ import org.nonos.mesh.local.state.AttachedProofView;
 import org.nonos.mesh.local.state.CapsuleView;
 import org.nonos.mesh.local.state.CapsulesResponse;
 import org.nonos.mesh.local.state.ContentBinding;
+import org.nonos.mesh.local.state.FetchFailure;
 import org.nonos.mesh.local.state.FetchProfile;
 import org.nonos.mesh.local.state.LegView;
 import org.nonos.mesh.local.state.PeerRoot;
@@ -27,6 +28,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.KnownProof;
 import org.nonos.mesh.state.api.LegInfo;
+import org.nonos.mesh.state.api.Owners;
 import org.nonos.mesh.state.api.RecordPage;
 import org.nonos.mesh.state.api.RootsInfo;
 import org.nonos.mesh.state.api.RootsInfo.PeerRoots;
@@ -54,7 +56,11 @@ public final class StateViews {
                 .setShardRoot(bytes(description.shardRoot()))
                 .setReadableBytes(info.readableBytes())
                 .setHeld(info.held())
-                .setPinned(info.pinned())
+                .setPinned(
+                        info.pinned() || (info.held() && info.owners().stream().anyMatch(Owners::isFollow)))
+                .setPinnedByOperator(info.pinned())
+                .addAllOwners(info.owners())
+                .setOffered(info.offered())
                 .setPublishedCycle(description.publishedCycle())
                 .setSignedManifest(ByteString.copyFrom(info.manifest().encode()))
                 .setStoredAtMillis(info.storedAtMillis());
@@ -133,6 +139,12 @@ public final class StateViews {
                 .setRebuiltChunks(info.progress().rebuiltChunks())
                 .setRefusedShards(info.progress().refusedShards())
                 .setFailure(info.failure())
+                .setFailureCause(
+                        switch (info.cause()) {
+                            case OTHER -> FetchFailure.OTHER_FAILURE;
+                            case ROOM -> FetchFailure.NO_ROOM;
+                            case TRAFFIC -> FetchFailure.POSTPONED_FOR_TRAFFIC;
+                        })
                 .setStartedAtMillis(info.startedAtMillis())
                 .setEndedAtMillis(info.endedAtMillis())
                 .setAnonymity(info.anonymity())
@@ -186,6 +198,7 @@ public final class StateViews {
                 .setCapsuleId(bytes(running.capsuleId()))
                 .setDigest(bytes(running.digest()))
                 .setSinceMillis(running.sinceMillis())
+                .setHidden(running.hidden())
                 .build();
     }
 

@@ -20,6 +20,7 @@ import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
 import org.nonos.mesh.local.state.CapsulesResponse;
 import org.nonos.mesh.local.state.CarriedRecords;
+import org.nonos.mesh.local.state.ClaimRequest;
 import org.nonos.mesh.local.state.ContentPart;
 import org.nonos.mesh.local.state.ContentRequest;
 import org.nonos.mesh.local.state.DeniedResponse;
@@ -29,6 +30,7 @@ import org.nonos.mesh.local.state.FetchRequest;
 import org.nonos.mesh.local.state.ImportPart;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.MakeReceiptRequest;
+import org.nonos.mesh.local.state.OwnersResponse;
 import org.nonos.mesh.local.state.PageRequest;
 import org.nonos.mesh.local.state.PinRequest;
 import org.nonos.mesh.local.state.ProofRequest;
@@ -178,8 +180,9 @@ public final class StateRpc extends StateGrpc.StateImplBase {
         reply(answer, () -> {
             Bytes32 capsuleId = id(request.getCapsuleId());
             FetchOptions options = options(request);
-            return StateViews.transfer(
-                    core().request(ask -> new StateInput.Fetch(capsuleId, options, request.getUnlisted(), ask)));
+            long trafficLeftBytes = request.getForFollow() ? runtime.trafficLeftBytes() : Long.MAX_VALUE;
+            return StateViews.transfer(core().request(ask -> new StateInput.Fetch(
+                    capsuleId, options, request.getUnlisted(), request.getForFollow(), trafficLeftBytes, ask)));
         });
     }
 
@@ -190,7 +193,27 @@ public final class StateRpc extends StateGrpc.StateImplBase {
 
     @Override
     public void removeCapsule(CapsuleRequest request, StreamObserver<Empty> answer) {
-        change(request.getCapsuleId(), StateInput.Remove::new, answer);
+        change(request.getCapsuleId(), (id, ask) -> new StateInput.Remove(id, request.getForce(), ask), answer);
+    }
+
+    @Override
+    public void claim(ClaimRequest request, StreamObserver<Empty> answer) {
+        reply(answer, () -> {
+            Set<Bytes32> needed = ids(request.getNeededList());
+            Set<Bytes32> spare = ids(request.getSpareList());
+            core().<String>request(
+                            ask -> new StateInput.Claim(request.getOwner(), needed, spare, request.getListed(), ask));
+            return Empty.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void owners(Empty request, StreamObserver<OwnersResponse> answer) {
+        reply(
+                answer,
+                () -> OwnersResponse.newBuilder()
+                        .addAllOwners(core().<List<String>>ask(StateInput.AskOwners::new))
+                        .build());
     }
 
     @Override
@@ -201,8 +224,7 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     @Override
     public void deny(DenyRequest request, StreamObserver<Empty> answer) {
         reply(answer, () -> {
-            Set<Bytes32> hashes =
-                    request.getHashesList().stream().map(StateRpc::id).collect(Collectors.toSet());
+            Set<Bytes32> hashes = ids(request.getHashesList());
             Set<Bytes32> onDisk = runtime.storage().content().room().capsules();
             core().<Integer>request(ask -> new StateInput.Deny(hashes, request.getDenied(), onDisk, ask));
             return Empty.getDefaultInstance();
@@ -240,6 +262,8 @@ public final class StateRpc extends StateGrpc.StateImplBase {
                         .setQuotaBytes(room.quotaBytes())
                         .setFreeBytes(room.freeBytes().orElse(0))
                         .setFloorBytes(room.reserveBytes())
+                        .setCacheBytes(runtime.gauges().cacheBytes())
+                        .setCacheLimitBytes(runtime.cacheLimitBytes())
                         .build());
     }
 
@@ -320,8 +344,8 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     @Override
     public void reportRunning(RunningCapsule request, StreamObserver<Empty> answer) {
         reply(answer, () -> {
-            Running capsule =
-                    new Running(id(request.getCapsuleId()), id(request.getDigest()), request.getSinceMillis());
+            Running capsule = new Running(
+                    id(request.getCapsuleId()), id(request.getDigest()), request.getSinceMillis(), request.getHidden());
             core().<Running>request(ask -> new StateInput.ReportRunning(capsule, ask));
             return Empty.getDefaultInstance();
         });
@@ -406,6 +430,10 @@ public final class StateRpc extends StateGrpc.StateImplBase {
                         .withDescription("The cursor is not valid. Use the nextCursor of the previous page.")
                         .asRuntimeException()));
         return request.getCursor().isEmpty() ? Optional.empty() : parse.apply(request.getCursor());
+    }
+
+    private static Set<Bytes32> ids(List<ByteString> list) {
+        return list.stream().map(StateRpc::id).collect(Collectors.toSet());
     }
 
     private static Bytes32 id(ByteString bytes) {

@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,7 @@ import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.protocol.core.FromAfar;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.StateCore;
 import org.nonos.mesh.state.api.Eviction;
 import org.nonos.mesh.state.api.Limits;
@@ -62,6 +64,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     private final ReceiptProver prover;
     private final CycleAdvertiser advertiser;
     private final SourceSubscription sources;
+    private final long cacheLimitBytes;
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
             2, Thread.ofPlatform().name("mesh-state-timer-", 0).daemon(true).factory());
 
@@ -114,7 +117,8 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
         room.limit(
                 storage.quotaBytes(),
                 storage.freeFloorBytes(),
-                (bytes, files) -> evict(bytes, storage.evicts(), files));
+                (bytes, wantedFor, files) -> evict(bytes, storage.evicts(), wantedFor, files));
+        cacheLimitBytes = storage.cacheLimitBytes(room.diskBytes());
         sources = new SourceSubscription(parts.channels(), this::tell);
         farStreams = new FarStreams(parts.channels(), this::tell, loop::tellSurely, timing.openMillis());
         shards = new ShardSource(parts.storage());
@@ -156,9 +160,9 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 parts.findings());
     }
 
-    private Eviction evict(long bytes, boolean anyCopy, List<StoredContent> files) {
+    private Eviction evict(long bytes, boolean anyCopy, Optional<Bytes32> wantedFor, List<StoredContent> files) {
         try {
-            return calls.<Eviction>ask(ask -> new StateInput.MakeRoom(bytes, anyCopy, files, ask));
+            return calls.<Eviction>ask(ask -> new StateInput.MakeRoom(bytes, anyCopy, wantedFor, files, ask));
         } catch (StatusRuntimeException heldUp) {
             // The content is then refused for want of room.
             return Eviction.IMPOSSIBLE;
@@ -178,6 +182,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
 
     StateEngine start() {
         loop.start();
+        tell(new StateInput.LimitCache(cacheLimitBytes));
         loop.repeat(new StateInput.Tick(), TICK_MILLIS);
         timer.execute(this::beginAdvertising);
         keeper.start();

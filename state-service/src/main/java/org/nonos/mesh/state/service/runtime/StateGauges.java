@@ -32,7 +32,7 @@ public final class StateGauges {
     private @Nullable Reading reading;
     private long readAtNanos = System.nanoTime() - TimeUnit.MINUTES.toNanos(1);
 
-    private record Reading(RootsInfo roots, long runningTransfers) {
+    private record Reading(RootsInfo roots, long runningTransfers, long cacheBytes) {
         /** Takes 24 bits of each shared root, so that a sample holds the number exactly. */
         long fingerprint() {
             return Long.parseLong(
@@ -52,7 +52,7 @@ public final class StateGauges {
         this.storage = storage;
     }
 
-    void register(StateMetrics metrics) {
+    void register(StateMetrics metrics, long cacheLimitBytes) {
         metrics.gauge("mesh.state.root.fingerprint", "A number that is equal on nodes whose shared roots agree", () -> {
             Reading now = read();
             return now == null ? Double.NaN : (double) now.fingerprint();
@@ -89,6 +89,8 @@ public final class StateGauges {
                 "mesh.state.disk.used.bytes",
                 "Content of capsules on the disk",
                 () -> storage.content().room().usedBytes());
+        ofCore(metrics, "mesh.state.cache.used.bytes", "Content that only the cache owns", Reading::cacheBytes);
+        metrics.gauge("mesh.state.cache.limit.bytes", "The limit of the cache", () -> cacheLimitBytes);
         metrics.gauge(
                 "mesh.state.disk.free.bytes",
                 "Free space where chunks are stored",
@@ -125,10 +127,19 @@ public final class StateGauges {
                     .map(TransferInfo::state)
                     .filter(TransferState.RUNNING::equals)
                     .count();
-            reading = new Reading(roots, runningTransfers);
+            reading = new Reading(
+                    roots,
+                    runningTransfers,
+                    core.askQuickly(StateInput.AskCache::new).usedBytes());
         } catch (StatusRuntimeException heldUp) {
             LOG.debug("the state core does not answer quickly", heldUp);
         }
+    }
+
+    /** Returns the size of the content that only the cache owns. */
+    public long cacheBytes() {
+        Reading now = read();
+        return now == null ? 0 : now.cacheBytes();
     }
 
     /** For the status page, in the order in which it shows them. */

@@ -44,17 +44,31 @@ public record StateProperties(
     }
 
     /**
-     * With either of them, fetched copies give way to new content.
+     * With a quota or a floor, the copies that the operator has fetched are evicted for new content too.
      *
      * @param quotaBytes for the content of all capsules; 0: none
      * @param freeFloorBytes of the disk that capsules leave free; 0: just enough for the node's records
+     * @param cacheBytes limits the copies that were only viewed or run; 0 means a tenth of the disk, but at most 1 GiB
      */
     public record StorageSettings(
             @DefaultValue("0") long quotaBytes,
-            @DefaultValue("0") long freeFloorBytes) {
+            @DefaultValue("0") long freeFloorBytes,
+            @DefaultValue("0") long cacheBytes) {
+
+        private static final long MAX_DEFAULT_CACHE_BYTES = 1L << 30;
+
         public StorageSettings {
             between("storage.quota-bytes", quotaBytes, 0, 1L << 60);
             between("storage.free-floor-bytes", freeFloorBytes, 0, 1L << 60);
+            between("storage.cache-bytes", cacheBytes, 0, 1L << 60);
+        }
+
+        /** @param diskBytes is 0 if the disk does not report its size */
+        long cacheLimitBytes(long diskBytes) {
+            if (cacheBytes > 0) {
+                return cacheBytes;
+            }
+            return diskBytes > 0 ? Math.min(MAX_DEFAULT_CACHE_BYTES, diskBytes / 10) : MAX_DEFAULT_CACHE_BYTES;
         }
 
         boolean evicts() {

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.File;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
@@ -20,9 +21,11 @@ import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.local.gateway.GatewayGrpc;
 import org.nonos.mesh.local.gateway.IdentityResponse;
 import org.nonos.mesh.local.gateway.LinkUp;
 import org.nonos.mesh.local.gossip.GossipItem;
+import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.proof.triptych.RingTable;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
@@ -46,6 +49,7 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateRuntime.class);
     private static final long RETRY_MILLIS = 500;
+    private static final Duration GATEWAY_TIMEOUT = Duration.ofSeconds(5);
 
     private final MeshProperties mesh;
     private final StateProperties properties;
@@ -98,7 +102,7 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
         findings.waitingForGateway(true);
         receipts.problem().ifPresent(findings::proofsUnavailable);
         this.gauges = new StateGauges(() -> engine, storage);
-        gauges.register(metrics);
+        gauges.register(metrics, cacheLimitBytes());
     }
 
     @Override
@@ -235,6 +239,18 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
     public NodeId self() {
         engine();
         return signer.nodeId();
+    }
+
+    /** Asks the gateway how much the node may still download; throws a {@link StatusRuntimeException} if it does not answer. */
+    public long trafficLeftBytes() {
+        return GatewayGrpc.newBlockingStub(channels.to(Layer.GATEWAY))
+                .withDeadlineAfter(GATEWAY_TIMEOUT)
+                .trafficLeft(Empty.getDefaultInstance())
+                .getDownloadBytes();
+    }
+
+    public long cacheLimitBytes() {
+        return properties.storage().cacheLimitBytes(storage.content().room().diskBytes());
     }
 
     public boolean isUp() {

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -41,10 +41,11 @@ public final class ContentRoom {
     /** Deletes copies. */
     public interface Evictor {
         /** Returns when files of so many bytes are deleted, or none will be. */
-        Eviction evict(long bytes, List<StoredContent> files);
+        Eviction evict(long bytes, Optional<Bytes32> wantedFor, List<StoredContent> files);
     }
 
     private final Supplier<OptionalLong> disk;
+    private final long diskBytes;
     private final Map<Bytes32, StoredContent> files = new HashMap<>();
 
     /** By transfer id: its capsule at full length. */
@@ -55,12 +56,13 @@ public final class ContentRoom {
 
     private volatile long reserveBytes;
     private volatile long quotaBytes;
-    private volatile Evictor evictor = (_, _) -> Eviction.IMPOSSIBLE;
+    private volatile Evictor evictor = (_, _, _) -> Eviction.IMPOSSIBLE;
     private long promisedBytes;
     private long usedBytes;
 
     ContentRoom(Supplier<OptionalLong> disk, long diskBytes) {
         this.disk = disk;
+        this.diskBytes = diskBytes;
         this.reserveBytes = Math.min(MOST_RESERVED_BYTES, diskBytes / SHARE_RESERVED);
     }
 
@@ -74,6 +76,10 @@ public final class ContentRoom {
         quotaBytes = quota;
         reserveBytes = Math.max(reserveBytes, floorBytes);
         evictor = evict;
+    }
+
+    public long diskBytes() {
+        return diskBytes;
     }
 
     public long quotaBytes() {
@@ -117,7 +123,7 @@ public final class ContentRoom {
      * @throws NoRoomException where waiting does not help
      */
     public boolean reserve(String transferId, StoredContent whole) throws NoRoomException {
-        return claim(() -> growth(whole), whole.capsuleId()::equals, () -> reservations.put(transferId, whole));
+        return claim(() -> growth(whole), Optional.of(whole.capsuleId()), () -> reservations.put(transferId, whole));
     }
 
     public synchronized void endReservation(String transferId) {
@@ -134,7 +140,7 @@ public final class ContentRoom {
                 return;
             }
         }
-        if (!claim(() -> growth(file), file.capsuleId()::equals, () -> grown(file))) {
+        if (!claim(() -> growth(file), Optional.of(file.capsuleId()), () -> grown(file))) {
             throw inUse();
         }
     }
@@ -187,7 +193,7 @@ public final class ContentRoom {
      *
      * @param own the capsule that needs the room, whose eviction would gain nothing
      */
-    private boolean claim(LongSupplier bytes, Predicate<Bytes32> own, Runnable take) throws NoRoomException {
+    private boolean claim(LongSupplier bytes, Optional<Bytes32> own, Runnable take) throws NoRoomException {
         synchronized (evicting) {
             Eviction outcome = Eviction.DONE;
             for (int evictions = 0; outcome != Eviction.LATER; evictions++) {
@@ -203,16 +209,16 @@ public final class ContentRoom {
                     }
                     others = atFullLengthWithout(own);
                 }
-                outcome = evictor.evict(missing, others);
+                outcome = evictor.evict(missing, own, others);
             }
             return false;
         }
     }
 
-    private List<StoredContent> atFullLengthWithout(Predicate<Bytes32> own) {
+    private List<StoredContent> atFullLengthWithout(Optional<Bytes32> own) {
         Map<Bytes32, StoredContent> all = new HashMap<>(files);
         reservations.values().forEach(whole -> all.put(whole.capsuleId(), whole));
-        all.keySet().removeIf(own);
+        own.ifPresent(all::remove);
         return List.copyOf(all.values());
     }
 
@@ -225,7 +231,7 @@ public final class ContentRoom {
         if (bytes > Math.max(0, leftOfQuota())) {
             throw new NoRoomException(
                     "This takes " + DiskRoom.text(bytes) + ", more than the quota of " + DiskRoom.text(quotaBytes)
-                            + " leaves. Remove or unpin capsules, or raise mesh.state.storage.quota-bytes.");
+                            + " leaves. Raise mesh.state.storage.quota-bytes, or remove capsules; mesh capsule list shows who keeps each.");
         }
         OptionalLong free = freeBytes();
         if (bytes == 0 || free.isEmpty()) {
@@ -245,7 +251,7 @@ public final class ContentRoom {
     /** Keeps room from others until {@link #release}. */
     void promise(long bytes) throws NoRoomException {
         long deadline = System.nanoTime() + IN_USE_TIMEOUT.toNanos();
-        while (bytes > 0 && !claim(() -> bytes, _ -> false, () -> promisedBytes += bytes)) {
+        while (bytes > 0 && !claim(() -> bytes, Optional.empty(), () -> promisedBytes += bytes)) {
             if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
                 throw inUse();
             }

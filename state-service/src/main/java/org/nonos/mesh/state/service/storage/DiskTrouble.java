@@ -8,7 +8,7 @@ public final class DiskTrouble {
 
     private DiskTrouble() {}
 
-    static boolean isFull(IOException e) {
+    public static boolean isFull(IOException e) {
         return e instanceof NoRoomException || StoreTrouble.of(e) == StoreTrouble.FULL;
     }
 

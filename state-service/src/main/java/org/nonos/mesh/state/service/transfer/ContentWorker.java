@@ -15,9 +15,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.kit.store.StoreTrouble;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.FailureCause;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.StoredContent;
@@ -222,20 +224,21 @@ public final class ContentWorker implements AutoCloseable {
             try {
                 work.run();
             } catch (IOException e) {
-                stop(transferId, DiskTrouble.sentence(e));
+                stop(transferId, DiskTrouble.isFull(e), DiskTrouble.sentence(e));
             } catch (StoreException e) {
                 stop(
                         transferId,
+                        e.trouble() == StoreTrouble.FULL,
                         "The state layer " + e.getMessage() + ". " + e.trouble().remedy());
             } catch (RuntimeException e) {
                 // The executor would keep it to itself, and the fetch wait for ever.
                 LOG.error("work on a capsule's file failed", e);
-                stop(transferId, "The state layer failed while storing; its log says more.");
+                stop(transferId, false, "The state layer failed while storing; its log says more.");
             }
         };
     }
 
-    private void stop(String transferId, String sentence) {
+    private void stop(String transferId, boolean noRoom, String sentence) {
         if (threads.isShutdown()) {
             // Closing interrupts and refuses work. The fetch has not failed: it goes on after the next start.
             return;
@@ -244,7 +247,8 @@ public final class ContentWorker implements AutoCloseable {
             written.remove(transferId);
         }
         LOG.warn("a fetch stops: {}", sentence);
-        inbox.accept(new StateInput.StoringFailed(transferId, sentence));
+        inbox.accept(
+                new StateInput.StoringFailed(transferId, noRoom ? FailureCause.ROOM : FailureCause.OTHER, sentence));
     }
 
     private interface DiskWork {

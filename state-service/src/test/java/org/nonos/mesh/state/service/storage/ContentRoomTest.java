@@ -40,7 +40,7 @@ class ContentRoomTest {
     void aReservationKeepsWhatItsFetchHasNotWrittenYet() throws IOException {
         StoredContent first = new StoredContent(Bytes32.ZERO, 8 * MB, 0);
         StoredContent second = new StoredContent(Hashes.sha256(new byte[1]), 5 * MB, 0);
-        room.limit(10 * MB, 0, (missing, files) -> {
+        room.limit(10 * MB, 0, (missing, _, files) -> {
             assertThat(missing).isEqualTo(3 * MB);
             assertThat(files).containsExactly(first);
             return Eviction.LATER;

@@ -103,7 +103,7 @@ class ContentWorkerTest {
     void workThatClosingCutsShortDoesNotFailItsFetch() throws InterruptedException {
         CountDownLatch writing = new CountDownLatch(1);
         AtomicReference<Thread> writer = new AtomicReference<>();
-        storage.content().room().limit(1, 0, (_, _) -> {
+        storage.content().room().limit(1, 0, (_, _, _) -> {
             writer.set(Thread.currentThread());
             writing.countDown();
             while (!Thread.currentThread().isInterrupted()) {

@@ -5,6 +5,7 @@ import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
 import org.nonos.mesh.gateway.service.attach.AttachmentHandler.GatewayParts;
@@ -26,6 +27,7 @@ import org.nonos.mesh.local.gateway.LinkInfo;
 import org.nonos.mesh.local.gateway.LinksResponse;
 import org.nonos.mesh.local.gateway.SignRequest;
 import org.nonos.mesh.local.gateway.SignResponse;
+import org.nonos.mesh.local.gateway.TrafficLeftResponse;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.local.shared.StreamData;
@@ -41,6 +43,7 @@ public final class GatewayGrpcService extends GatewayGrpc.GatewayImplBase {
     private final RoutingHandler routing;
     private final Function<ServerCallStreamObserver<StreamData>, StreamObserver<StreamData>> streams;
     private final Supplier<LayerStatus> status;
+    private final LongSupplier downloadLeftBytes;
 
     public GatewayGrpcService(
             GatewayParts parts,
@@ -48,13 +51,15 @@ public final class GatewayGrpcService extends GatewayGrpc.GatewayImplBase {
             ForwardingLoop loop,
             RoutingHandler routing,
             Function<ServerCallStreamObserver<StreamData>, StreamObserver<StreamData>> streams,
-            Supplier<LayerStatus> status) {
+            Supplier<LayerStatus> status,
+            LongSupplier downloadLeftBytes) {
         this.parts = parts;
         this.keys = keys;
         this.loop = loop;
         this.routing = routing;
         this.streams = streams;
         this.status = status;
+        this.downloadLeftBytes = downloadLeftBytes;
     }
 
     @Override
@@ -90,6 +95,15 @@ public final class GatewayGrpcService extends GatewayGrpc.GatewayImplBase {
     @Override
     public void identity(Empty request, StreamObserver<IdentityResponse> response) {
         answer(response, parts.identity()::response);
+    }
+
+    @Override
+    public void trafficLeft(Empty request, StreamObserver<TrafficLeftResponse> response) {
+        answer(
+                response,
+                () -> TrafficLeftResponse.newBuilder()
+                        .setDownloadBytes(downloadLeftBytes.getAsLong())
+                        .build());
     }
 
     @Override

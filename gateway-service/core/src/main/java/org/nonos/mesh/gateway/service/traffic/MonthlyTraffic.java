@@ -107,6 +107,12 @@ public final class MonthlyTraffic implements FindingSource, AutoCloseable {
         return count.usedBytes();
     }
 
+    /** Returns how much the node may download before it reaches its limit, or {@link Long#MAX_VALUE} if downloads do not count. */
+    public synchronized long downloadLeftBytes() {
+        count.add(meter.takeSentBytes(), meter.takeReceivedBytes(), today());
+        return count.downloadLeftBytes();
+    }
+
     private LocalDate today() {
         return LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
     }

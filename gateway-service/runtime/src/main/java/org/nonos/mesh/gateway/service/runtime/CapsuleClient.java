@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -23,6 +25,7 @@ import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
+import org.nonos.mesh.local.state.ClaimRequest;
 import org.nonos.mesh.local.state.ContentPart;
 import org.nonos.mesh.local.state.ContentRequest;
 import org.nonos.mesh.local.state.FetchRequest;
@@ -31,6 +34,7 @@ import org.nonos.mesh.local.state.PublishHeader;
 import org.nonos.mesh.local.state.PublishPart;
 import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.local.state.StateGrpc;
+import org.nonos.mesh.local.state.TransferRequest;
 import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -39,6 +43,7 @@ import reactor.core.publisher.Mono;
 /** The state layer, as the runtime needs it. Calls block, and fail with a gRPC status or a {@link CallFailure}. */
 public final class CapsuleClient {
     private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration MAX_STALL = Duration.ofMinutes(5);
     private static final int PART_BYTES = 65_536;
 
     private final LayerCalls layers;
@@ -81,14 +86,87 @@ public final class CapsuleClient {
             state().cancelFetch(about(id));
         }
         refuseLonger(fetch.getTotalBytes(), mostBytes);
-        while (fetch.getState().equals("running")) {
-            LockSupport.parkNanos(LOOK.toNanos());
-            fetch = transfer(fetch.getTransferId());
-        }
-        if (!fetch.getState().equals("done")) {
-            throw CallFailure.conflict(ErrorCodes.CAPSULE_NOT_HELD, fetch.getFailure());
-        }
+        awaitFetch(fetch, () -> true);
         return state().capsule(about(id));
+    }
+
+    /**
+     * Waits until the fetch is done. The fetch itself goes on if the wait is given up, because another client may need it.
+     *
+     * @param wanted ends the wait when it turns false
+     * @throws CallFailure with {@code resource-exhausted} if there is no room, with {@code traffic-postponed} if a follow's fetch would
+     *     exceed the traffic limit, and otherwise with {@code capsule-not-held}, also after five minutes without progress
+     */
+    public void awaitFetch(TransferView started, BooleanSupplier wanted) {
+        TransferView transfer = started;
+        long progressAtNanos = System.nanoTime();
+        while (transfer.getState().equals("running")) {
+            if (!wanted.getAsBoolean() || Thread.currentThread().isInterrupted()) {
+                throw CallFailure.conflict(ErrorCodes.CAPSULE_NOT_HELD, "The capsule is no longer wanted.");
+            }
+            if (System.nanoTime() - progressAtNanos >= MAX_STALL.toNanos()) {
+                throw stalled(transfer);
+            }
+            LockSupport.parkNanos(LOOK.toNanos());
+            long doneBytes = transfer.getDoneBytes();
+            transfer = transfer(transfer.getTransferId());
+            if (transfer.getDoneBytes() != doneBytes) {
+                progressAtNanos = System.nanoTime();
+            }
+        }
+        if (!transfer.getState().equals("done")) {
+            throw failed(transfer);
+        }
+    }
+
+    private static CallFailure stalled(TransferView transfer) {
+        return transfer.getWaitingFor().equals("room")
+                ? noRoom(
+                        "There is no room for the capsule while others are read, served or run. Try again later, or raise mesh.state.storage.quota-bytes.")
+                : CallFailure.conflict(
+                        ErrorCodes.CAPSULE_NOT_HELD,
+                        "The fetch has made no progress for five minutes. Check that a holder is online.");
+    }
+
+    private static CallFailure failed(TransferView transfer) {
+        return switch (transfer.getFailureCause()) {
+            case NO_ROOM -> noRoom(transfer.getFailure());
+            case POSTPONED_FOR_TRAFFIC -> CallFailure.conflict(ErrorCodes.TRAFFIC_POSTPONED, transfer.getFailure());
+            case OTHER_FAILURE, UNRECOGNIZED ->
+                CallFailure.conflict(ErrorCodes.CAPSULE_NOT_HELD, transfer.getFailure());
+        };
+    }
+
+    private static CallFailure noRoom(String sentence) {
+        return new CallFailure(CallFailure.Kind.NO_ROOM, ErrorCodes.RESOURCE_EXHAUSTED, sentence);
+    }
+
+    /** Claims for an owner that announces nothing; see {@link #claim(String, Set, Set, boolean)}. */
+    public void claim(String owner, Set<Bytes32> needed, Set<Bytes32> spare) {
+        claim(owner, needed, spare, false);
+    }
+
+    /**
+     * Durably replaces everything that the owner keeps, and ends the owner if both sets are empty. A copy that loses its last owner
+     * is deleted. The capsules need not be held or known.
+     *
+     * @param owner is {@code follow:NAME} or {@code label:NAME}; refusals show the name to the operator
+     * @param needed are never evicted
+     * @param spare are evicted after the cache when something else needs their room
+     * @param listed whether the owner fetches publicly, so that its offers end with its claim even if a hidden follow keeps the copy
+     */
+    public void claim(String owner, Set<Bytes32> needed, Set<Bytes32> spare, boolean listed) {
+        state().claim(ClaimRequest.newBuilder()
+                .setOwner(owner)
+                .addAllNeeded(needed.stream().map(CapsuleClient::bytes).toList())
+                .addAllSpare(spare.stream().map(CapsuleClient::bytes).toList())
+                .setListed(listed)
+                .build());
+    }
+
+    /** Returns the follows and labels that have claims. */
+    public Set<String> owners() {
+        return Set.copyOf(state().owners(Empty.getDefaultInstance()).getOwnersList());
     }
 
     /** The capsule, held or still to be fetched, is not evicted during the work. */
@@ -140,10 +218,7 @@ public final class CapsuleClient {
     }
 
     public TransferView transfer(String id) {
-        return state().transfers(Empty.getDefaultInstance()).getTransfersList().stream()
-                .filter(it -> it.getTransferId().equals(id))
-                .findFirst()
-                .orElse(TransferView.getDefaultInstance());
+        return state().transfer(TransferRequest.newBuilder().setTransferId(id).build());
     }
 
     private static void refuseLonger(long length, long most) {

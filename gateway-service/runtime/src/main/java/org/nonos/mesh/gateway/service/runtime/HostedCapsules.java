@@ -117,7 +117,7 @@ public final class HostedCapsules implements AutoCloseable {
                 id.hex(),
                 opened.kind().id(),
                 atNode,
-                find(id).map(it -> it.stored().pinnedBefore()).orElse(capsule.getPinned()),
+                find(id).map(it -> it.stored().pinnedBefore()).orElse(capsule.getPinnedByOperator()),
                 find(id).map(it -> it.stored().startedAtMillis()).orElseGet(server.clock()::getAsLong)));
     }
 

@@ -133,7 +133,12 @@ public class RuntimeConfiguration {
     @Bean
     RunningTree gatewayRunningTree(
             IdentityCustody identity, CapsuleClient capsules, RunTable runs, HostedCapsules hosted) {
-        return new RunningTree(capsules, runs, hosted, identity.key().deriveSecret("running-tree"));
+        return new RunningTree(
+                capsules,
+                runs,
+                hosted,
+                identity.key().deriveSecret("running-tree"),
+                identity.key().nodeId().onionAddress().text());
     }
 
     @Bean(destroyMethod = "dispose")

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import java.util.List;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.proof.ProofPolicy;
@@ -28,6 +29,8 @@ final class CapsuleMapper {
                 capsule.getHoldersList().stream().map(Params::onion).toList(),
                 capsule.getStoredAtMillis(),
                 capsule.getPinned(),
-                proofs.describe(capsule));
+                proofs.describe(capsule),
+                List.copyOf(capsule.getOwnersList()),
+                capsule.getOffered());
     }
 }

@@ -9,12 +9,14 @@ import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "Deletes this node's copy. Other nodes keep theirs. The status is 409 `conflict` while"
-                + " the capsule is pinned or being fetched.")
+        summary =
+                "Deletes this node's copy. Other nodes keep theirs. The status is 409 `conflict` while"
+                        + " the capsule is pinned, being fetched, or needed by a follow or a label. `force` deletes a copy that only labels need.")
 final class RemoveCapsule {
 
     private final LayerCalls layers;
@@ -25,11 +27,12 @@ final class RemoveCapsule {
 
     @DeleteMapping("/capsules/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    Mono<Void> removeCapsule(@PathVariable String id) {
+    Mono<Void> removeCapsule(@PathVariable String id, @RequestParam(defaultValue = "false") boolean force) {
         return layers.state(
                         StateGrpc.StateStub::removeCapsule,
                         CapsuleRequest.newBuilder()
                                 .setCapsuleId(Params.id(id, "capsule"))
+                                .setForce(force)
                                 .build(),
                         LayerCalls.LONG)
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)

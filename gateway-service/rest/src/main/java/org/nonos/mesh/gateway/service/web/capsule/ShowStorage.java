@@ -30,6 +30,8 @@ final class ShowStorage {
                                 it.getQuotaBytes(),
                                 it.getFreeBytes(),
                                 it.getFloorBytes(),
-                                report.disks()));
+                                report.disks(),
+                                it.getCacheBytes(),
+                                it.getCacheLimitBytes()));
     }
 }
