@@ -117,14 +117,17 @@ public final class ZoneApi {
                 .timeout(Call.LONG_TIMEOUT);
     }
 
-    /** Points a label to a zone, capsule, service or node. A zone of that name is made if there is none. */
+    /**
+     * Points a label to a zone, capsule, service or node. A zone of that name is made if there is none. Followers cannot see
+     * the change while {@link ZoneJson#undelivered} is true.
+     */
     public static Call<ZoneJson> setLabel(String zone, String label, String target) {
         return Call.put(ZoneJson.class, "zones/{zone}/labels/{label}", zone, label)
                 .json(new TargetJson(target))
                 .timeout(Call.LONG_TIMEOUT);
     }
 
-    /** Removes a label. */
+    /** Removes a label. Afterwards, {@link ZoneJson#undelivered} from {@link #show} says whether others still see it. */
     public static Call<NoContent> removeLabel(String zone, String label) {
         return Call.delete("zones/{zone}/labels/{label}", zone, label).timeout(Call.LONG_TIMEOUT);
     }

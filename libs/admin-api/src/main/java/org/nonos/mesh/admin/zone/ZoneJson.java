@@ -2,6 +2,7 @@ package org.nonos.mesh.admin.zone;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.JsonEnums;
 
@@ -28,7 +29,15 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param checkedAtMillis when {@code mirrors} was last checked; 0 if unknown
  * @param changes only in the answer to a share
  * @param incomplete whether a mirror may still serve files that were withdrawn or purged, or the mirror for browsers lacks this
- *     version; {@code warnings} then says which
+ *     version, or, in the answer to {@link ZoneApi#setLabel}, the node has not yet protected the labelled capsules from
+ *     removal; {@code warnings} then says which
+ * @param undelivered whether this version has or changes labels, and no other node is known to have it yet; the node keeps
+ *     trying while it runs
+ * @param lastsUntilMillis when the zone expires at other nodes unless this node reaches them again; 0 if none of them is known to
+ *     have it, or if it is withdrawn
+ * @param labelHolders for each label that names a capsule, who offers that capsule: here (this node), others, none, or unheard
+ *     (no offer is known, but the node has not been connected for long enough to be sure)
+ * @param created whether {@link ZoneApi#setLabel} has just created the zone, so that no follower knows it; false in other answers
  */
 public record ZoneJson(
         String zoneId,
@@ -55,7 +64,75 @@ public record ZoneJson(
         String title,
         long checkedAtMillis,
         @Nullable ChangesJson changes,
-        boolean incomplete) {
+        boolean incomplete,
+        boolean undelivered,
+        long lastsUntilMillis,
+        Map<String, String> labelHolders,
+        boolean created) {
+
+    /** A node of release 0.4.0 or earlier sends no {@code labelHolders}. */
+    public ZoneJson {
+        labelHolders = Objects.requireNonNullElse(labelHolders, Map.of());
+    }
+
+    /** This constructor has the fields of release 0.4.0. */
+    public ZoneJson(
+            String zoneId,
+            @Nullable String name,
+            String link,
+            String version,
+            String state,
+            long expiresAtMillis,
+            int entries,
+            long bytes,
+            long addedBytes,
+            long retainedBytes,
+            int wantedCopies,
+            List<String> mirrors,
+            int directories,
+            long sentBytes,
+            long totalBytes,
+            boolean hasRootKey,
+            Map<String, String> labels,
+            List<String> warnings,
+            String bareLink,
+            String reach,
+            String anonymity,
+            String title,
+            long checkedAtMillis,
+            @Nullable ChangesJson changes,
+            boolean incomplete) {
+        this(
+                zoneId,
+                name,
+                link,
+                version,
+                state,
+                expiresAtMillis,
+                entries,
+                bytes,
+                addedBytes,
+                retainedBytes,
+                wantedCopies,
+                mirrors,
+                directories,
+                sentBytes,
+                totalBytes,
+                hasRootKey,
+                labels,
+                warnings,
+                bareLink,
+                reach,
+                anonymity,
+                title,
+                checkedAtMillis,
+                changes,
+                incomplete,
+                false,
+                0,
+                Map.of(),
+                false);
+    }
 
     /** This constructor has the fields of release 0.3.0. */
     public ZoneJson(

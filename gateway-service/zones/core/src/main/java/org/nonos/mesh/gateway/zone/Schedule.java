@@ -30,6 +30,12 @@ public final class Schedule {
         dueMillis.merge(zone, context.steadyMillis() + delayMillis, Math::min);
     }
 
+    /** Brings the next visit forward, and lets the pauses after further failures start short again. */
+    public synchronized void retryIn(Bytes32 zone, long delayMillis) {
+        backoffMillis.remove(zone);
+        wake(zone, delayMillis);
+    }
+
     /** About the usual delay after a success; after failures, one that doubles up to that. */
     public synchronized long delayAfter(Bytes32 zone, boolean success, long usualMillis) {
         if (success) {

@@ -26,6 +26,7 @@ import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.gateway.zone.node.ReaderService;
+import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.MeteredDefaults;
 import org.nonos.mesh.kit.health.OperatorError;
@@ -140,8 +141,14 @@ public class ZoneConfiguration {
     }
 
     @Bean
-    OwnerService gatewayZoneOwner(NodeRoles roles) {
-        return new OwnerService(roles);
+    LabelledCapsules gatewayLabelledCapsules(
+            ZoneContext context, CircuitNetwork network, NodeRoles roles, LayerCalls layers) {
+        return new LabelledCapsules(context, network, roles.owned(), new StateCopies(layers, context.self()));
+    }
+
+    @Bean
+    OwnerService gatewayZoneOwner(NodeRoles roles, LabelledCapsules capsules) {
+        return new OwnerService(roles, capsules);
     }
 
     @Bean
@@ -155,14 +162,15 @@ public class ZoneConfiguration {
     }
 
     @Bean
-    ZoneFindings gatewayZoneFindings(NodeRoles roles, ZoneDisk disk, ZoneMetrics metrics) {
+    ZoneFindings gatewayZoneFindings(NodeRoles roles, LabelledCapsules capsules, ZoneDisk disk, ZoneMetrics metrics) {
         metrics.watch(roles, disk);
-        return new ZoneFindings(roles, disk, metrics);
+        return new ZoneFindings(roles, capsules, disk, metrics);
     }
 
     @Bean
-    ZoneLifecycle gatewayZoneLifecycle(NodeRoles roles, ZoneThreads threads, LocalChannels channels) {
-        return new ZoneLifecycle(roles, threads, channels);
+    ZoneLifecycle gatewayZoneLifecycle(
+            NodeRoles roles, LabelledCapsules capsules, ZoneThreads threads, LocalChannels channels) {
+        return new ZoneLifecycle(roles, capsules, threads, channels);
     }
 
     private static <T> T fromDisk(Supplier<T> opening) {

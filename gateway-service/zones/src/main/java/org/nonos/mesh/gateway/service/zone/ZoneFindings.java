@@ -4,13 +4,16 @@ import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
+import org.nonos.mesh.gateway.zone.owner.OwnerWarning;
 import org.nonos.mesh.gateway.zone.owner.StatusTable;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 
 /** The read-only token sees findings, so none names a zone. */
-record ZoneFindings(NodeRoles roles, ZoneDisk disk, ZoneMetrics metrics) implements FindingSource {
+record ZoneFindings(NodeRoles roles, LabelledCapsules capsules, ZoneDisk disk, ZoneMetrics metrics)
+        implements FindingSource {
 
     @Override
     public void refresh(Findings findings) {
@@ -57,6 +60,7 @@ record ZoneFindings(NodeRoles roles, ZoneDisk disk, ZoneMetrics metrics) impleme
                         "A mirror may still serve files that an update with --fresh has removed, or the mirror for browsers lacks the newest version.",
                         "Keep this node running and online. Run mesh zone list to find the link, and mesh zone"
                                 + " show to find the mirror."));
+        refreshLabels(findings, owned);
         findings.when(
                 roles.ownerUpkeep().awaitsClock(),
                 Finding.warning(
@@ -92,5 +96,30 @@ record ZoneFindings(NodeRoles roles, ZoneDisk disk, ZoneMetrics metrics) impleme
                         "A stored file of a zone is damaged. The node fetches mirrored content again"
                                 + " automatically, but it cannot repair keys or names.",
                         "Check the disk. If a zone or a name is missing, restore gateway/zone-keys from a backup."));
+    }
+
+    private void refreshLabels(Findings findings, StatusTable owned) {
+        findings.when(
+                owned.count(it -> it.state() != ZoneStatus.State.WITHDRAWN
+                                && it.has(OwnerWarning.Kind.LABELS_UNDELIVERED))
+                        > 0,
+                Finding.warning(
+                        "GATEWAY-LABEL-UNDELIVERED",
+                        "No other node has the newest labels of one of your zones, so followers do not see them.",
+                        "Keep this node running, and connect it to its mesh. Run mesh zone list to find the zone."));
+        findings.when(
+                capsules.hasUnheld(),
+                Finding.warning(
+                        "GATEWAY-LABEL-UNHELD",
+                        "One of your labels names a capsule that no node is known to offer, so new followers cannot fetch it.",
+                        "Run mesh zone list and mesh zone show to find the label. Publish the release again with mesh"
+                                + " capsule publish --as, or run mesh seed with the capsule's id on a node that has it and then on this one."));
+        findings.when(
+                owned.count(it -> it.has(OwnerWarning.Kind.RENEWAL_UNDELIVERED)) > 0,
+                Finding.warning(
+                        "GATEWAY-ZONE-EXPIRING",
+                        "No other node has a recent renewal of one of your zones, so its link and labels will expire or have expired.",
+                        "Keep this node running, connect it to its mesh, and check its clock. Run mesh zone list to"
+                                + " find the zone, and mesh zone show to see the date."));
     }
 }

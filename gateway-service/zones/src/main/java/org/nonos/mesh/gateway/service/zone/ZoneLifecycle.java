@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalServer;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
@@ -19,14 +20,16 @@ final class ZoneLifecycle implements SmartLifecycle {
     private static final int TICKS_PER_ADVERTISEMENT = 60;
 
     private final NodeRoles roles;
+    private final LabelledCapsules capsules;
     private final ZoneThreads threads;
     private final LocalChannels channels;
     private volatile boolean running;
     private boolean advertised;
     private int ticksUntilAdvertisement;
 
-    ZoneLifecycle(NodeRoles roles, ZoneThreads threads, LocalChannels channels) {
+    ZoneLifecycle(NodeRoles roles, LabelledCapsules capsules, ZoneThreads threads, LocalChannels channels) {
         this.roles = roles;
+        this.capsules = capsules;
         this.threads = threads;
         this.channels = channels;
     }
@@ -36,6 +39,7 @@ final class ZoneLifecycle implements SmartLifecycle {
         running = true;
         roles.ownerUpkeep().start();
         threads.repeat(roles::tick, TICK);
+        threads.repeat(capsules::tick, TICK);
         threads.repeat(this::advertise, TICK);
     }
 

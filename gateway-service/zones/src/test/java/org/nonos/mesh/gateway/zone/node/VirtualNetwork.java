@@ -33,6 +33,11 @@ record VirtualNetwork(VirtualMesh mesh, VirtualNode from) implements ZoneNetwork
     }
 
     @Override
+    public boolean isOffline() {
+        return from.unlinked;
+    }
+
+    @Override
     public ZoneRing ring() {
         return mesh.ring(from.partition);
     }

@@ -87,6 +87,9 @@ public final class VirtualNode implements HiddenServices {
     public long clockAheadMillis;
     public int writesUntilKilled;
 
+    /** Whether the node knows that it has no link. It goes with a partition in which the node is alone. */
+    boolean unlinked;
+
     private final VirtualMesh mesh;
     private final IdentityKey key;
     private final ZoneLimits limits;

@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.nonos.mesh.admin.zone.ZoneJson;
 
@@ -61,6 +62,38 @@ public final class ZoneText {
         zone.warnings().forEach(warning -> out.println("warning: " + PeerText.plain(warning)));
     }
 
+    /**
+     * Names the labels whose capsule has no known holder yet. The node warns of those only once it has been connected for a while.
+     *
+     * @param prefix begins each line, such as {@code "note: "}
+     */
+    public static void printUnheardLabels(ZoneJson zone, String prefix, PrintStream out) {
+        new TreeMap<>(zone.labelHolders()).forEach((label, holders) -> {
+            if (holders.equals("unheard")) {
+                String capsule = PeerText.plain(zone.labels().getOrDefault(label, "CAPSULE"));
+                out.println(prefix + "this node does not offer the capsule that the label " + PeerText.plain(label)
+                        + " names, and has not heard of another holder yet. To fetch it, run mesh seed " + capsule
+                        + ". If that finds no holder, run the same command first on a node that has the capsule,"
+                        + " or publish the release again.");
+            }
+        });
+    }
+
+    /** Says that a zone is new, because a mistyped name or an old backup would otherwise look like an update. */
+    public static String created(String name) {
+        return "the zone " + name + " is new, so no existing follower knows it; if you meant to update a zone, check"
+                + " the name with mesh zone list, or run mesh zone recover after restoring a backup";
+    }
+
+    /** Says until when other nodes can read the zone's labels if this node stops now. */
+    public static Optional<String> lifetimeWithoutOwner(ZoneJson zone) {
+        if (zone.lastsUntilMillis() == 0 || zone.undelivered()) {
+            return Optional.empty();
+        }
+        return Optional.of("without this node, the label lasts until " + time(zone.lastsUntilMillis())
+                + (zone.name() == null ? "" : "; the node renews it while it runs"));
+    }
+
     public static void print(ZoneJson zone, PrintStream out) {
         Table rows = new Table("link", zone.link())
                 .row("name", Objects.requireNonNullElse(zone.name(), "-"))
@@ -71,8 +104,11 @@ public final class ZoneText {
                 .row("readers", LinkText.readers(zone))
                 .row(
                         "until",
-                        time(zone.expiresAtMillis()) + (zone.name() == null ? "" : " (renewed while this node runs)"))
-                .row("size", size(zone.entries(), zone.bytes()))
+                        time(zone.expiresAtMillis()) + (zone.name() == null ? "" : " (renewed while this node runs)"));
+        if (zone.lastsUntilMillis() != 0 && !zone.labels().isEmpty()) {
+            rows.row("labels last", "until " + time(zone.lastsUntilMillis()) + " without this node");
+        }
+        rows.row("size", size(zone.entries(), zone.bytes()))
                 .row("retained", Sizes.bytes(zone.retainedBytes()) + " of deleted content")
                 .row("copies", zone.mirrors().size() + " of " + zone.wantedCopies() + " at the last check")
                 .row("checked", checked(zone))

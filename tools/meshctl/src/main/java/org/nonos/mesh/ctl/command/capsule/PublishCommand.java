@@ -159,7 +159,14 @@ public final class PublishCommand implements Callable<Integer> {
             ZoneJson zone = label.pointAt(client, published.value().capsule());
             node.show(
                     System.out,
-                    published.json().asObject().put("label", labelName.text()).put("link", zone.link()),
+                    published
+                            .json()
+                            .asObject()
+                            .put("label", labelName.text())
+                            .put("link", zone.link())
+                            .put("zoneCreated", zone.created())
+                            .put("undelivered", zone.undelivered())
+                            .put("lastsUntilMillis", zone.lastsUntilMillis()),
                     () -> print(published.value()));
             label.report(zone);
         }

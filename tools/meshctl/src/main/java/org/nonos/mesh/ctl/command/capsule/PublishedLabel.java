@@ -76,11 +76,18 @@ record PublishedLabel(LabelName name, Optional<CapsuleJson> before) {
     void report(ZoneJson zone) {
         System.err.println(name.text() + " now names this capsule; followers need the zone's link:\n  mesh name add "
                 + name.zone().text() + " '" + zone.link() + "'");
+        if (zone.created()) {
+            System.err.println(ZoneText.created(name.zone().text()));
+        }
+        ZoneText.lifetimeWithoutOwner(zone).ifPresent(System.err::println);
         ZoneText.printWarnings(zone, System.err);
-        if (zone.knownState() == ZoneJson.State.WAITING || zone.incomplete()) {
+        if (zone.knownState() == ZoneJson.State.WAITING || zone.undelivered() || zone.incomplete()) {
             throw new CtlFailure(
                     ExitCode.TRY_LATER,
-                    "the label is stored here, but a mirror has not confirmed it; keep this node running and online");
+                    "the capsule and the label are stored here, but "
+                            + (zone.undelivered() ? "no other node has the label yet" : "the change is not complete")
+                            + "; the node keeps trying while it runs, so you need not publish again, and mesh zone show "
+                            + name.zone().text() + " shows no warning once it has succeeded");
         }
     }
 }

@@ -102,6 +102,8 @@ final class RecoverCommand implements Callable<Integer> {
                     : ", in " + write(client, name, output.resolve(name));
             System.err.println(
                     name + ": version " + zone.version() + ", " + ZoneText.size(zone.entries(), zone.bytes()) + place);
+            zone.warnings().forEach(it -> System.err.println("warning: " + name + ": " + PeerText.plain(it)));
+            ZoneText.printUnheardLabels(zone, "warning: " + name + ": ", System.err);
             return Optional.of(answer);
         } catch (CtlFailure e) {
             if (names.isEmpty() && NodeRefusal.hasCode(e, RefusalCode.LINK_WITHDRAWN)) {

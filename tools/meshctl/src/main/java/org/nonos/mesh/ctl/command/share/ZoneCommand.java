@@ -90,6 +90,7 @@ public final class ZoneCommand {
                 LinkText.invitation(zone.value()).ifPresent(System.err::println);
                 LinkText.webWarning(zone.value()).ifPresent(System.err::println);
                 ZoneText.printWarnings(zone.value(), System.err);
+                ZoneText.printUnheardLabels(zone.value(), "note: ", System.err);
             }
             return ExitCode.OK;
         });
@@ -114,11 +115,30 @@ public final class ZoneCommand {
                             description =
                                     "What the label points to: a link, a name, a capsule id, or the address of a service or node.")
                     List<String> target) {
-        return change(
-                node,
-                () -> ZoneApi.setLabel(nameOrId(node, zone), label(label), TextInput.pasted(target)),
-                it -> "set in version " + it.version() + " of " + it.link()
-                        + "\nwhoever has that link can now use what the label points to");
+        return node.withNode(running -> {
+            running.awaitPeers();
+            try (NodeClient client = node.connect()) {
+                Answer<ZoneJson> answer =
+                        client.exchange(ZoneApi.setLabel(nameOrId(node, zone), label(label), TextInput.pasted(target)));
+                // The link is printed even if the command then fails, because the zone and its label exist.
+                node.show(System.out, answer, ZoneCommand::printSet);
+                ZoneJson changed = answer.value();
+                if (changed.created()) {
+                    System.err.println(ZoneText.created(Objects.requireNonNull(changed.name())));
+                }
+                ZoneText.lifetimeWithoutOwner(changed).ifPresent(System.err::println);
+                ZoneText.printUnheardLabels(changed, "note: ", System.err);
+                requireFinished(running, changed);
+                return ExitCode.OK;
+            }
+        });
+    }
+
+    private static void printSet(ZoneJson zone) {
+        System.out.println("set in version " + zone.version() + " of " + zone.link());
+        if (!zone.undelivered()) {
+            System.out.println("whoever has that link can now use what the label points to");
+        }
     }
 
     @Command(name = "unset", mixinStandardHelpOptions = true, description = "Removes a label.")
@@ -276,10 +296,18 @@ public final class ZoneCommand {
                     ExitCode.TRY_LATER,
                     "the withdrawal is not complete; keep this node running and online, and repeat this command to check");
         }
+        if (zone.undelivered() || (zone.lastsUntilMillis() != 0 && zone.lastsUntilMillis() != zone.expiresAtMillis())) {
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER,
+                    "the change is stored here, but no other node has it yet; "
+                            + (running.isOnDemand()
+                                    ? "no node runs to try again, so repeat this command later, or run mesh up"
+                                    : "the node keeps trying, so keep it running and online"));
+        }
         if (zone.incomplete()) {
             throw new CtlFailure(
                     ExitCode.TRY_LATER,
-                    "the change is stored, but a mirror has not confirmed it; keep this node running and online");
+                    "the change is stored, but it is not complete; keep this node running and online");
         }
     }
 

@@ -12,6 +12,7 @@ import org.nonos.mesh.gateway.zone.mirror.MirrorStore;
 import org.nonos.mesh.gateway.zone.mirror.MirrorUpkeep;
 import org.nonos.mesh.gateway.zone.mirror.Seeding;
 import org.nonos.mesh.gateway.zone.mirror.WebMirror;
+import org.nonos.mesh.gateway.zone.owner.DeliveredHeads;
 import org.nonos.mesh.gateway.zone.owner.HiddenServices;
 import org.nonos.mesh.gateway.zone.owner.KeyDeposits;
 import org.nonos.mesh.gateway.zone.owner.MirrorAccess;
@@ -145,7 +146,8 @@ public record NodeRoles(
                 new MirrorAccess(context, network, tickets, webHosts, storage.ownPacks()),
                 new SelfHosting(context, services, store, limits.maxSelfHosted()),
                 new KeyDeposits(context, network, tickets, storage.keys(), limits.depositKeys()),
-                new SettledZones(context, tickets, storage.records(), limits.metered()));
+                new SettledZones(context, tickets, storage.records(), limits.metered()),
+                new DeliveredHeads(context.self(), storage.records()));
     }
 
     public TypedNames typed() {

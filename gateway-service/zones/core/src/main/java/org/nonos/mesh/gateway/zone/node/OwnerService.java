@@ -2,12 +2,15 @@ package org.nonos.mesh.gateway.zone.node;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.message.PackChunk;
+import org.nonos.mesh.gateway.zone.owner.DeliveredHeads;
 import org.nonos.mesh.gateway.zone.owner.Exposure;
 import org.nonos.mesh.gateway.zone.owner.FileSource;
+import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.owner.OwnerStore;
 import org.nonos.mesh.gateway.zone.owner.ShareAttempt;
@@ -42,6 +45,7 @@ public final class OwnerService {
      *
      * @param contacts the addresses of the invited mirrors, for the link
      * @param web the address at which browsers open the link
+     * @param labels what other nodes and the capsule store know of the zone's labels
      */
     public record View(
             OwnedZone zone,
@@ -50,7 +54,25 @@ public final class OwnerService {
             boolean hasRootKey,
             List<Contact> contacts,
             Optional<WebAddress> web,
-            Exposure exposure) {}
+            Exposure exposure,
+            LabelState labels) {}
+
+    /**
+     * How a zone's labels stand outside this node's table of zones.
+     *
+     * @param undelivered whether no other node is known to have the last change of the labels
+     * @param lastsUntilMillis when the last head that another node has expires, or 0 if no other node has one
+     * @param holders who can serve the capsule of each label that names one
+     * @param isProtected whether the capsule store has confirmed that it keeps those capsules
+     */
+    public record LabelState(
+            boolean undelivered,
+            long lastsUntilMillis,
+            Map<Label, LabelledCapsules.Holders> holders,
+            boolean isProtected) {}
+
+    /** @param created whether the zone did not exist before the label was set */
+    public record LabelChange(View view, boolean created) {}
 
     /**
      * @param current the version whose files the zone has now, if this node keeps them
@@ -67,9 +89,11 @@ public final class OwnerService {
     private final OwnerStore store;
     private final ZoneOwner owner;
     private final StatusTable statuses;
+    private final LabelledCapsules capsules;
 
-    public OwnerService(NodeRoles roles) {
+    public OwnerService(NodeRoles roles, LabelledCapsules capsules) {
         this.roles = roles;
+        this.capsules = capsules;
         this.typed = roles.typed();
         this.store = roles.owned();
         this.owner = roles.owner();
@@ -91,7 +115,20 @@ public final class OwnerService {
                         store.hasRoot(zone),
                         roles.tickets().contactsFor(it),
                         roles.webLinks().of(zone),
-                        roles.ownerUpkeep().exposure(zone)));
+                        roles.ownerUpkeep().exposure(zone),
+                        labelState(it)));
+    }
+
+    private LabelState labelState(OwnedZone zone) {
+        return new LabelState(
+                roles.ownerUpkeep().hasUndeliveredLabels(zone),
+                roles.ownerUpkeep()
+                        .delivered(zone.hash())
+                        .filter(_ -> !zone.head().isWithdrawn())
+                        .map(DeliveredHeads.Delivered::expiresAtMillis)
+                        .orElse(0L),
+                capsules.holders(zone.hash()),
+                capsules.isProtected(zone.hash()));
     }
 
     public View show(String zone) {
@@ -99,11 +136,12 @@ public final class OwnerService {
     }
 
     private View require(Bytes32 zone) {
+        capsules.refresh(zone);
         return find(zone).orElseThrow(OwnerStore::notOwned);
     }
 
     private View placed(Bytes32 zone) {
-        statuses.awaitPlaced(zone);
+        roles.ownerUpkeep().awaitLabelsDelivered(zone);
         return require(zone);
     }
 
@@ -185,16 +223,18 @@ public final class OwnerService {
     }
 
     /** An unused name makes a new zone that has only this label. */
-    public View setLabel(String zone, Label label, String target) {
+    public LabelChange setLabel(String zone, Label label, String target) {
         LabelTarget value = typed.target(target);
         ZoneOwner.Target labelled = typed.owned(zone)
                 .map(it -> ZoneOwner.target(it))
                 .orElseGet(() -> owner.target(Optional.of(name(zone))));
-        return placed(owner.setLabel(labelled, label, Optional.of(value)));
+        return new LabelChange(
+                placed(owner.setLabel(labelled, label, Optional.of(value))),
+                labelled.root().isPresent());
     }
 
     public void removeLabel(String zone, Label label) {
-        statuses.awaitPlaced(owner.setLabel(ZoneOwner.target(typed.requireOwned(zone)), label, Optional.empty()));
+        placed(owner.setLabel(ZoneOwner.target(typed.requireOwned(zone)), label, Optional.empty()));
     }
 
     public RootKey rootKey(String zone) {

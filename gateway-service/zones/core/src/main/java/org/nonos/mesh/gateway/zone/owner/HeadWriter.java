@@ -48,7 +48,8 @@ final class HeadWriter {
         parts.tickets().connect();
         return store.find(zone).map(old -> {
             HeadAnswers answers = find(old);
-            store.update(zone, it -> store.afterLookup(it, answers));
+            OwnedZone known = store.update(zone, it -> store.afterLookup(it, answers));
+            parts.deliveries().storedBy(known, answers.witnesses(known.published()));
             store.update(
                     zone,
                     it -> answers.isLost(it.published())

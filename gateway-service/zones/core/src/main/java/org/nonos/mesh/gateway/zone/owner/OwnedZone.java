@@ -48,7 +48,7 @@ public record OwnedZone(
         return contentOf(head);
     }
 
-    private ZoneContent contentOf(ZoneHead any) {
+    ZoneContent contentOf(ZoneHead any) {
         return any.open(address).asOptional().orElse(WrittenVersion.EMPTY.content());
     }
 

@@ -446,7 +446,7 @@ final class OwnerCore {
 
     private OwnerEffect finish(ZoneFacts facts) {
         VisitTiming timing = new VisitTiming(facts);
-        boolean unconfirmed = !facts.awaitedMirrors().isEmpty();
+        boolean unconfirmed = !facts.awaitedMirrors().isEmpty() || facts.hasUndeliveredLabels();
         boolean urgent =
                 facts.zone().isWaiting() || unconfirmed || (facts.head().isWithdrawn() && !warnings.isEmpty());
         return new OwnerEffect.Finish(

@@ -14,7 +14,8 @@ public record OwnerParts(
         MirrorAccess mirrors,
         SelfHosting hosting,
         KeyDeposits deposits,
-        SettledZones settled) {
+        SettledZones settled,
+        DeliveredHeads deliveries) {
 
     ZoneFacts factsOf(OwnedZone zone, boolean staged) {
         ZoneHead head = zone.head();
@@ -29,7 +30,8 @@ public record OwnerParts(
                 hosting.serves(zone.hash()),
                 !tickets.isEmpty(),
                 network.ring().directories(head.zone()),
-                webHosts.mirrorOf(zone.hash()));
+                webHosts.mirrorOf(zone.hash()),
+                deliveries.of(zone.hash()));
     }
 
     /** A hidden service's circuits cost over 100 MB a day, so none stands by for a settled zone. */

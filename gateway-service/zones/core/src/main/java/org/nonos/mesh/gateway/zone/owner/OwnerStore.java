@@ -52,6 +52,7 @@ public final class OwnerStore {
     private final TicketTable tickets;
     private final StagedShares staged;
     private final Map<String, Bytes32> byName = new ConcurrentHashMap<>();
+    private final LabelIndex labels = new LabelIndex();
     private final Map<Bytes32, String> writing = new HashMap<>();
 
     public OwnerStore(
@@ -75,6 +76,7 @@ public final class OwnerStore {
     }
 
     private void index(OwnedZone zone) {
+        labels.update(zone);
         if (!zone.name().isEmpty()) {
             byName.put(zone.name(), zone.hash());
         }
@@ -116,6 +118,10 @@ public final class OwnerStore {
 
     private Optional<OwnedZone> storedAs(String name) {
         return Optional.ofNullable(byName.get(name)).flatMap(this::find);
+    }
+
+    LabelIndex labels() {
+        return labels;
     }
 
     public PackStore packs() {
@@ -238,7 +244,11 @@ public final class OwnerStore {
     private void save(OwnedZone next) {
         storedAs(next.name())
                 .filter(it -> !it.hash().equals(next.hash()))
-                .ifPresent(it -> table.put(it.hash(), it.unnamed()));
+                .map(OwnedZone::unnamed)
+                .ifPresent(it -> {
+                    table.put(it.hash(), it);
+                    index(it);
+                });
         if (!find(next.hash()).equals(Optional.of(next))) {
             table.put(next.hash(), next);
             index(next);
@@ -352,6 +362,7 @@ public final class OwnerStore {
         roots.remove(zone);
         notes.remove(zone);
         table.remove(zone);
+        labels.remove(zone);
         deleteUnused(zone);
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.Schedule;
@@ -18,6 +19,8 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * settled} zone send nothing. A visit continues whatever a crash has interrupted.
  */
 public final class OwnerUpkeep {
+    private static final long DELIVERY_WAIT_MILLIS = 15 * Intervals.SECOND;
+
     private final OwnerParts parts;
     private final ZoneContext context;
     private final OwnerStore store;
@@ -28,6 +31,8 @@ public final class OwnerUpkeep {
 
     /** These zones are due for renewal, deletion or a new date once the clock is confirmed. */
     private final Set<Bytes32> awaitingClock = ConcurrentHashMap.newKeySet();
+
+    private final AtomicBoolean wasOffline = new AtomicBoolean();
 
     public OwnerUpkeep(OwnerParts parts) {
         this.parts = parts;
@@ -46,11 +51,24 @@ public final class OwnerUpkeep {
                     boolean staged = store.staged(zone).isPresent();
                     if (!staged) {
                         parts.reviewHosting(owned, false);
+                        inferDelivery(owned);
                     }
                     statuses.start(zone, parts.factsOf(owned, staged).status(0, List.of()));
                 }));
         context.executor().execute(parts.tickets()::connect);
         visitAllWithin(30 * Intervals.SECOND);
+    }
+
+    /** Releases up to 0.4.0 kept no {@link DeliveredHeads}, but their last visit may show that other nodes have the head. */
+    private void inferDelivery(OwnedZone zone) {
+        if (parts.deliveries().of(zone.hash()).isEmpty()
+                && (zone.mirrored().isPresent()
+                        || parts.settled()
+                                .find(zone)
+                                .filter(it -> it.directories() > 1)
+                                .isPresent())) {
+            parts.deliveries().record(zone, zone.published());
+        }
     }
 
     public void visitAllWithin(long millis) {
@@ -71,6 +89,30 @@ public final class OwnerUpkeep {
                 parts.network(), !parts.tickets().isolationOf(zone).direct().isEmpty());
     }
 
+    /** Returns whether the zone has a change of its labels that no other node is known to have. */
+    public boolean hasUndeliveredLabels(OwnedZone zone) {
+        return parts.factsOf(zone, false).hasUndeliveredLabels();
+    }
+
+    /**
+     * Waits for the visit after a change of labels. If that visit reaches nobody although the node has a link, this tries
+     * again for a while, because a peer becomes a directory only some seconds after its link is made.
+     */
+    public void awaitLabelsDelivered(Bytes32 zone) {
+        statuses.awaitPlaced(zone);
+        long endMillis = context.steadyMillis() + DELIVERY_WAIT_MILLIS;
+        while (statuses.of(zone).has(OwnerWarning.Kind.LABELS_UNDELIVERED)
+                && !parts.network().isOffline()
+                && context.steadyMillis() < endMillis) {
+            schedule.retryIn(zone, Intervals.SECOND);
+            context.executor().newMailbox().take(Intervals.SECOND / 2);
+        }
+    }
+
+    public Optional<DeliveredHeads.Delivered> delivered(Bytes32 zone) {
+        return parts.deliveries().of(zone);
+    }
+
     public Route route(Bytes32 zone) {
         return parts.network().route(parts.tickets().isolationOf(zone));
     }
@@ -79,7 +121,21 @@ public final class OwnerUpkeep {
         if (context.clock().isConfirmed()) {
             List.copyOf(awaitingClock).stream().filter(awaitingClock::remove).forEach(zone -> schedule.wake(zone, 0));
         }
+        boolean offline = parts.network().isOffline();
+        if (wasOffline.getAndSet(offline) && !offline) {
+            retryUndelivered();
+        }
         schedule.runDue(this::visit);
+    }
+
+    /** A rollback that was made without a connection must not wait for a pause that has grown to minutes. */
+    private void retryUndelivered() {
+        List<Bytes32> zones = store.zones().stream()
+                .filter(it -> statuses.of(it).has(OwnerWarning.Kind.LABELS_UNDELIVERED)
+                        || statuses.of(it).has(OwnerWarning.Kind.RENEWAL_UNDELIVERED)
+                        || statuses.of(it).has(OwnerWarning.Kind.UPDATE_WAITS))
+                .toList();
+        zones.forEach(zone -> schedule.retryIn(zone, context.jitter((zones.size() + 2) * Intervals.SECOND)));
     }
 
     public boolean awaitsClock() {
@@ -147,6 +203,7 @@ public final class OwnerUpkeep {
         parts.hosting().stop(zone);
         parts.tickets().forget(zone);
         parts.settled().remove(zone);
+        parts.deliveries().remove(zone);
         statuses.remove(zone);
         scrubber.forget(zone);
         return Schedule.NEVER;

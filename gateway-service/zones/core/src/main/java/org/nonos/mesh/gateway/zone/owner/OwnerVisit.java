@@ -93,8 +93,8 @@ final class OwnerVisit {
             case OwnerEffect.Connect _ -> connect();
             case OwnerEffect.Scrub _ -> done(() -> scrubber.advance(owned.head()));
             case OwnerEffect.LookUp(List<NodeId> directories, List<NodeId> mirrors) ->
-                new OwnerInput.LookedUp(heads.sample(owned.published(), directories, mirrors));
-            case OwnerEffect.Learn(HeadAnswers answers) -> revise(old -> store.afterLookup(old, answers));
+                new OwnerInput.LookedUp(witnessed(heads.sample(owned.published(), directories, mirrors)));
+            case OwnerEffect.Learn(HeadAnswers answers) -> learn(answers);
             case OwnerEffect.Audit(NodeId mirror) ->
                 new OwnerInput.Audited(
                         mirror, client().audit(mirror, context.random().nextLong()) == MirrorClient.Verdict.PASSED);
@@ -152,6 +152,17 @@ final class OwnerVisit {
                 parts.settled().isDue(zone));
     }
 
+    private HeadAnswers witnessed(HeadAnswers answers) {
+        parts.deliveries().storedBy(owned, answers.witnesses(owned.published()));
+        return answers;
+    }
+
+    private OwnerInput learn(HeadAnswers answers) {
+        OwnerInput result = revise(old -> store.afterLookup(old, answers));
+        witnessed(answers);
+        return result;
+    }
+
     private OwnerInput candidates() {
         ZoneHead head = owned.head();
         List<NodeId> mirrors = parts.mirrors().candidates(head.zone(), head.mirrors());
@@ -170,8 +181,12 @@ final class OwnerVisit {
         if (!statuses.isCurrent(zone, change)) {
             return new OwnerInput.Superseded();
         }
-        return parts.mirrors()
+        OwnerInput.Kept kept = parts.mirrors()
                 .keep(client(), request, (sent, total) -> statuses.progress(change, sent, total), this::maySend);
+        if (kept.results().containsValue(MirrorClient.Result.COMPLETE)) {
+            parts.deliveries().record(owned, owned.head());
+        }
+        return kept;
     }
 
     /** With a staged share's last chunk a mirror could show the version to readers, so the share is committed first. */
@@ -197,8 +212,10 @@ final class OwnerVisit {
     private OwnerInput announce(OwnerEffect.Announce request) {
         List<NodeId> contacts =
                 parts.tickets().contactsFor(owned).stream().map(Contact::node).toList();
-        return new OwnerInput.Announced(
-                heads.put(owned.published(), List.of(), request.directories(), request.mirrors(), contacts));
+        HeadClient.Delivery delivery =
+                heads.put(owned.published(), List.of(), request.directories(), request.mirrors(), contacts);
+        parts.deliveries().storedBy(owned, delivery.stored());
+        return new OwnerInput.Announced(delivery);
     }
 
     private OwnerInput revise(UnaryOperator<OwnedZone> revision) {

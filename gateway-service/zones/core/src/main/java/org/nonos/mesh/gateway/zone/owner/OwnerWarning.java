@@ -5,7 +5,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 /**
  * Something that the owner of a zone should know. The protocol decides by the kind, and only people read the sentence.
  *
- * @param subject the mirror, version or cause that the sentence names; it is empty for kinds that name nothing
+ * @param subject the mirror, version, date or cause that the sentence names; it is empty for kinds that name nothing
  */
 public record OwnerWarning(Kind kind, String subject) {
     /** The kinds of warnings. */
@@ -19,6 +19,8 @@ public record OwnerWarning(Kind kind, String subject) {
         PURGE_UNCONFIRMED,
         WITHDRAWAL_UNCONFIRMED,
         NO_DIRECTORY,
+        LABELS_UNDELIVERED,
+        RENEWAL_UNDELIVERED,
         UPDATE_WAITS,
         FILES_LOST,
         HOSTING_LIMIT,
@@ -63,6 +65,13 @@ public record OwnerWarning(Kind kind, String subject) {
             case NO_DIRECTORY ->
                 "None of the nodes where readers look up this link has accepted this change yet; this"
                         + " node tries again while it runs.";
+            case LABELS_UNDELIVERED ->
+                "No other node has this version of the zone yet, so readers and followers do not see what it changes."
+                        + " This node tries again while it runs; check its connections with mesh status.";
+            case RENEWAL_UNDELIVERED ->
+                "No other node has a recent renewal of this zone, so its last day for readers and followers is "
+                        + subject
+                        + ". Keep this node running, and check its connections and its clock with mesh status.";
             case UPDATE_WAITS ->
                 "No mirror has this update yet, so readers still get version " + subject
                         + "; this node tries again while it runs. With --copies 0 it serves the files itself.";

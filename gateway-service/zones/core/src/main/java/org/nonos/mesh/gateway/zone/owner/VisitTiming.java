@@ -10,6 +10,9 @@ record VisitTiming(ZoneFacts facts) {
     /** This applies while an update or a withdrawal is less than a day old and has not arrived. */
     private static final long URGENT_RETRY_MILLIS = 5 * Intervals.MINUTE;
 
+    /** The owner is warned this long before a zone expires at other nodes, or for the last third of a shorter lifetime. */
+    private static final long EXPIRY_WARNING_MILLIS = 30 * Intervals.DAY;
+
     /** An expired plain share is still listed for this long. */
     private static final long LISTED_MILLIS = 7 * Intervals.DAY;
 
@@ -20,6 +23,14 @@ record VisitTiming(ZoneFacts facts) {
 
     boolean isRenewalDue(ZoneHead head) {
         return renews() && facts.confirmedMillis() >= renewalAtMillis(head);
+    }
+
+    /** Returns whether the head that other nodes have will expire soon, although a renewal should have replaced it. */
+    boolean endsUnrenewed(DeliveredHeads.Delivered delivered) {
+        ZoneHead published = facts.zone().published();
+        long warningMillis =
+                Math.min(EXPIRY_WARNING_MILLIS, (published.expiresAtMillis() - published.signedAtMillis()) / 3);
+        return renews() && delivered.expiresAtMillis() - facts.nowMillis() < warningMillis;
     }
 
     /** The head's hash picks a time in the second half of the interval, so that an owner's zones are not renewed together. */

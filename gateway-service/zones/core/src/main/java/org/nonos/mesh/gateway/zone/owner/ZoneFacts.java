@@ -1,5 +1,8 @@
 package org.nonos.mesh.gateway.zone.owner;
 
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +22,7 @@ import org.nonos.mesh.zone.ZoneHead;
  * @param served whether this node serves the zone itself
  * @param usesTickets whether any mirror has invited this node
  * @param webMirror the mirror that serves the zone to browsers
+ * @param delivered the last head that another node was seen to have
  */
 record ZoneFacts(
         OwnedZone zone,
@@ -31,7 +35,8 @@ record ZoneFacts(
         boolean served,
         boolean usesTickets,
         List<NodeId> directories,
-        Optional<NodeId> webMirror) {
+        Optional<NodeId> webMirror,
+        Optional<DeliveredHeads.Delivered> delivered) {
 
     ZoneHead head() {
         return zone.head();
@@ -47,8 +52,27 @@ record ZoneFacts(
                 && hasPacks
                 && !zone.isWaiting()
                 && !misdated
+                && !hasUndeliveredLabels()
                 && awaitedMirrors().isEmpty()
                 && (!zone.holders().isEmpty() || head().packs().isEmpty());
+    }
+
+    /**
+     * Returns whether no other node has this version, although it has labels or replaces a version that had some. Files
+     * are not judged here, because their owner can serve them without any other node.
+     */
+    boolean hasUndeliveredLabels() {
+        if (delivered
+                .filter(it -> it.version().compareTo(head().version()) >= 0)
+                .isPresent()) {
+            return false;
+        }
+        boolean replacesLabels = delivered
+                .filter(it -> it.labelled() && nowMillis < it.expiresAtMillis())
+                .isPresent();
+        return replacesLabels
+                || (isLive()
+                        && (head().packs().isEmpty() || !zone.content().labels().isEmpty()));
     }
 
     /** Returns the mirrors that may still serve files that the owner has withdrawn or purged. */
@@ -80,6 +104,14 @@ record ZoneFacts(
                             : OwnerWarning.Kind.PURGE_UNCONFIRMED,
                     awaitedMirrors().stream().map(NodeId::shortName).collect(Collectors.joining(", "))));
         }
+        if (!staged && !zone.isWaiting() && hasUndeliveredLabels()) {
+            warnings.add(new OwnerWarning(OwnerWarning.Kind.LABELS_UNDELIVERED));
+        }
+        delivered
+                .filter(new VisitTiming(this)::endsUnrenewed)
+                .map(it -> LocalDate.ofInstant(Instant.ofEpochMilli(it.expiresAtMillis()), ZoneOffset.UTC))
+                .ifPresent(
+                        day -> warnings.add(new OwnerWarning(OwnerWarning.Kind.RENEWAL_UNDELIVERED, day.toString())));
         return ZoneStatus.of(this, knownDirectories, warnings);
     }
 }

@@ -48,6 +48,10 @@ public record ZoneStatus(
         return problems.stream().anyMatch(OwnerWarning::leavesChangeIncomplete);
     }
 
+    public boolean has(OwnerWarning.Kind kind) {
+        return problems.stream().anyMatch(it -> it.kind() == kind);
+    }
+
     ZoneStatus without(OwnerWarning.Kind kind) {
         return new ZoneStatus(
                 state,

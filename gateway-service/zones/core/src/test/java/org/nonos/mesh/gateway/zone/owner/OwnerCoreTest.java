@@ -81,7 +81,9 @@ class OwnerCoreTest {
                             false,
                             true,
                             OPEN,
-                            Optional.empty()));
+                            Optional.empty(),
+                            Optional.of(new DeliveredHeads.Delivered(
+                                    zone.head().version(), zone.head().expiresAtMillis(), false))));
             if (effect instanceof OwnerEffect.Finish end) {
                 return end;
             }

@@ -1,17 +1,20 @@
 package org.nonos.mesh.gateway.service.web.zone.owner;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.zone.ChangesJson;
 import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.node.OwnerService;
+import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.owner.WrittenVersion;
 import org.nonos.mesh.gateway.zone.owner.ZoneNotes;
@@ -19,6 +22,7 @@ import org.nonos.mesh.gateway.zone.owner.ZoneSource;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.discovery.Reach;
+import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.ZoneVersion;
@@ -28,13 +32,32 @@ final class ZoneMapper {
     private static final String OVERTAKEN =
             "This version was not written here. After a restored backup run mesh zone recover; otherwise its key is stolen, so run mesh zone rotate.";
 
+    private static final String UNPROTECTED =
+            "The state layer has not confirmed that it keeps the capsules that this zone's labels name, so they can still be"
+                    + " removed. This node tries again while it runs; check the layer with mesh status.";
+
     private ZoneMapper() {}
 
     static ZoneJson of(OwnerService.View view) {
         return of(view, UnaryOperator.identity(), null);
     }
 
+    static ZoneJson of(OwnerService.LabelChange change) {
+        return of(change.view(), UnaryOperator.identity(), null, Optional.of(change));
+    }
+
     static ZoneJson of(OwnerService.View view, UnaryOperator<ZoneLink> extend, @Nullable ChangesJson changes) {
+        return of(view, extend, changes, Optional.empty());
+    }
+
+    /** @param change is present in the answer to a request that has set a label */
+    private static ZoneJson of(
+            OwnerService.View view,
+            UnaryOperator<ZoneLink> extend,
+            @Nullable ChangesJson changes,
+            Optional<OwnerService.LabelChange> change) {
+        OwnerService.LabelState labels = view.labels();
+        boolean unprotected = change.isPresent() && !labels.isProtected();
         ZoneStatus status = view.status();
         OwnedZone zone = view.zone();
         ZoneHead head = zone.head();
@@ -75,15 +98,47 @@ final class ZoneMapper {
                 status.totalBytes(),
                 view.hasRootKey(),
                 ZoneCalls.labels(zone.content()),
-                Stream.concat(status.warnings().stream(), Stream.of(OVERTAKEN).filter(_ -> status.overtaken()))
-                        .toList(),
+                warnings(view, unprotected),
                 bare.secretText(),
                 Reach.of(link.endpoints()).id(),
                 view.exposure().sentence(),
                 notes.title(),
                 notes.checkedAtMillis(),
                 changes,
-                status.isIncomplete());
+                status.isIncomplete() || unprotected,
+                labels.undelivered(),
+                labels.lastsUntilMillis(),
+                holders(labels),
+                change.filter(OwnerService.LabelChange::created).isPresent());
+    }
+
+    private static List<String> warnings(OwnerService.View view, boolean unprotected) {
+        List<String> warnings = new ArrayList<>(view.status().warnings());
+        if (view.status().overtaken()) {
+            warnings.add(OVERTAKEN);
+        }
+        if (unprotected) {
+            warnings.add(UNPROTECTED);
+        }
+        view.labels().holders().entrySet().stream()
+                .filter(it -> it.getValue() == LabelledCapsules.Holders.NONE)
+                .map(it -> unheld(it.getKey()))
+                .sorted()
+                .forEach(warnings::add);
+        return warnings;
+    }
+
+    private static String unheld(Label label) {
+        return "No node is known to offer the capsule that the label " + label.text()
+                + " names, so new followers cannot fetch it. Publish the release again with mesh capsule publish --as,"
+                + " or run mesh seed with the capsule's id on a node that has it and then on this one.";
+    }
+
+    private static Map<String, String> holders(OwnerService.LabelState labels) {
+        Map<String, String> holders = new TreeMap<>();
+        labels.holders()
+                .forEach((label, it) -> holders.put(label.text(), it.name().toLowerCase(Locale.ROOT)));
+        return holders;
     }
 
     static ZoneSource source(SourceJson body) {
