@@ -30,6 +30,7 @@
     <module>libs/rendezvous</module>
     <module>libs/zone</module>
     <module>libs/proof</module>
+    <module>libs/archive</module>
     <module>libs/capsule</module>
     <module>libs/local-api</module>
     <module>libs/admin-api</module>
@@ -394,6 +395,11 @@
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-generator-annprocess</artifactId>
         <version>${jmh.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>mesh-archive</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.nonos.mesh</groupId>

@@ -18,6 +18,10 @@
       <artifactId>mesh-protocol</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-archive</artifactId>
+    </dependency>
+    <dependency>
       <groupId>run.endive</groupId>
       <artifactId>compiler</artifactId>
     </dependency>

@@ -21,6 +21,7 @@ import java.util.zip.ZipOutputStream;
 import org.nonos.mesh.capsule.runner.Rehearsal;
 import org.nonos.mesh.capsule.runner.Runner;
 import org.nonos.mesh.capsule.runner.V8Library;
+import org.nonos.mesh.capsule.zip.ZipIndex;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Starts runners as children of this process: the same Java, an empty environment, a bounded heap, and a low priority. */
@@ -53,6 +54,7 @@ public final class ChildProcesses implements RunnerPipe.Origin {
     /** A class of each library that a runner needs, its own first. */
     private static final List<String> LIBRARIES = List.of(
             Runner.class.getName(),
+            ZipIndex.class.getName(),
             Bytes32.class.getName(),
             "com.caoccao.javet.interop.V8Host",
             "run.endive.wasm.Parser",
