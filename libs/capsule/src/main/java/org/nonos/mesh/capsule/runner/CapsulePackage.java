@@ -1,22 +1,18 @@
 package org.nonos.mesh.capsule.runner;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.nonos.mesh.capsule.CapsuleKind;
-import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.wasm.ModuleRewriter;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
+import org.nonos.mesh.capsule.zip.LocalHeaders;
 import org.nonos.mesh.capsule.zip.ZipIndex;
+import org.nonos.mesh.capsule.zip.ZipLimits;
 import org.nonos.mesh.capsule.zip.ZipMember;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -33,7 +29,9 @@ record CapsulePackage(
         byte[] module,
         NavigableMap<String, byte[]> files,
         NavigableMap<String, byte[]> filesAndFolders) {
-    private static final int MOST_ENTRIES = 10_000;
+
+    private static final String NOT_RUNNABLE =
+            "it is neither a WebAssembly module nor a folder with index.html, main.wasm or capsule.json at its top";
 
     /** @throws IOException with a clause for people */
     static CapsulePackage open(byte[] bytes) throws IOException {
@@ -41,9 +39,51 @@ record CapsulePackage(
             return new CapsulePackage(
                     CapsuleSettings.usual(CapsuleKind.PROGRAM), bytes, new TreeMap<>(), new TreeMap<>());
         }
-        Map<String, byte[]> entries = unpack(bytes);
+        ZipIndex zip = index(ArchiveBytes.of(bytes));
+        Map<String, byte[]> byName = new HashMap<>();
+        Map<String, byte[]> byPath = new HashMap<>();
+        for (ZipMember member : zip.members().toList()) {
+            try (InputStream in = member.openChecked(zip.archive())) {
+                byte[] content = in.readAllBytes();
+                byName.put(member.name(), content);
+                byPath.put(member.path(), content);
+            }
+        }
+        // An archive may list its own top folder, whose path is empty.
+        byPath.remove("");
+        Optional<CapsulePackage> released = asReleased(byName);
+        return released.isPresent() ? released.get() : of(byPath);
+    }
+
+    private static ZipIndex index(ArchiveBytes archive) throws IOException {
+        if (!ZipIndex.isZip(archive)) {
+            throw new IOException(NOT_RUNNABLE);
+        }
+        // The salt can be fixed, because names that collide slow down only their own capsule's sandbox.
+        ZipIndex zip = switch (ZipIndex.read(archive, Bytes32.ZERO, ZipLimits.RUN)) {
+            case Decoded.Ok<ZipIndex>(ZipIndex read) -> read;
+            case Decoded.Refused<ZipIndex> refused -> throw new IOException(refused.detail());
+        };
+        if (!LocalHeaders.agreeWith(zip)) {
+            throw new IOException("the directory of its ZIP archive does not match its files; pack it again");
+        }
+        return zip;
+    }
+
+    /**
+     * Releases up to 0.4.0 give a module the names exactly as the archive has them. If they can find the module, it must go on seeing
+     * those names, or its receipts would no longer check.
+     */
+    private static Optional<CapsulePackage> asReleased(Map<String, byte[]> byName) {
+        try {
+            return Optional.of(of(byName)).filter(it -> it.settings().kind() != CapsuleKind.SITE);
+        } catch (IOException notRunnableByNames) {
+            return Optional.empty();
+        }
+    }
+
+    private static CapsulePackage of(Map<String, byte[]> entries) throws IOException {
         CapsuleSettings settings = settings(entries);
-        requireSameInDirectory(ArchiveBytes.of(bytes), entries);
         byte[] module = settings.kind() == CapsuleKind.SITE ? new byte[0] : entries.get(settings.run());
         if (module == null) {
             throw new IOException("it has no file " + settings.run());
@@ -69,61 +109,8 @@ record CapsulePackage(
             return CapsuleSettings.read(said);
         }
         if (!entries.containsKey("index.html") && !entries.containsKey(CapsuleSettings.USUAL_MODULE)) {
-            throw new IOException(
-                    "it is neither a WebAssembly module nor a folder with index.html, main.wasm or capsule.json at its top");
+            throw new IOException(NOT_RUNNABLE);
         }
         return CapsuleSettings.usual(entries.containsKey("index.html") ? CapsuleKind.SITE : CapsuleKind.PROGRAM);
-    }
-
-    private static Map<String, byte[]> unpack(byte[] bytes) throws IOException {
-        Map<String, byte[]> entries = new HashMap<>();
-        int left = SandboxMessage.MOST_CAPSULE_BYTES;
-        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bytes))) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                String name = entry.getName();
-                byte[] content = zip.readNBytes(left + 1);
-                left -= content.length;
-                if (left < 0 || entries.size() == MOST_ENTRIES) {
-                    throw new IOException("it holds more than 64 MiB, or more than " + MOST_ENTRIES + " files");
-                }
-                if (name.startsWith("/")
-                        || List.of(name.split("/")).contains("..")
-                        || entries.put(name, content) != null) {
-                    throw new IOException("its file " + name + " appears twice, or has a path outside the archive");
-                }
-            }
-        }
-        return entries;
-    }
-
-    /**
-     * Runs use the local headers, and receipts depend on that. Whoever inspects a capsule sees its central directory, which must
-     * not show another program than the one that runs.
-     */
-    private static void requireSameInDirectory(ArchiveBytes archive, Map<String, byte[]> entries) throws IOException {
-        // No salt: names that collide slow down only their own capsule's sandbox.
-        ZipIndex index = switch (ZipIndex.read(archive, Bytes32.ZERO)) {
-            case Decoded.Ok<ZipIndex>(ZipIndex read) -> read;
-            case Decoded.Refused<ZipIndex> refused -> throw new IOException(refused.detail());
-        };
-        for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
-            Optional<ZipMember> member = index.find(entry.getKey());
-            if (index.size() != entries.size() || member.isEmpty() || !holds(archive, member.get(), entry.getValue())) {
-                throw new IOException("the directory of its ZIP archive does not match its files; pack it again");
-            }
-        }
-    }
-
-    private static boolean holds(ArchiveBytes archive, ZipMember member, byte[] content) throws IOException {
-        byte[] piece = new byte[Math.min(content.length, 64 * 1024)];
-        try (InputStream in = member.open(archive, 0, member.bytes())) {
-            for (int at = 0; at < content.length; at += piece.length) {
-                int got = in.readNBytes(piece, 0, piece.length);
-                if (!Arrays.equals(piece, 0, got, content, at, Math.min(content.length, at + piece.length))) {
-                    return false;
-                }
-            }
-        }
-        return member.bytes() == content.length;
     }
 }

@@ -9,7 +9,9 @@ import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.runner.CapsuleSettings;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.capsule.zip.ZipIndex;
+import org.nonos.mesh.capsule.zip.ZipLimits;
 import org.nonos.mesh.capsule.zip.ZipMember;
+import org.nonos.mesh.capsule.zip.ZipNames;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.site.Site;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -33,26 +35,21 @@ record CapsuleSite(String version, ZipIndex zip, String prefix, Optional<Instant
         if (!ZipIndex.isZip(bytes)) {
             return Optional.empty();
         }
-        ZipIndex zip = switch (ZipIndex.read(bytes, id)) {
+        ZipIndex zip = switch (ZipIndex.read(bytes, id, ZipLimits.SITE)) {
             case Decoded.Ok<ZipIndex>(ZipIndex index) -> index;
             case Decoded.Refused<ZipIndex> refused -> throw new IOException(refused.detail());
         };
-        // bsdtar keeps the dot of the folder that it was given.
-        String root = zip.members().allMatch(it -> it.name().startsWith("./")) ? "./" : "";
-        Optional<String> prefix = siteFolder(zip, root).map(folder -> folder.isEmpty() ? root : root + folder + "/");
-        if (prefix.isPresent()
-                && zip.members()
-                        .map(ZipMember::name)
-                        .noneMatch(name -> name.startsWith(prefix.get()) && !name.endsWith("/"))) {
+        Optional<String> prefix = siteFolder(zip).map(folder -> ZipNames.path(folder + "/"));
+        if (prefix.isPresent() && zip.members().noneMatch(it -> it.path().startsWith(prefix.get()) && !it.isFolder())) {
             throw new IOException("it has no files in the folder that " + CapsuleSettings.FILE + " names");
         }
         return prefix.map(it -> new CapsuleSite(id.hex(), zip, it, Optional.empty()));
     }
 
-    private static Optional<String> siteFolder(ZipIndex zip, String root) throws IOException {
-        Optional<ZipMember> settings = zip.find(root + CapsuleSettings.FILE);
+    private static Optional<String> siteFolder(ZipIndex zip) throws IOException {
+        Optional<ZipMember> settings = zip.at(CapsuleSettings.FILE);
         if (settings.isEmpty()) {
-            return zip.find(root + "index.html").map(_ -> "");
+            return zip.at("index.html").map(_ -> "");
         }
         try (InputStream in =
                 settings.get().open(zip.archive(), 0, Math.min(settings.get().bytes(), MAX_SETTINGS_BYTES))) {
@@ -68,7 +65,7 @@ record CapsuleSite(String version, ZipIndex zip, String prefix, Optional<Instant
 
     @Override
     public Optional<Entry> find(String path) {
-        Optional<ZipMember> member = zip.find(prefix + path);
+        Optional<ZipMember> member = zip.at(prefix + path);
         if (member.filter(ZipMember::link).isPresent()) {
             throw new CallFailure(
                     CallFailure.Kind.UNPROCESSABLE,
@@ -76,11 +73,11 @@ record CapsuleSite(String version, ZipIndex zip, String prefix, Optional<Instant
                     "This page is a symbolic link in the site's ZIP archive; its author must publish the folder itself, or use zip without -y.");
         }
         return member.map(file -> new Entry(path, false, file.bytes()))
-                .or(() -> zip.find(prefix + path + "/").map(_ -> new Entry(path, true, 0)));
+                .or(() -> zip.at(prefix + path + "/").map(_ -> new Entry(path, true, 0)));
     }
 
     @Override
     public InputStream open(Entry file, long offset, long length) throws IOException {
-        return zip.find(prefix + file.path()).orElseThrow().open(zip.archive(), offset, length);
+        return zip.at(prefix + file.path()).orElseThrow().open(zip.archive(), offset, length);
     }
 }
