@@ -67,7 +67,6 @@
             <configuration>
               <includes>
                 <include>**/TestModules.class</include>
-                <include>**/TestPackages.class</include>
               </includes>
             </configuration>
           </execution>

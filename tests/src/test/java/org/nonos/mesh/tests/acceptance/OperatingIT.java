@@ -154,7 +154,7 @@ class OperatingIT {
                 .capsuleId();
         assertThat(first.mesh("capsule", "fetch", hostile, "-o", folder.resolve("x"))
                         .err())
-                .contains("points outside the archive");
+                .contains("../outside has a path outside the archive");
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("sent", "back");
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.function.LongConsumer;
+import java.util.zip.ZipException;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -108,6 +109,8 @@ public final class Target {
             Path packed = scratch.file("packed");
             write(download.stream(), packed, progress);
             Archive.unpack(packed, path, false, progress);
+        } catch (ZipException e) {
+            throw withFate(Unpacking.capsuleFailure(e));
         } catch (IOException e) {
             throw failure(e);
         } catch (CtlFailure e) {

@@ -18,7 +18,6 @@ import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.Target;
-import org.nonos.mesh.ctl.publish.FolderCapsule;
 
 /**
  * The capsule that a followed label names, as one version of a folder. A published folder is always unpacked, and another ZIP file
@@ -37,7 +36,7 @@ public record CapsuleVersion(NodeClient client, CapsuleJson capsule, boolean unp
 
     /** Returns whether the capsule is unpacked, so that its files become the folder's content. */
     public boolean isTree() {
-        return unpack || capsule.name().endsWith(FolderCapsule.ENDING);
+        return unpack || CapsuleTree.isPublishedFolder(capsule);
     }
 
     /**
@@ -84,18 +83,17 @@ public record CapsuleVersion(NodeClient client, CapsuleJson capsule, boolean unp
 
     @Override
     public void download(Part part, Staging staging) throws IOException {
-        boolean folder = isTree();
+        if (isTree()) {
+            new CapsuleTree(client, capsule, unpack, fetch).stage(staging, _ -> _ -> {});
+            return;
+        }
         staging.discard();
-        staging.requireSpace((folder ? 2 : 1) * capsule.length());
+        staging.requireSpace(capsule.length());
         fetch.run();
         try (Download content = client.download(CapsuleApi.content(capsule.capsuleId()))) {
-            if (folder) {
-                Target.of(staging.content()).saveFolder(content, _ -> {});
-            } else {
-                Path parent = Files.createDirectory(staging.content());
-                Target.of(Destination.of(parent, capsule.name(), false, false).path())
-                        .save(content, _ -> {});
-            }
+            Path parent = Files.createDirectory(staging.content());
+            Target.of(Destination.of(parent, capsule.name(), false, false).path())
+                    .save(content, _ -> {});
         }
     }
 }

@@ -3,19 +3,21 @@ package org.nonos.mesh.ctl.command.share;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.regex.Pattern;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.command.capsule.CapsuleFetch;
 import org.nonos.mesh.ctl.command.capsule.RequireOption;
+import org.nonos.mesh.ctl.get.CapsuleTree;
 import org.nonos.mesh.ctl.get.Destination;
 import org.nonos.mesh.ctl.get.Staging;
 import org.nonos.mesh.ctl.get.ZippedFile;
-import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.platform.file.UnixModes;
@@ -25,9 +27,14 @@ import tools.jackson.databind.node.ObjectNode;
 record CapsuleGet(NodeClient client, String capsuleId, GetOutput to, RequireOption required) {
 
     private static final Duration MANIFEST_TIMEOUT = Duration.ofSeconds(15);
+    private static final Pattern ZIP_ENDING = Pattern.compile("(?i)(\\.folder)?\\.zip\\z");
 
     /** @param path in a ZIP; empty for the whole capsule */
     void run(String path, boolean whole) throws IOException, InterruptedException {
+        if (to.unpacks() && !path.isEmpty()) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "--unpack applies to a whole capsule; leave out the path or the option");
+        }
         CapsuleJson capsule = Polling.retry(
                 MANIFEST_TIMEOUT,
                 e -> e.exitCode() == ExitCode.NOT_FOUND,
@@ -40,30 +47,40 @@ record CapsuleGet(NodeClient client, String capsuleId, GetOutput to, RequireOpti
         if (whole || capsule.proof() != null) {
             fetch();
         }
-        try (ZippedFile file = new ZippedFile(client, capsule, path)) {
-            Path written = save(path, false, file.bytes(), file::save);
-            if (file.isExecutable() && !to.isStream()) {
-                UnixModes.makeExecutable(written);
-            }
-            report(capsule, path, file.bytes(), written);
+        ZippedFile file = new ZippedFile(client, capsule, path);
+        Path written = save(path, file.bytes(), file::save);
+        if (file.isExecutable() && !to.isStream()) {
+            UnixModes.makeExecutable(written);
         }
+        report(capsule, path, file.bytes(), written);
     }
 
     private void getAll(CapsuleJson capsule) throws IOException {
-        String name = capsule.name();
-        boolean folder = name.endsWith(FolderCapsule.ENDING) && !to.wantsZip();
-        String suggested = folder ? name.substring(0, name.length() - FolderCapsule.ENDING.length()) : name;
-        Path written = save(suggested, folder, capsule.length(), (target, progress) -> {
+        boolean tree = to.unpacks() || (CapsuleTree.isPublishedFolder(capsule) && !to.wantsZip() && !to.isStream());
+        report(capsule, "", capsule.length(), tree ? saveTree(capsule) : saveFile(capsule));
+    }
+
+    private Path saveFile(CapsuleJson capsule) throws IOException {
+        return save(capsule.name(), capsule.length(), (target, progress) -> {
             fetch();
             try (Download download = client.download(CapsuleApi.content(capsuleId))) {
-                if (folder) {
-                    target.saveFolder(download, progress);
-                } else {
-                    target.save(download, progress);
-                }
+                target.save(download, progress);
             }
         });
-        report(capsule, "", capsule.length(), written);
+    }
+
+    private Path saveTree(CapsuleJson capsule) throws IOException {
+        Destination destination =
+                to.destination(ZIP_ENDING.matcher(capsule.name()).replaceFirst(""), true);
+        try (Staging staging = destination.stage();
+                ProgressBar bar = ProgressBar.logging(to.showsBars(), "writing")) {
+            new CapsuleTree(client, capsule, to.unpacks(), this::fetch).stage(staging, bytes -> {
+                bar.expect(bytes);
+                return bar;
+            });
+            destination.commit(staging, staging.content());
+        }
+        return destination.path();
     }
 
     private void fetch() {
@@ -71,15 +88,14 @@ record CapsuleGet(NodeClient client, String capsuleId, GetOutput to, RequireOpti
                 .run(FetchOptions.UNLISTED, 0, ProgressBar.logging(to.showsBars(), "fetching"));
     }
 
-    private Path save(String suggested, boolean folder, long bytes, GetOutput.Saver saver) throws IOException {
+    private Path save(String suggested, long bytes, GetOutput.Saver saver) throws IOException {
         if (to.isStream()) {
             return to.stream(bytes, saver);
         }
-        Destination destination = to.destination(suggested, folder);
+        Destination destination = to.destination(suggested, false);
         try (Staging staging = destination.stage()) {
             staging.discard();
-            // A folder is unpacked from a copy of its ZIP.
-            staging.requireSpace(folder ? 2 * bytes : bytes);
+            staging.requireSpace(bytes);
             to.write(staging.content(), bytes, saver);
             destination.commit(staging, staging.content());
         }

@@ -69,6 +69,12 @@ public final class GetCommand implements Callable<Integer> {
     @Option(names = "--force", description = "With -o, replace existing files that have the same names.")
     boolean force;
 
+    @Option(
+            names = "--unpack",
+            description = "Unpack a capsule that is a ZIP file into a folder. It may expand to 256 MiB or to 100 times"
+                    + " its size, whichever is more.")
+    boolean unpack;
+
     @Option(names = "--stale", description = "Accept a version that has expired.")
     boolean stale;
 
@@ -78,7 +84,7 @@ public final class GetCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         ReadTarget target = ReadTarget.parse(TextInput.pasted(words));
-        GetOutput to = new GetOutput(output, force, node);
+        GetOutput to = new GetOutput(output, force, unpack, node);
         try (ReadSession session = new ReadSession(node.own(), target, stale, whole, dial.consent(false))) {
             session.chooseDirect(direct.chosen);
             if (target.capsuleId().isPresent()) {
@@ -105,6 +111,11 @@ public final class GetCommand implements Callable<Integer> {
             return;
         }
         required.refuseZone();
+        if (unpack && read.knownKind() == ReadJson.Kind.FILE) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "--unpack applies only to capsules, and this is a shared file; leave the option out");
+        }
         if (!hasFiles(read)) {
             node.show(System.out, answer, _ -> {});
             throw noFiles(read, target);

@@ -5,6 +5,8 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.Target;
 import org.nonos.mesh.ctl.get.Destination;
 import org.nonos.mesh.ctl.option.NodeOptions;
@@ -16,6 +18,7 @@ final class GetOutput {
 
     private final @Nullable Path output;
     private final boolean force;
+    private final boolean unpack;
     private final NodeOptions node;
 
     /** Writes content. */
@@ -24,10 +27,15 @@ final class GetOutput {
         void save(Target target, ProgressBar progress) throws IOException;
     }
 
-    GetOutput(@Nullable Path output, boolean force, NodeOptions node) throws IOException {
+    GetOutput(@Nullable Path output, boolean force, boolean unpack, NodeOptions node) throws IOException {
         this.output = output;
         this.force = force;
+        this.unpack = unpack;
         this.node = node;
+        if (unpack && isStream()) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "--unpack writes a folder, which cannot go to a stream; name a folder with -o");
+        }
         if (output != null && !isStream()) {
             Destination.precheck(output, force);
         }
@@ -35,6 +43,11 @@ final class GetOutput {
 
     boolean isStream() {
         return output != null && Target.isStream(output);
+    }
+
+    /** Returns whether the user asked to unpack a ZIP capsule. */
+    boolean unpacks() {
+        return unpack;
     }
 
     boolean wantsZip() {

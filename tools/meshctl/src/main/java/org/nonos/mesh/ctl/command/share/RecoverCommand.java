@@ -153,7 +153,7 @@ final class RecoverCommand implements Callable<Integer> {
                         ExitCode.FAILED, path + " exists, and is left as it is; name another folder with -o");
             }
             Files.createDirectories(Objects.requireNonNull(path.getParent()));
-            new GetOutput(path, false, node).destination(name, !single).save(session, read, node.showsBars());
+            new GetOutput(path, false, false, node).destination(name, !single).save(session, read, node.showsBars());
             client.send(ZoneApi.setSource(
                     name, new SourceJson(List.of(path.toString()), source.excludes(), source.noTimes())));
             return path;
