@@ -83,7 +83,7 @@ declare namespace Api {
   }
 
   // Capsules and proofs
-  interface Capsule { capsuleId: string; name: string; version: string; length: number; held: boolean; pinned: boolean; holders: string[]; proof?: AttachedProof }
+  interface Capsule { capsuleId: string; name: string; version: string; length: number; held: boolean; pinnedByOperator: boolean; holders: string[]; proof?: AttachedProof }
   interface AttachedProof { state: string; name?: string; system?: string; trusted: boolean; contentHash?: string; inputs: string[]; journal?: string; problem?: string }
   interface Transfer {
     transferId: string; capsuleId: string; state: string; doneBytes: number; totalBytes: number; startedAtMillis: number;

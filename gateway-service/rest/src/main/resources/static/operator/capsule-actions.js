@@ -8,7 +8,7 @@ const WAITING = { slot: ' waiting for other fetches', holder: ' looking for a ho
 
 /** @param {{capsule: Api.Capsule, transfer?: Api.Transfer}} props */
 export function CapsuleActions({ capsule, transfer }) {
-  const { capsuleId, name, held, pinned } = capsule;
+  const { capsuleId, name, held, pinnedByOperator: pinned } = capsule;
   const path = `capsules/${capsuleId}`;
   if (held) {
     return html`

@@ -1,6 +1,7 @@
 package org.nonos.mesh.admin.capsule;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param proof what its publisher has attached; null for a capsule without a proof
  * @param owners who keeps the copy: {@code operator}, {@code cache}, {@code follow:NAME} or {@code label:NAME}
  * @param offered whether this node uploads the copy to others now
+ * @param pinnedByOperator whether the pin is the operator's, so that unpinning removes it
  */
 public record CapsuleJson(
         String capsuleId,
@@ -33,7 +35,13 @@ public record CapsuleJson(
         boolean pinned,
         @Nullable AttachedProofJson proof,
         List<String> owners,
-        boolean offered) {
+        boolean offered,
+        boolean pinnedByOperator) {
+
+    /** A node of release 0.4.0 or earlier sends no owners. */
+    public CapsuleJson {
+        owners = Objects.requireNonNullElse(owners, List.of());
+    }
 
     /** Describes a capsule without owners, as release 0.4.0 did. */
     public CapsuleJson(
@@ -73,7 +81,8 @@ public record CapsuleJson(
                 pinned,
                 proof,
                 List.of(),
-                false);
+                false,
+                pinned);
     }
 
     /** Describes a capsule without a proof. */

@@ -10,6 +10,7 @@ import org.nonos.mesh.admin.node.DiskJson;
  * @param freeBytes the free space on the volume that holds capsules
  * @param disks the volumes of all layers that answer; zones are on that of the gateway
  * @param cacheBytes the part of the used bytes that only the cache owns
+ * @param seedingOff whether the node uploads only its own capsules, because it is metered, near its traffic limit or told not to seed
  */
 public record StorageJson(
         long usedBytes,
@@ -18,11 +19,12 @@ public record StorageJson(
         long freeFloorBytes,
         List<DiskJson> disks,
         long cacheBytes,
-        long cacheLimitBytes) {
+        long cacheLimitBytes,
+        boolean seedingOff) {
 
     /** Creates an answer without the cache, as release 0.4.0 did. */
     public StorageJson(long usedBytes, long quotaBytes, long freeBytes, long freeFloorBytes, List<DiskJson> disks) {
-        this(usedBytes, quotaBytes, freeBytes, freeFloorBytes, disks, 0, 0);
+        this(usedBytes, quotaBytes, freeBytes, freeFloorBytes, disks, 0, 0, false);
     }
 
     /** Creates an answer without disks, as release 0.3.0 did. */

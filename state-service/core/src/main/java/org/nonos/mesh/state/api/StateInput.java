@@ -234,7 +234,10 @@ public sealed interface StateInput {
     /** Lists the follows and labels that have claims. */
     record AskOwners(Ask<List<String>> ask) implements Asked {}
 
-    record AskCache(Ask<CacheInfo> ask) implements Asked {}
+    record AskStorage(Ask<StorageInfo> ask) implements Asked {}
+
+    /** Lists the copies, whole or still being fetched, that other nodes may know of. */
+    record AskListed(Ask<Set<Bytes32>> ask) implements Asked {}
 
     record AskDenied(Ask<List<Bytes32>> ask) implements Asked {}
 

@@ -379,7 +379,12 @@ public final class Catalogue {
     public boolean mayServe(Bytes32 capsuleId) {
         StoredManifest known = manifest(capsuleId);
         boolean own = known != null && isOwn(known.manifest());
-        return !marks.isUnlisted(capsuleId) && (own || !marks.isUnlisted(CapsuleMarks.OF_OTHERS));
+        return !marks.isUnlisted(capsuleId) && (own || seeds());
+    }
+
+    /** Returns whether the node uploads what others have published. */
+    public boolean seeds() {
+        return !marks.isUnlisted(CapsuleMarks.OF_OTHERS);
     }
 
     public DenyList denied() {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.api.CacheInfo;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.catalogue.Keeper;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
@@ -45,8 +44,12 @@ final class CachePolicy {
         }
     }
 
-    CacheInfo info() {
-        return new CacheInfo(copies().stream().mapToLong(Copy::bytes).sum(), limitBytes);
+    long usedBytes() {
+        return copies().stream().mapToLong(Copy::bytes).sum();
+    }
+
+    boolean isOverLimit() {
+        return usedBytes() > limitBytes;
     }
 
     /** Returns the copies to evict now. */

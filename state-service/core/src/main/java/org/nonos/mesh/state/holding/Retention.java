@@ -14,7 +14,6 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.api.CacheInfo;
 import org.nonos.mesh.state.api.Eviction;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
@@ -119,8 +118,8 @@ public final class Retention {
         cache.used(fetch.capsuleId(), nowMillis);
     }
 
-    public CacheInfo cacheInfo() {
-        return cache.info();
+    public long cacheBytes() {
+        return cache.usedBytes();
     }
 
     /** Returns when {@link #tick} has work next. */
@@ -164,8 +163,7 @@ public final class Retention {
             }
         }
         cache.excess(used.or(catalogue::isInUse), nowMillis).forEach(id -> delete(id, "capsule-evicted", out));
-        CacheInfo left = cache.info();
-        waiting |= left.usedBytes() > left.limitBytes();
+        waiting |= cache.isOverLimit();
         seenChanges = changes();
         sweepAtMillis = nowMillis + SWEEP_MILLIS;
     }

@@ -3,6 +3,7 @@ package org.nonos.mesh.state.holding;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -14,6 +15,7 @@ import org.nonos.mesh.state.api.RootsInfo;
 import org.nonos.mesh.state.api.StateEffect.Answer;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.StateInput.Asked;
+import org.nonos.mesh.state.api.StorageInfo;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.catalogue.DenyList;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
@@ -90,7 +92,16 @@ public final class StateQuestions {
                 new Answer<>(ask, catalogue.rings().get(root));
             case StateInput.AskOwners(var ask) ->
                 new Answer<>(ask, catalogue.claims().owners());
-            case StateInput.AskCache(var ask) -> new Answer<>(ask, retention.cacheInfo());
+            case StateInput.AskStorage(var ask) ->
+                new Answer<>(ask, new StorageInfo(retention.cacheBytes(), catalogue.seeds()));
+            case StateInput.AskListed(var ask) ->
+                new Answer<>(
+                        ask,
+                        catalogue
+                                .heldOrInUse()
+                                .filter(id -> !catalogue.marks().isUnlisted(id)
+                                        && (catalogue.holds(id) || transfers.isFetching(id)))
+                                .collect(Collectors.toSet()));
             case StateInput.AskDenied(var ask) ->
                 new Answer<>(ask, catalogue.denied().hashes());
             case StateInput.AskAllowed(Bytes32 id, var ask) ->

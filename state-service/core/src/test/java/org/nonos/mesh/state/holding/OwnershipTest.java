@@ -267,7 +267,7 @@ class OwnershipTest {
         node.restart();
 
         assertStored(first, view(BYTES));
-        assertThat(node.ask(StateInput.AskCache::new).usedBytes()).isEqualTo(2 * BYTES);
+        assertThat(node.ask(StateInput.AskStorage::new).cacheBytes()).isEqualTo(2 * BYTES);
     }
 
     @Test
@@ -289,7 +289,7 @@ class OwnershipTest {
         node.limitCache(storedBytes);
         node.restart();
         assertStored(id);
-        assertThat(node.ask(StateInput.AskCache::new).usedBytes()).isEqualTo(storedBytes);
+        assertThat(node.ask(StateInput.AskStorage::new).cacheBytes()).isEqualTo(storedBytes);
 
         assertStored(view(BYTES));
     }

@@ -59,6 +59,7 @@ import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.Running;
 import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.StorageInfo;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
 import org.nonos.mesh.state.service.call.CoreCalls;
 import org.nonos.mesh.state.service.call.StateViews;
@@ -255,16 +256,18 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     @Override
     public void storage(Empty request, StreamObserver<StorageView> answer) {
         ContentRoom room = runtime.storage().content().room();
-        reply(
-                answer,
-                () -> StorageView.newBuilder()
-                        .setUsedBytes(room.usedBytes())
-                        .setQuotaBytes(room.quotaBytes())
-                        .setFreeBytes(room.freeBytes().orElse(0))
-                        .setFloorBytes(room.reserveBytes())
-                        .setCacheBytes(runtime.gauges().cacheBytes())
-                        .setCacheLimitBytes(runtime.cacheLimitBytes())
-                        .build());
+        reply(answer, () -> {
+            StorageInfo info = core().ask(StateInput.AskStorage::new);
+            return StorageView.newBuilder()
+                    .setUsedBytes(room.usedBytes())
+                    .setQuotaBytes(room.quotaBytes())
+                    .setFreeBytes(room.freeBytes().orElse(0))
+                    .setFloorBytes(room.reserveBytes())
+                    .setCacheBytes(info.cacheBytes())
+                    .setCacheLimitBytes(runtime.cacheLimitBytes())
+                    .setSeedingOff(!info.seeds())
+                    .build();
+        });
     }
 
     @Override

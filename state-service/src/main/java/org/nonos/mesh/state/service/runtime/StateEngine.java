@@ -139,7 +139,12 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 limits.maxServedStreams(),
                 parts.properties().serveIdleMillis());
         prover = new ReceiptProver(parts.receipts(), this::tell);
-        advertiser = new CycleAdvertiser(parts.channels(), parts.receipts(), parts.refusals(), room::leftBytes, timer);
+        advertiser = new CycleAdvertiser(
+                parts.channels(),
+                parts.receipts(),
+                parts.refusals(),
+                () -> room.announcedBytes(() -> calls.ask(StateInput.AskListed::new)),
+                timer);
         receiptHandler =
                 new ReceiptHandler(parts.receipts(), calls, parts.signer().nodeId());
         publisher = new Publisher(

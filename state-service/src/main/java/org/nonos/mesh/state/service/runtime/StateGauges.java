@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.protocol.text.ByteSizes;
 import org.nonos.mesh.state.api.RootsInfo;
 import org.nonos.mesh.state.api.RootsInfo.PeerRoots;
 import org.nonos.mesh.state.api.StateInput;
@@ -29,6 +30,7 @@ public final class StateGauges {
 
     private final Supplier<@Nullable StateEngine> engine;
     private final StateStorage storage;
+    private final long cacheLimitBytes;
     private @Nullable Reading reading;
     private long readAtNanos = System.nanoTime() - TimeUnit.MINUTES.toNanos(1);
 
@@ -47,12 +49,13 @@ public final class StateGauges {
     }
 
     /** @param engine null until the node's identity is known */
-    StateGauges(Supplier<@Nullable StateEngine> engine, StateStorage storage) {
+    StateGauges(Supplier<@Nullable StateEngine> engine, StateStorage storage, long cacheLimitBytes) {
         this.engine = engine;
         this.storage = storage;
+        this.cacheLimitBytes = cacheLimitBytes;
     }
 
-    void register(StateMetrics metrics, long cacheLimitBytes) {
+    void register(StateMetrics metrics) {
         metrics.gauge("mesh.state.root.fingerprint", "A number that is equal on nodes whose shared roots agree", () -> {
             Reading now = read();
             return now == null ? Double.NaN : (double) now.fingerprint();
@@ -130,16 +133,10 @@ public final class StateGauges {
             reading = new Reading(
                     roots,
                     runningTransfers,
-                    core.askQuickly(StateInput.AskCache::new).usedBytes());
+                    core.askQuickly(StateInput.AskStorage::new).cacheBytes());
         } catch (StatusRuntimeException heldUp) {
             LOG.debug("the state core does not answer quickly", heldUp);
         }
-    }
-
-    /** Returns the size of the content that only the cache owns. */
-    public long cacheBytes() {
-        Reading now = read();
-        return now == null ? 0 : now.cacheBytes();
     }
 
     /** For the status page, in the order in which it shows them. */
@@ -151,6 +148,9 @@ public final class StateGauges {
             facts.put("capsules", Integer.toString(roots.manifests()));
             facts.put("receipts", Integer.toString(roots.receipts()));
             facts.put("running", Integer.toString(roots.running()));
+            facts.put(
+                    "cache",
+                    ByteSizes.formatRounded(now.cacheBytes()) + " of " + ByteSizes.formatRounded(cacheLimitBytes));
             facts.put("root", roots.roots().root().hex().substring(0, 16));
             facts.put(
                     "peers that agree", now.agreeing() + " of " + roots.peers().size());

@@ -101,8 +101,8 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
         this.gossip = new GossipClient(channels).subscribe(GossipKind.deliveredTo(Layer.STATE), this::onGossip);
         findings.waitingForGateway(true);
         receipts.problem().ifPresent(findings::proofsUnavailable);
-        this.gauges = new StateGauges(() -> engine, storage);
-        gauges.register(metrics, cacheLimitBytes());
+        this.gauges = new StateGauges(() -> engine, storage, cacheLimitBytes());
+        gauges.register(metrics);
     }
 
     @Override

@@ -100,6 +100,26 @@ public final class ContentRoom {
         return Math.min(leftOfQuota(), freeBytes().orElse(Long.MAX_VALUE) - reserveBytes - expectedBytes());
     }
 
+    /**
+     * Returns the room that the node announces. Only listed copies reduce it, or it would show when a hidden one comes or goes.
+     *
+     * @param listed is asked after the files are counted, so that a hidden copy never counts even while it is being deleted
+     */
+    public long announcedBytes(Supplier<Set<Bytes32>> listed) {
+        long leftBytes;
+        List<StoredContent> all;
+        synchronized (this) {
+            leftBytes = Math.min(leftBytes(), Long.MAX_VALUE / 2);
+            all = atFullLengthWithout(Optional.empty());
+        }
+        Set<Bytes32> known = listed.get();
+        return leftBytes
+                + all.stream()
+                        .filter(file -> !known.contains(file.capsuleId()))
+                        .mapToLong(StoredContent::bytes)
+                        .sum();
+    }
+
     /** What publications and fetches are still going to write. */
     private long expectedBytes() {
         return promisedBytes

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -51,6 +52,17 @@ class ContentRoomTest {
         room.endReservation("first");
         assertThat(room.reserve("second", second)).isTrue();
         assertThat(room.leftBytes()).isEqualTo(MB);
+    }
+
+    @Test
+    void onlyListedCopiesReduceTheAnnouncedRoom() throws IOException {
+        room.limit(10 * MB, 0, (_, _, _) -> Eviction.IMPOSSIBLE);
+        room.extend(new StoredContent(Bytes32.ZERO, MB, 0));
+        Bytes32 hidden = Hashes.sha256(new byte[1]);
+        assertThat(room.reserve("hidden", new StoredContent(hidden, 8 * MB, 0))).isTrue();
+        room.extend(new StoredContent(hidden, 4 * MB, 0));
+
+        assertThat(room.announcedBytes(() -> Set.of(Bytes32.ZERO))).isEqualTo(9 * MB);
     }
 
     @Test

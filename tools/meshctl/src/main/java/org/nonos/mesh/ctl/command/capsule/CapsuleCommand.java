@@ -55,7 +55,7 @@ public final class CapsuleCommand {
         @Override
         public Integer call() {
             try (NodeClient client = node.connect()) {
-                Table capsules = new Table("CAPSULE", "NAME", "VERSION", "SIZE", "HERE", "HOLDERS");
+                Table capsules = new Table("CAPSULE", "NAME", "VERSION", "SIZE", "HERE", "HOLDERS", "OWNERS");
                 node.showAll(System.out, client, CapsuleApi.list(), capsules, List::row);
             }
             return ExitCode.OK;
@@ -67,9 +67,21 @@ public final class CapsuleCommand {
                 capsule.name(),
                 capsule.version(),
                 Sizes.bytes(capsule.length()),
-                capsule.held() ? capsule.pinned() ? "pinned" : "yes" : "no",
-                String.valueOf(capsule.holders().size())
+                here(capsule),
+                String.valueOf(capsule.holders().size()),
+                capsule.owners().isEmpty() ? "-" : String.join(", ", capsule.owners())
             };
+        }
+
+        private static String here(CapsuleJson capsule) {
+            if (!capsule.held()) {
+                return "no";
+            }
+            // An older node names no owners, and has only one kind of pin.
+            return capsule.pinnedByOperator()
+                            || (capsule.pinned() && capsule.owners().isEmpty())
+                    ? "pinned"
+                    : "yes";
         }
     }
 
@@ -180,8 +192,10 @@ public final class CapsuleCommand {
     @Command(name = "remove", mixinStandardHelpOptions = true, description = "Deletes this node's copy of a capsule.")
     int remove(
             @Mixin NodeOptions node,
+            @Option(names = "--force", description = "Delete the copy even if a label of this node points to it.")
+                    boolean force,
             @Parameters(paramLabel = "CAPSULE", description = "The capsule's id.") String capsule) {
-        return node.change("removed from this node; others keep their copies", CapsuleApi.remove(id(capsule)));
+        return node.change("removed from this node; others keep their copies", CapsuleApi.remove(id(capsule), force));
     }
 
     @Command(

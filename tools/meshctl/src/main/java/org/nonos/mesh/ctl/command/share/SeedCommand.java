@@ -43,6 +43,8 @@ public final class SeedCommand implements Callable<Integer> {
 
     private static final int MANIFEST_WAIT_SECONDS = 15;
     private static final String NOTICE = "seeding is public: other nodes can see that this node has a copy";
+    private static final String NOT_OFFERED =
+            "this node offers the copy to nobody while it is metered, near its traffic limit, or without the capability store";
 
     @Mixin
     NodeOptions node = new NodeOptions();
@@ -93,10 +95,10 @@ public final class SeedCommand implements Callable<Integer> {
                         "no longer seeded; this node's copy is deleted",
                         capsuleId.map(CapsuleApi::remove).orElseGet(() -> MirrorApi.stopSeeding(text)));
             }
-            System.err.println(NOTICE);
             if (capsuleId.isPresent()) {
                 seedCapsule(client, capsuleId.get());
             } else {
+                System.err.println(NOTICE);
                 seedZone(client, text);
             }
         }
@@ -145,14 +147,32 @@ public final class SeedCommand implements Callable<Integer> {
         client.send(CapsuleApi.unpin(id));
     }
 
+    /** Says who will see a seeded capsule, and returns whether this node offers it. A node always offers its own capsules. */
+    private static boolean printCapsuleNotice(NodeClient client, Optional<String> id) {
+        boolean offers = !client.send(CapsuleApi.storage()).seedingOff()
+                || id.filter(it -> isOffered(client, it)).isPresent();
+        System.err.println(offers ? NOTICE : NOT_OFFERED);
+        return offers;
+    }
+
+    private static boolean isOffered(NodeClient client, String id) {
+        try {
+            return client.send(CapsuleApi.show(id)).offered();
+        } catch (CtlFailure unknown) {
+            return false;
+        }
+    }
+
     private void seedCapsule(NodeClient client, String id) {
+        boolean offers = printCapsuleNotice(client, Optional.of(id));
         new CapsuleFetch(client, id, System.err, required)
                 .run(FetchOptions.DEFAULT, MANIFEST_WAIT_SECONDS, ProgressBar.logging(node.showsBars(), "fetching"));
         client.send(CapsuleApi.pin(id));
         node.show(
                 System.out,
                 client.exchange(CapsuleApi.show(id)),
-                it -> System.out.println("seeding " + Sizes.bytes(it.length()) + "; the capsule is pinned"));
+                it -> System.out.println(
+                        (offers ? "seeding " : "stored ") + Sizes.bytes(it.length()) + "; the capsule is pinned"));
     }
 
     private void seedZone(NodeClient client, String text) throws InterruptedException {

@@ -31,6 +31,7 @@ final class CapsuleMapper {
                 capsule.getPinned(),
                 proofs.describe(capsule),
                 List.copyOf(capsule.getOwnersList()),
-                capsule.getOffered());
+                capsule.getOffered(),
+                capsule.getPinnedByOperator());
     }
 }

@@ -32,6 +32,7 @@ final class ShowStorage {
                                 it.getFloorBytes(),
                                 report.disks(),
                                 it.getCacheBytes(),
-                                it.getCacheLimitBytes()));
+                                it.getCacheLimitBytes(),
+                                it.getSeedingOff()));
     }
 }
