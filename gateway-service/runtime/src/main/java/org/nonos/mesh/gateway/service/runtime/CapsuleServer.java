@@ -34,15 +34,18 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
     /** Each holds up to 1 MiB of input, and as much output. */
     private static final int MAX_RUNS = 32;
 
-    /** The capsule that answers a request, and the time since which it has had the address. */
-    record Served(Bytes32 id, Optional<Instant> started) {}
-
-    /** For the whole mesh: why a request failed goes to the log, and not to who asked. */
-    DisposableServer host(Bytes32 id, Optional<Instant> started, CapsuleLog log) {
-        return host(() -> new Served(id, started), log);
+    /** The capsule that answers a request, and the time that visitors are told as {@code Last-Modified}. */
+    record Served(Bytes32 id, Optional<Instant> started) {
+        /** A hidden site tells no time, because whoever watches a node could match the time with what the node did then. */
+        static Served at(boolean atNode, Bytes32 id, Optional<Instant> started) {
+            return new Served(id, started.filter(_ -> atNode));
+        }
     }
 
-    /** Each request asks once which capsule is current, and stays with that capsule to its end. */
+    /**
+     * Serves the whole mesh, so the cause of a failed request goes to the log and not to the visitor. Each request asks once which capsule
+     * is current, and stays with that capsule to its end.
+     */
     DisposableServer host(Supplier<Served> current, CapsuleLog log) {
         Semaphore runs = new Semaphore(MAX_RUNS);
         return server.listen(

@@ -41,7 +41,8 @@ public final class FollowedSites implements AutoCloseable {
 
         CapsuleServer.Served served() {
             Deployment now = current;
-            return new CapsuleServer.Served(now.capsule(), Optional.of(Instant.ofEpochMilli(now.sinceMillis())));
+            return CapsuleServer.Served.at(
+                    now.atNode(), now.capsule(), Optional.of(Instant.ofEpochMilli(now.sinceMillis())));
         }
 
         RunningTree.Activity activity() {

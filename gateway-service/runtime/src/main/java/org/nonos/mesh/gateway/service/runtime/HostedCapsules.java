@@ -90,8 +90,11 @@ public final class HostedCapsules implements AutoCloseable {
 
     private void serve(Stored stored) {
         CapsuleLog log = new CapsuleLog();
-        DisposableServer listener = server.host(
-                stored.capsule(), Optional.ofNullable(stored.startedAtMillis()).map(Instant::ofEpochMilli), log);
+        CapsuleServer.Served served = CapsuleServer.Served.at(
+                stored.atNode(),
+                stored.capsule(),
+                Optional.ofNullable(stored.startedAtMillis()).map(Instant::ofEpochMilli));
+        DisposableServer listener = server.host(() -> served, log);
         ExposedService service =
                 new ExposedService(stored.serviceId(), stored.atNode(), PORT, listener.port(), List.of());
         exposed.addUnstored(service);

@@ -20,7 +20,7 @@ record SiteProbe(CapsuleServer server) {
     /** @throws CallFailure unless the whole answer arrives in time, with a status below 400 */
     void run(Bytes32 id, String path) {
         CapsuleLog log = new CapsuleLog();
-        DisposableServer listener = server.host(id, Optional.empty(), log);
+        DisposableServer listener = server.host(() -> new CapsuleServer.Served(id, Optional.empty()), log);
         try {
             Optional<Integer> status = get(listener.port(), path);
             if (status.isEmpty() || status.get() >= FIRST_ERROR_STATUS) {
