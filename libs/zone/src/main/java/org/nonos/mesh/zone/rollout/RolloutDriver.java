@@ -1,0 +1,181 @@
+package org.nonos.mesh.zone.rollout;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.nonos.mesh.protocol.core.Clocks;
+
+/**
+ * Connects a {@link RolloutCore} to its {@link RolloutHost}, and makes no decision of its own. Any thread may report a lookup, and one
+ * thread calls {@link #advance}. The lock is not held during a lookup or a fetch, so a newer release can end a fetch that hangs.
+ */
+public final class RolloutDriver {
+    private final RolloutCore core;
+    private final RolloutHost host;
+    private final Supplier<Clocks> clocks;
+    private final AtomicReference<RolloutStatus> status;
+
+    private Optional<RolloutState> unstored = Optional.empty();
+    private Optional<RolloutEffect.Keep> kept = Optional.empty();
+    private volatile boolean closed;
+
+    public RolloutDriver(
+            RolloutState stored,
+            RolloutPolicy policy,
+            RolloutHost host,
+            Supplier<Clocks> clocks,
+            RandomGenerator random) {
+        this.core = new RolloutCore(stored, policy, random, clocks.get());
+        this.host = host;
+        this.clocks = clocks;
+        this.status = new AtomicReference<>(core.status(clocks.get()));
+    }
+
+    /** Takes no lock, so it does not wait for the disk. */
+    public RolloutStatus status() {
+        return Objects.requireNonNull(status.get()).at(clocks.get());
+    }
+
+    /** Nothing is stored, switched or served anew after this returns. What is being served stays. */
+    public synchronized void close() {
+        closed = true;
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    /** Gives the core a lookup's result or a request. If the disk is full, the state is stored later, and before any switch. */
+    public synchronized void report(RolloutInput input) {
+        step(input);
+    }
+
+    /** Does one piece of work if one is due, and returns the milliseconds until it should be called again. */
+    public long advance() {
+        Optional<Work> work;
+        Optional<RolloutEffect.Keep> copies;
+        synchronized (this) {
+            List<RolloutEffect> effects = step(new RolloutInput.Tick());
+            work = first(effects, Work.class);
+            copies = first(effects, RolloutEffect.Keep.class);
+            // These steps hold the lock, so that nothing is served after the follow was closed or the label has moved
+            // on.
+            if (work.filter(it -> it.step() == Work.Step.SWITCH || it.step() == Work.Step.ACTIVATE)
+                    .isPresent()) {
+                step(perform(work.get(), Optional.empty()));
+                return 0;
+            }
+        }
+        // The copies are named again at each judgement, in case the node has lost its records.
+        boolean repeat = work.filter(Work::concernsRunning).isPresent();
+        Optional<RolloutFailure> unkept =
+                copies.filter(it -> repeat || !kept.equals(Optional.of(it))).flatMap(this::keep);
+        if (work.isPresent()) {
+            report(perform(work.get(), unkept));
+            return 0;
+        }
+        synchronized (this) {
+            return closed ? Long.MAX_VALUE : core.idleMillis(clocks.get());
+        }
+    }
+
+    private Optional<RolloutFailure> keep(RolloutEffect.Keep copies) {
+        kept = Optional.empty();
+        try {
+            host.keep(copies);
+            kept = Optional.of(copies);
+            return Optional.empty();
+        } catch (RolloutFailure e) {
+            return Optional.of(e);
+        }
+    }
+
+    /** @param unkept is present if the node does not know which copies to keep, in which case nothing may be fetched */
+    private RolloutInput.Result perform(Work work, Optional<RolloutFailure> unkept) {
+        Release release = work.release();
+        try {
+            return switch (work.step()) {
+                case JUDGE ->
+                    host.judge(release)
+                            .<RolloutInput.Result>map(RolloutInput.Approved::new)
+                            .orElseGet(RolloutInput.Lost::new);
+                case INSPECT -> new RolloutInput.Inspected(host.inspect(release));
+                case PREPARE ->
+                    unkept.isPresent()
+                            ? new RolloutInput.Failed(unkept.get())
+                            : new RolloutInput.Approved(host.prepare(release, () -> needs(work)));
+                case LOOK_UP -> done(this::lookUp);
+                case SWITCH ->
+                    done(() -> {
+                        flush();
+                        host.switchTo(release, sinceMillis());
+                    });
+                case ACTIVATE -> done(() -> host.activate(release, sinceMillis()));
+            };
+        } catch (RolloutFailure e) {
+            return new RolloutInput.Failed(e);
+        }
+    }
+
+    private static RolloutInput.Result done(Runnable work) {
+        work.run();
+        return new RolloutInput.Done();
+    }
+
+    private void lookUp() {
+        try {
+            report(new RolloutInput.Sighted(host.lookUp()));
+        } catch (RolloutFailure e) {
+            report(new RolloutInput.LookupFailed(e));
+        }
+    }
+
+    private synchronized boolean needs(Work work) {
+        return !closed && core.needs(work);
+    }
+
+    private long sinceMillis() {
+        return core.status(clocks.get()).state().sinceMillis();
+    }
+
+    /** Carries out the effects that cannot wait, and returns all effects. */
+    private List<RolloutEffect> step(RolloutInput input) {
+        List<RolloutEffect> effects = new ArrayList<>();
+        if (closed) {
+            return effects;
+        }
+        core.step(input, clocks.get(), effects::add);
+        first(effects, RolloutEffect.Store.class).ifPresent(it -> unstored = Optional.of(it.state()));
+        first(effects, RolloutEffect.Withdraw.class).ifPresent(_ -> {
+            host.withdraw();
+            kept = Optional.empty();
+        });
+        first(effects, RolloutEffect.Event.class).ifPresent(host::log);
+        try {
+            flush();
+        } catch (RolloutFailure _) {
+            // The next step tries again, and a switch fails with this cause.
+        }
+        // A switch shows only when it has succeeded.
+        if (first(effects, Work.class)
+                .filter(it -> it.step() == Work.Step.SWITCH)
+                .isEmpty()) {
+            status.set(core.status(clocks.get()));
+        }
+        return effects;
+    }
+
+    private void flush() {
+        unstored.ifPresent(host::store);
+        unstored = Optional.empty();
+    }
+
+    /** The core gives at most one effect of each type in a step. */
+    private static <T> Optional<T> first(List<RolloutEffect> effects, Class<T> type) {
+        return effects.stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+}
