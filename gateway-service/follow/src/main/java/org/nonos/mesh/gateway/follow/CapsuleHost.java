@@ -1,34 +1,49 @@
 package org.nonos.mesh.gateway.follow;
 
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.zone.rollout.Release;
 
-/** Gives follows the node's storage and runtime. Calls block, and fail with a {@link FollowFailure}. */
+/** Gives follows the node's storage, runtime and log. Calls block, and fail with a {@link RolloutFailure}. */
 public interface CapsuleHost {
+    /**
+     * Replaces all copies that one owner has in the state layer.
+     *
+     * @param spare copies that may be deleted if their room is needed
+     * @param listed whether the copies may be offered to other nodes
+     */
+    void claim(String owner, Set<Bytes32> needed, Set<Bytes32> spare, boolean listed);
 
-    /** How this node holds a capsule. */
-    enum Copy {
-        MISSING,
-        HELD,
-        PINNED
+    /** Ends an owner. A copy that has no other owner is deleted. */
+    default void release(String owner) {
+        claim(owner, Set.of(), Set.of(), false);
     }
 
-    Copy copyOf(Bytes32 capsule);
+    /** Returns the names of all owners that have claimed copies. */
+    Set<String> owners();
 
-    void pin(Bytes32 capsule);
+    /** Removes a pin that a follow of release 0.4.0 has made, and deletes nothing. */
+    void unpin(Bytes32 capsule);
 
-    /** Unpins a capsule, and deletes it if asked. Returns false and does nothing while the capsule runs for another reason. */
-    boolean release(Bytes32 capsule, boolean delete);
+    /** Checks a capsule's proof and permissions, and returns nothing if the node does not hold it. It runs none of the capsule's code. */
+    Optional<Release.Details> judge(FollowSpec spec, Bytes32 capsule);
+
+    long publishedCycle(FollowSpec spec, Bytes32 capsule);
 
     /**
-     * Fetches and pins a capsule, and checks its proof and permissions. It runs none of the capsule's code.
+     * Fetches a capsule. If a proof is required, it is checked first.
      *
      * @param wanted turns false when the fetch is to be given up
      */
-    Release.Details prepare(FollowSpec spec, Bytes32 capsule, BooleanSupplier wanted);
+    void fetch(FollowSpec spec, Bytes32 capsule, BooleanSupplier wanted);
 
-    /** Requests the probe's path from a prepared capsule, where no visitor sees it. */
+    /** Offers a held capsule to other nodes, if it was fetched unlisted. */
+    void offer(Bytes32 capsule);
+
+    /** Requests the probe's path from a capsule that has been judged, where no visitor sees it. */
     void probe(FollowSpec spec, Bytes32 capsule);
 
     /** Has the release answer all further requests. If it fails, nothing has changed. */
@@ -36,4 +51,6 @@ public interface CapsuleHost {
 
     /** Stops whatever is served for this follow. */
     void withdraw(LabelName name);
+
+    void log(String line);
 }

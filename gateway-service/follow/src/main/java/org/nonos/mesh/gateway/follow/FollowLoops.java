@@ -8,6 +8,7 @@ import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.zone.follow.FollowPause;
+import org.nonos.mesh.zone.rollout.RolloutDriver;
 
 /** The two threads of a follow. One watches the label while the other switches, so a newer version can end a fetch that hangs. */
 final class FollowLoops {
@@ -22,52 +23,59 @@ final class FollowLoops {
 
     private final FollowParts parts;
     private final ZoneContext context;
-    private final Rollout rollout;
+    private final NodeFollow follow;
+    private final RolloutDriver driver;
     private final FollowPause pause;
     private final Sleep watcher;
     private final Sleep switcher;
     private final Map<String, Boolean> heard = new BoundedMap<>(MAX_REMEMBERED_MANIFESTS);
     private final AtomicBoolean reacting = new AtomicBoolean();
-    private Optional<LabelSource.Sighting> last = Optional.empty();
+    private Optional<LabelSource.Lookup> last = Optional.empty();
     private int quickRetriesLeft = QUICK_RETRIES;
 
-    FollowLoops(FollowParts parts, Rollout rollout) {
+    FollowLoops(FollowParts parts, NodeFollow follow) {
         this.parts = parts;
         this.context = parts.context();
-        this.rollout = rollout;
+        this.follow = follow;
+        this.driver = follow.driver();
         this.watcher = new Sleep(context.executor());
         this.switcher = new Sleep(context.executor());
         this.pause = new FollowPause(
                 null,
-                rollout.state().spec().live(),
+                follow.spec().live(),
                 _ -> awaitNews(),
                 context.steadyClock(),
                 watcher::forMillis,
                 context.random());
     }
 
-    Rollout rollout() {
-        return rollout;
+    NodeFollow follow() {
+        return follow;
     }
 
     void start() {
         repeat(this::watch);
-        repeat(() -> switcher.forMillis(rollout.advance()));
+        repeat(() -> switcher.forMillis(driver.advance()));
     }
 
     /** An unexpected exception reaches the executor's log, and the loop begins again a minute later. */
     private void repeat(Runnable round) {
         context.executor().execute(() -> {
             try {
-                while (!rollout.isClosed()) {
+                while (!driver.isClosed()) {
                     round.run();
                 }
             } finally {
-                if (!rollout.isClosed()) {
+                if (!driver.isClosed()) {
                     context.executor().afterMillis(Intervals.MINUTE, () -> repeat(round));
                 }
             }
         });
+    }
+
+    void close() {
+        driver.close();
+        wake();
     }
 
     void wake() {
@@ -77,28 +85,32 @@ final class FollowLoops {
 
     /** A manifest is only a reason to watch the label. The label alone decides what runs. */
     synchronized void heardOf(String series, String capsuleId) {
-        FollowState state = rollout.state();
-        if (state.releases().anyMatch(it -> it.details().series().equals(series))
+        if (driver.status()
+                        .state()
+                        .releases()
+                        .anyMatch(it -> it.details().series().equals(series))
                 && heard.put(capsuleId, true) == null
                 && !reacting.getAndSet(true)) {
             context.executor()
-                    .afterMillis(state.spec().terms().listed() ? 0 : context.jitter(MAX_HIDDEN_REACTION_MILLIS), () -> {
-                        reacting.set(false);
-                        if (rollout.state()
-                                .wanted()
-                                .filter(it -> it.capsule().hex().equals(capsuleId))
-                                .isEmpty()) {
-                            pause.expectNews();
-                            watcher.wake();
-                        }
-                    });
+                    .afterMillis(
+                            follow.spec().terms().listed() ? 0 : context.jitter(MAX_HIDDEN_REACTION_MILLIS), () -> {
+                                reacting.set(false);
+                                if (driver.status()
+                                        .state()
+                                        .wanted()
+                                        .filter(it -> it.capsule().hex().equals(capsuleId))
+                                        .isEmpty()) {
+                                    pause.expectNews();
+                                    watcher.wake();
+                                }
+                            });
         }
     }
 
     /** Reads the label once, and returns when the next lookup is due. */
     void watch() {
         try {
-            last = Optional.of(rollout.lookUp(pause.expectsNoNews()));
+            last = Optional.of(follow.watch(pause.expectsNoNews()));
             quickRetriesLeft = 0;
         } catch (ZoneFailure _) {
             last = Optional.empty();
@@ -109,7 +121,8 @@ final class FollowLoops {
         }
         switcher.wake();
         try {
-            pause.await(last.map(it -> new FollowPause.Round("", it.version().toString(), it.confirmed())));
+            pause.await(last.map(LabelSource.Lookup::sighting)
+                    .map(it -> new FollowPause.Round("", it.version().toString(), it.confirmed())));
         } catch (InterruptedException _) {
             throw ZoneFailure.interrupted();
         }
@@ -117,7 +130,7 @@ final class FollowLoops {
 
     private FollowPause.News awaitNews() {
         Optional<Boolean> newer =
-                last.filter(_ -> !rollout.isClosed()).flatMap(it -> it.news().get());
+                last.filter(_ -> !driver.isClosed()).flatMap(it -> it.news().get());
         return new FollowPause.News(newer.orElse(false), newer.isPresent(), parts.metered());
     }
 }

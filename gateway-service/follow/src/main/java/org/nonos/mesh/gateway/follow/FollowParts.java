@@ -5,9 +5,4 @@ import org.nonos.mesh.gateway.zone.store.RowTable;
 
 /** Holds the parts that all follows of a node share. */
 record FollowParts(
-        ZoneContext context,
-        LabelSource labels,
-        CapsuleHost host,
-        RowTable<FollowState> rows,
-        FollowPins pins,
-        boolean metered) {}
+        ZoneContext context, LabelSource labels, CapsuleHost host, RowTable<FollowRow> rows, boolean metered) {}

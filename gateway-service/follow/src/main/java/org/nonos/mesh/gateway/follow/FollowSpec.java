@@ -21,7 +21,25 @@ public record FollowSpec(
      * @param serves true for {@code start}, and false for {@code seed}
      * @param listed whether versions are fetched and offered in public
      */
-    public record Terms(boolean serves, boolean atNode, boolean listed, List<String> allowed, List<String> required) {}
+    public record Terms(boolean serves, boolean atNode, boolean listed, List<String> allowed, List<String> required) {
+        /** Returns whether a version that is served under the earlier terms may stay at its address without being checked first. */
+        boolean admitsAllOf(Terms earlier) {
+            return serves == earlier.serves
+                    && atNode == earlier.atNode
+                    && allowed.containsAll(earlier.allowed)
+                    && (required.isEmpty() || (!earlier.required.isEmpty() && required.containsAll(earlier.required)));
+        }
+    }
+
+    FollowSpec requiring(List<String> required) {
+        return new FollowSpec(
+                name,
+                link,
+                new Terms(terms.serves(), terms.atNode(), terms.listed(), terms.allowed(), required),
+                delay,
+                probePath,
+                live);
+    }
 
     public String action() {
         return terms.serves() ? "start" : "seed";

@@ -5,149 +5,210 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.store.RowTable;
-import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.zone.rollout.RolloutFailure;
+import org.nonos.mesh.zone.rollout.RolloutInput;
+import org.nonos.mesh.zone.rollout.RolloutState;
+import org.nonos.mesh.zone.rollout.Sighting;
 
-/** All follows of a node, from its settings and from commands. Changes block, and fail with a {@link ZoneFailure}. */
+/** The sites and seeds that a node follows, from its settings and from commands. Changes block, and fail with a {@link ZoneFailure}. */
 public final class FollowTable {
-
     /** The settings can declare this many follows, and commands add none beyond it. */
     static final int MAX_FOLLOWS = 32;
 
+    public static final String DORMANT =
+            "This node was started for one command and ends with it, so it runs no follows; start it with mesh up.";
+
+    /**
+     * What the node's settings say about its follows.
+     *
+     * @param forOneCommand whether a command has started this node for its own work. Such a node may lack the usual settings, such as the
+     *     declared follows and the revoked proofs, so it neither changes nor runs any follow
+     */
+    public record Settings(List<FollowSpec> declared, boolean metered, boolean forOneCommand) {}
+
     private final Map<LabelName, FollowLoops> follows = new ConcurrentHashMap<>();
     private final FollowParts parts;
+    private final FollowClaims claims;
+    private final boolean dormant;
     private volatile boolean running;
 
-    /** Brings the stored follows into line with the declared ones, and serves what ran before. */
+    /** Brings the stored follows into line with the declared ones. Nothing is served before {@link #start} has had it judged. */
     public FollowTable(
-            ZoneContext context,
-            LabelSource labels,
-            CapsuleHost host,
-            RowTable.Source tables,
-            List<FollowSpec> declared,
-            boolean metered) {
-        RowTable<FollowState> rows = tables.openConcealed("follows", FollowRows.FORMAT);
-        this.parts = new FollowParts(context, labels, host, rows, new FollowPins(host, tables, this::needs), metered);
-        for (FollowSpec spec : declared) {
-            open(rows.get(FollowRows.key(spec.name()))
-                    .map(it -> it.under(spec, true))
-                    .orElseGet(() -> FollowState.begin(spec, true)));
+            ZoneContext context, LabelSource labels, CapsuleHost host, RowTable.Source tables, Settings settings) {
+        RowTable<FollowRow> rows = tables.openConcealed("follows", FollowRow.FORMAT);
+        this.parts = new FollowParts(context, labels, host, rows, settings.metered());
+        this.claims = new FollowClaims(host, tables);
+        this.dormant = settings.forOneCommand();
+        if (!dormant) {
+            settings.declared().forEach(spec -> open(changed(rows.get(FollowRow.key(spec.name())), spec, true)));
         }
-        for (FollowState stored : rows.values()
+        for (FollowRow stored : rows.values()
                 .filter(it -> !follows.containsKey(it.spec().name()))
                 .toList()) {
-            if (stored.declared()) {
-                rows.remove(FollowRows.key(stored.spec().name()));
+            if (stored.declared() && !dormant) {
+                rows.remove(FollowRow.key(stored.spec().name()));
             } else {
                 open(stored);
             }
         }
     }
 
-    private void open(FollowState state) {
-        Rollout rollout = new Rollout(parts, state);
-        follows.put(state.spec().name(), new FollowLoops(parts, rollout));
-        try {
-            rollout.resume();
-        } catch (FollowFailure _) {
-            // The node must start anyway. The rollout's first step tries again, and reports the failure.
+    private FollowRow changed(Optional<FollowRow> before, FollowSpec spec, boolean declared) {
+        if (spec.terms().required().isEmpty()
+                && before.filter(it -> !it.spec().terms().required().isEmpty()).isPresent()) {
+            parts.host().log(spec.name().text() + " no longer requires a proof");
         }
+        return before.map(it -> it.under(spec, declared, parts.context().nowMillis()))
+                .orElseGet(() -> new FollowRow(spec, declared, RolloutState.EMPTY));
     }
 
-    private boolean needs(Bytes32 capsule) {
-        return follows.values().stream()
-                .flatMap(it -> it.rollout().state().releases())
-                .anyMatch(it -> it.capsule().equals(capsule));
+    private FollowLoops open(FollowRow row) {
+        FollowLoops loops = new FollowLoops(parts, new NodeFollow(parts, row));
+        follows.put(row.spec().name(), loops);
+        return loops;
     }
 
     public synchronized void start() {
         running = true;
-        follows.values().forEach(FollowLoops::start);
-        sweepRegularly();
+        if (!dormant) {
+            follows.values().forEach(FollowLoops::start);
+            sweepRegularly();
+        }
     }
 
-    void sweep() {
-        parts.pins().sweep();
+    /** Releases the copies of follows that have ended. */
+    synchronized void sweep() {
+        try {
+            claims.releaseAllBut(follows.keySet().stream().map(LabelName::text).collect(Collectors.toSet()));
+            if (follows.values().stream().allMatch(it -> it.follow().hasClaimed())) {
+                claims.removeOldPins();
+            }
+        } catch (RolloutFailure | ZoneFailure _) {
+            // The next sweep tries again.
+        }
     }
 
     private void sweepRegularly() {
         if (running) {
             parts.context().executor().execute(() -> {
                 sweep();
-                parts.context().executor().afterMillis(Intervals.MINUTE, this::sweepRegularly);
+                parts.context()
+                        .executor()
+                        .afterMillis(claims.hasOldPins() ? Intervals.SECOND : Intervals.MINUTE, this::sweepRegularly);
             });
         }
     }
 
     public synchronized void stop() {
         running = false;
-        follows.values().forEach(it -> {
-            it.rollout().close();
-            it.wake();
-        });
+        follows.values().forEach(FollowLoops::close);
     }
 
     public boolean isRunning() {
         return running;
     }
 
-    /** Begins a follow or replaces its options. Nothing changes unless the label can be read and names a capsule. */
-    public FollowStatus put(FollowSpec spec) {
-        requireUndeclared(spec.name());
-        LabelSource.Sighting sighting = parts.labels().lookUp(spec, false);
-        if (sighting.capsule().isEmpty()) {
-            throw new ZoneFailure(ZoneFailure.Reason.UNKNOWN_NAME, Rollout.NO_CAPSULE);
-        }
-        return put(spec, sighting);
+    /** Returns whether the follows are only listed, because the node runs for one command. */
+    public boolean isDormant() {
+        return dormant;
     }
 
-    private synchronized FollowStatus put(FollowSpec spec, LabelSource.Sighting sighting) {
-        FollowLoops before = follows.get(spec.name());
-        if (before == null && follows.size() >= MAX_FOLLOWS) {
+    /**
+     * Begins a follow or replaces its options. A new follow is stored only if its label can be read and names a capsule. An existing one
+     * takes new options even while its label has expired.
+     *
+     * @param dropRequirement whether a follow that requires a proof is to stop doing so; otherwise it keeps its requirement unless
+     *     the new options have another
+     */
+    public FollowStatus put(FollowSpec spec, boolean dropRequirement) {
+        requireChangeable(spec.name());
+        RolloutInput lookup;
+        try {
+            Sighting sighting = parts.labels().lookUp(spec, false).sighting();
+            if (sighting.capsule().isEmpty()) {
+                throw new ZoneFailure(
+                        ZoneFailure.Reason.UNKNOWN_NAME,
+                        RolloutFailure.noCapsule().sentence());
+            }
+            lookup = new RolloutInput.Sighted(sighting);
+        } catch (ZoneFailure e) {
+            FollowLoops before = follows.get(spec.name());
+            if (before == null || !before.follow().spec().link().equals(spec.link())) {
+                throw e;
+            }
+            lookup = new RolloutInput.LookupFailed(NodeFollow.ofLookup(e));
+        }
+        return put(spec, dropRequirement, lookup);
+    }
+
+    private synchronized FollowStatus put(FollowSpec asked, boolean dropRequirement, RolloutInput lookup) {
+        Optional<FollowLoops> before = Optional.ofNullable(follows.get(asked.name()));
+        if (before.isEmpty() && follows.size() >= MAX_FOLLOWS) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,
                     "This node has reached its limit of " + MAX_FOLLOWS + " follows; stop one with mesh capsule stop.");
         }
-        Rollout rollout;
-        if (before == null) {
-            rollout = new Rollout(parts, FollowState.begin(spec, false));
-            rollout.saw(sighting);
-        } else {
-            rollout = before.rollout().replace(spec);
-            before.wake();
+        before.ifPresent(FollowLoops::close);
+        Optional<FollowRow> old = before.map(it -> it.follow().row());
+        FollowSpec spec = old.filter(
+                        _ -> !dropRequirement && asked.terms().required().isEmpty())
+                .map(it -> asked.requiring(it.spec().terms().required()))
+                .orElse(asked);
+        FollowRow row = changed(old, spec, false);
+        write(() -> parts.rows().put(FollowRow.key(spec.name()), row), old);
+        if (old.filter(it -> !spec.terms().admitsAllOf(it.spec().terms())).isPresent()) {
+            parts.host().withdraw(spec.name());
         }
-        FollowLoops loops = new FollowLoops(parts, rollout);
-        follows.put(spec.name(), loops);
-        if (running) {
-            loops.start();
-        }
-        if (before != null) {
-            rollout.saw(sighting);
-        }
-        return rollout.status();
+        FollowLoops loops = open(row);
+        loops.follow().driver().report(lookup);
+        startIfRunning(loops);
+        return loops.follow().status();
     }
 
-    public void remove(LabelName name) {
-        synchronized (this) {
-            requireUndeclared(name);
-            FollowLoops loops = require(name);
-            loops.rollout().remove();
-            follows.remove(name);
-            loops.wake();
+    /** If the disk refuses a change, the follow that was closed for it goes on as it was. */
+    private void write(Runnable change, Optional<FollowRow> closed) {
+        try {
+            change.run();
+        } catch (ZoneFailure e) {
+            closed.map(this::open).ifPresent(this::startIfRunning);
+            throw e;
         }
+    }
+
+    private void startIfRunning(FollowLoops loops) {
+        if (running && !dormant) {
+            loops.start();
+        }
+    }
+
+    public synchronized void remove(LabelName name) {
+        requireUndeclared(name);
+        FollowLoops loops = require(name);
+        loops.close();
+        write(
+                () -> parts.rows().remove(FollowRow.key(name)),
+                Optional.of(loops.follow().row()));
+        follows.remove(name);
+        parts.host().withdraw(name);
         sweep();
     }
 
     /** Reads the label now, and has a failed version tried again. */
     public void check(LabelName name) {
         FollowLoops loops = require(name);
-        loops.rollout().lookUp(false);
-        loops.rollout().retryNow();
-        loops.wake();
+        requireAwake();
+        try {
+            loops.follow().watch(false);
+        } finally {
+            loops.follow().driver().report(new RolloutInput.Retry());
+            loops.wake();
+        }
     }
 
     /** Tells the follows of a manifest that gossip is bringing to every node. It does not block. */
@@ -156,13 +217,13 @@ public final class FollowTable {
     }
 
     public FollowStatus status(LabelName name) {
-        return require(name).rollout().status();
+        return require(name).follow().status();
     }
 
     /** Returns all follows in the order of their names. It does not block. */
     public List<FollowStatus> statuses() {
         return follows.values().stream()
-                .map(it -> it.rollout().status())
+                .map(it -> it.follow().status())
                 .sorted(Comparator.comparing(FollowStatus::name))
                 .toList();
     }
@@ -174,9 +235,20 @@ public final class FollowTable {
                         "This node does not follow " + name.text() + "; mesh capsule ps lists its follows."));
     }
 
+    private void requireChangeable(LabelName name) {
+        requireAwake();
+        requireUndeclared(name);
+    }
+
+    private void requireAwake() {
+        if (dormant) {
+            throw new ZoneFailure(ZoneFailure.Reason.CONFLICT, DORMANT);
+        }
+    }
+
     private void requireUndeclared(LabelName name) {
         FollowLoops loops = follows.get(name);
-        if (loops != null && loops.rollout().state().declared()) {
+        if (loops != null && loops.follow().status().declared()) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,
                     "The setting mesh.gateway.follows declares " + name.text()

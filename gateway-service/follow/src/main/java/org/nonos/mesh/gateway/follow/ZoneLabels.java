@@ -1,20 +1,35 @@
 package org.nonos.mesh.gateway.follow;
 
 import java.util.Optional;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.reader.FoundZone;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.LabelTarget;
 import org.nonos.mesh.zone.ZoneLink;
+import org.nonos.mesh.zone.rollout.Sighting;
 
 /** Reads labels as a followed folder reads its zone: over circuits with vanguards, and through the resolver that refuses old heads. */
 public record ZoneLabels(NodeRoles roles) implements LabelSource {
 
-    @Override
-    public Sighting lookUp(FollowSpec spec, boolean recheck) {
-        ZoneLink link = spec.link()
+    /** Returns the zone that a follow's link or name stands for, without asking another node. */
+    public Optional<Bytes32> zoneOf(FollowSpec spec) {
+        try {
+            return Optional.of(linkOf(spec).address().id().hash());
+        } catch (ZoneFailure _) {
+            return Optional.empty();
+        }
+    }
+
+    private ZoneLink linkOf(FollowSpec spec) {
+        return spec.link()
                 .orElseGet(() -> roles.resolver().linkOf(spec.name().zone().text()));
+    }
+
+    @Override
+    public Lookup lookUp(FollowSpec spec, boolean recheck) {
+        ZoneLink link = linkOf(spec);
         Bytes32 zone = link.address().id().hash();
         // A public fetch can reveal whose lookup preceded it, so listed follows have their own circuits.
         Isolation isolation = Isolation.of(spec.terms().listed() ? "listed-follow" : "follow", zone)
@@ -24,14 +39,15 @@ public record ZoneLabels(NodeRoles roles) implements LabelSource {
                 .find(zone)
                 .filter(it -> it.head().equals(found.head()))
                 .isPresent();
-        return new Sighting(
+        Sighting sighting = new Sighting(
                 zone,
                 found.head().version(),
+                found.head().signedAtMillis(),
                 found.head().expiresAtMillis(),
                 found.content().labels().get(spec.name().label()) instanceof LabelTarget.Capsule(Bytes32 id)
                         ? Optional.of(id)
                         : Optional.empty(),
-                found.confirmed() || own,
-                () -> roles.reads().awaitNews(found, isolation));
+                found.confirmed() || own);
+        return new Lookup(sighting, () -> roles.reads().awaitNews(found, isolation));
     }
 }

@@ -2,62 +2,108 @@ package org.nonos.mesh.gateway.follow;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.zone.rollout.RolloutFailure;
 
-/** A node's storage and runtime in memory. Its copies outlast a kill, and what it serves does not. */
+/**
+ * A node's storage and runtime in memory. Its copies and claims outlast a kill, and what it serves does not. It has no sizes, so the
+ * model of rollouts in the module {@code tests} checks the use of the disk with the real state layer.
+ */
 final class FakeHost implements CapsuleHost {
+    final Set<Bytes32> copies = new HashSet<>();
+    final Set<Bytes32> offered = new HashSet<>();
+    final Set<Bytes32> pinned = new HashSet<>();
+    /** The names under which each capsule has a proof that the node accepts today. */
+    final Map<Bytes32, String> proofs = new HashMap<>();
 
-    final Map<Bytes32, CapsuleHost.Copy> copies = new HashMap<>();
     final Map<LabelName, Bytes32> served = new HashMap<>();
     final List<Bytes32> fetched = new ArrayList<>();
-
+    final List<String> log = new ArrayList<>();
     /** Is told each step before it happens, so that a test can fail it, kill the node, or publish meanwhile. */
     Consumer<String> beforeStep = _ -> {};
 
+    private final Map<String, Set<Bytes32>> claims = new HashMap<>();
+
     @Override
-    public CapsuleHost.Copy copyOf(Bytes32 capsule) {
-        return copies.getOrDefault(capsule, CapsuleHost.Copy.MISSING);
+    public void claim(String owner, Set<Bytes32> needed, Set<Bytes32> spare, boolean listed) {
+        beforeStep.accept("claim");
+        claims.put(owner, Stream.concat(needed.stream(), spare.stream()).collect(Collectors.toSet()));
+        claims.values().removeIf(Set::isEmpty);
+        copies.removeIf(it -> !pinned.contains(it) && claims.values().stream().noneMatch(kept -> kept.contains(it)));
+        offered.removeIf(it -> !listed || !copies.contains(it));
     }
 
     @Override
-    public void pin(Bytes32 capsule) {
-        beforeStep.accept("pin");
-        copies.put(capsule, CapsuleHost.Copy.PINNED);
+    public Set<String> owners() {
+        return Set.copyOf(claims.keySet());
     }
 
     @Override
-    public boolean release(Bytes32 capsule, boolean delete) {
-        beforeStep.accept("release");
-        copies.replace(capsule, delete ? CapsuleHost.Copy.MISSING : CapsuleHost.Copy.HELD);
-        return true;
+    public void unpin(Bytes32 capsule) {
+        pinned.remove(capsule);
     }
 
     @Override
-    public Release.Details prepare(FollowSpec spec, Bytes32 capsule, BooleanSupplier wanted) {
-        if (copyOf(capsule) == CapsuleHost.Copy.MISSING) {
-            beforeStep.accept("fetch");
-            fetched.add(capsule);
-            copies.put(capsule, CapsuleHost.Copy.HELD);
+    public Optional<Release.Details> judge(FollowSpec spec, Bytes32 capsule) {
+        if (!copies.contains(capsule)) {
+            return Optional.empty();
         }
-        pin(capsule);
-        beforeStep.accept("check");
-        return new Release.Details("publisher/site", "1", "site");
+        beforeStep.accept("check " + capsule.hex());
+        requireProof(spec, capsule);
+        return Optional.of(new Release.Details("publisher/site", "1", "site"));
+    }
+
+    private void requireProof(FollowSpec spec, Bytes32 capsule) {
+        List<String> required = spec.terms().required();
+        if (!required.isEmpty() && !required.contains(proofs.getOrDefault(capsule, ""))) {
+            throw new RolloutFailure(RolloutFailure.Kind.REFUSED, ErrorCodes.PROOF_REQUIRED, "The proof is missing.");
+        }
+    }
+
+    @Override
+    public long publishedCycle(FollowSpec spec, Bytes32 capsule) {
+        return 0;
+    }
+
+    @Override
+    public void fetch(FollowSpec spec, Bytes32 capsule, BooleanSupplier wanted) {
+        requireProof(spec, capsule);
+        if (!copies.contains(capsule)) {
+            beforeStep.accept("fetch " + capsule.hex());
+            fetched.add(capsule);
+            copies.add(capsule);
+        }
+        if (spec.terms().listed()) {
+            offer(capsule);
+        }
+    }
+
+    @Override
+    public void offer(Bytes32 capsule) {
+        offered.add(capsule);
     }
 
     @Override
     public void probe(FollowSpec spec, Bytes32 capsule) {
-        beforeStep.accept("probe");
+        beforeStep.accept("probe " + capsule.hex());
     }
 
     @Override
     public void serve(FollowSpec spec, Release release, long sinceMillis) {
         if (!release.capsule().equals(served.get(spec.name()))) {
-            beforeStep.accept("serve");
+            beforeStep.accept("serve " + release.capsule().hex());
         }
         served.put(spec.name(), release.capsule());
     }
@@ -67,17 +113,16 @@ final class FakeHost implements CapsuleHost {
         served.remove(name);
     }
 
-    void failAt(String step, boolean refusal) {
-        beforeStep = it -> {
-            if (it.equals(step)) {
-                throw new FollowFailure("planted", step + " failed", refusal);
-            }
-        };
+    @Override
+    public void log(String line) {
+        log.add(line);
     }
 
-    List<Bytes32> pinned() {
-        return copies.keySet().stream()
-                .filter(it -> copyOf(it) == CapsuleHost.Copy.PINNED)
-                .toList();
+    void failAt(String step, Bytes32 capsule, RolloutFailure.Kind kind) {
+        beforeStep = it -> {
+            if (it.equals(step + " " + capsule.hex())) {
+                throw new RolloutFailure(kind, "planted", step + " failed");
+            }
+        };
     }
 }

@@ -22,6 +22,7 @@ import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.zone.ZoneVersion;
+import org.nonos.mesh.zone.rollout.Sighting;
 
 /** Runs the loop that watches a label in virtual time, and counts what it asks of the network. */
 class FollowLoopsTest {
@@ -54,34 +55,37 @@ class FollowLoopsTest {
                         (_, recheck) -> lookUp(recheck),
                         new FakeHost(),
                         new FileTables(folder, new byte[32], new SecureRandom()),
-                        List.of(spec),
-                        false)
+                        new FollowTable.Settings(List.of(spec), false, false))
                 .require(spec.name());
     }
 
     private void followUntilQuiet(String action) {
         follow(action);
         loops.watch();
-        loops.rollout().advance();
+        while (loops.follow().driver().advance() == 0) {
+            time.passMillis(1);
+        }
         time.passMillis(Intervals.DAY);
         lookups.clear();
         fullLookups = 0;
         waits = 0;
     }
 
-    private LabelSource.Sighting lookUp(boolean recheck) {
+    private LabelSource.Lookup lookUp(boolean recheck) {
         lookups.add(time.nowMillis());
         if (offline) {
             throw new ZoneFailure(ZoneFailure.Reason.NOT_FOUND, "The node has no link.");
         }
         fullLookups += recheck ? 0 : 1;
         int revision = revision();
-        return new LabelSource.Sighting(
-                Hashes.sha256(),
-                new ZoneVersion(1, revision),
-                Long.MAX_VALUE,
-                Optional.of(Hashes.sha256(new byte[revision])),
-                true,
+        return new LabelSource.Lookup(
+                new Sighting(
+                        Hashes.sha256(),
+                        new ZoneVersion(1, revision),
+                        0,
+                        Long.MAX_VALUE,
+                        Optional.of(Hashes.sha256(new byte[revision])),
+                        true),
                 () -> {
                     waits++;
                     time.passMillis(

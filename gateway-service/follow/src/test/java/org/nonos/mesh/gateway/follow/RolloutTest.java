@@ -1,10 +1,10 @@
 package org.nonos.mesh.gateway.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nonos.mesh.gateway.follow.FollowStatus.Phase.CURRENT;
-import static org.nonos.mesh.gateway.follow.FollowStatus.Phase.FAILED;
-import static org.nonos.mesh.gateway.follow.FollowStatus.Phase.FETCHING;
-import static org.nonos.mesh.gateway.follow.FollowStatus.Phase.WAITING;
+import static org.nonos.mesh.zone.rollout.RolloutStatus.Phase.CURRENT;
+import static org.nonos.mesh.zone.rollout.RolloutStatus.Phase.FAILED;
+import static org.nonos.mesh.zone.rollout.RolloutStatus.Phase.FETCHING;
+import static org.nonos.mesh.zone.rollout.RolloutStatus.Phase.WAITING;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +27,12 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.zone.ZoneLink;
+import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.zone.rollout.RolloutFailure;
+import org.nonos.mesh.zone.rollout.RolloutInput;
+import org.nonos.mesh.zone.rollout.RolloutState;
+import org.nonos.mesh.zone.rollout.RolloutStatus;
+import org.nonos.mesh.zone.rollout.Sighting;
 
 /** Follows real zones in virtual time. The tests call the steps that the two threads of a follow would. */
 class RolloutTest {
@@ -34,6 +40,8 @@ class RolloutTest {
     private static final Bytes32 ONE = capsule(1);
     private static final Bytes32 TWO = capsule(2);
     private static final Bytes32 THREE = capsule(3);
+    private static final String KEY = "groth16:" + "a".repeat(64) + "@1,2";
+    private static final String MISTYPED_KEY = "groth16:" + "a".repeat(64) + "@2,1";
 
     private final FakeHost host = new FakeHost();
     private VirtualMesh mesh;
@@ -41,7 +49,8 @@ class RolloutTest {
     private VirtualNode node;
     private FollowSpec spec;
     private FollowTable table;
-    private Rollout rollout;
+    private NodeFollow follow;
+    private boolean forOneCommand;
 
     private static Bytes32 capsule(int number) {
         return Hashes.sha256(new byte[] {(byte) number});
@@ -79,13 +88,43 @@ class RolloutTest {
                 new InlineExecutor(new VirtualTime()),
                 _ -> {});
         table = new FollowTable(
-                context, new ZoneLabels(node.roles), host, node.storage.keys(), List.of(declared), false);
+                context,
+                new ZoneLabels(node.roles),
+                host,
+                node.storage.keys(),
+                new FollowTable.Settings(List.of(declared), false, forOneCommand));
     }
 
     private void boot(String options) {
         spec = spec("start stable.shop " + options);
         restart(spec);
-        rollout = table.require(spec.name()).rollout();
+        follow = table.require(spec.name()).follow();
+    }
+
+    /** Gives the follow's command, as an operator would. */
+    private void put(String entry, boolean dropRequirement) {
+        spec = spec(entry);
+        table.put(spec, dropRequirement);
+        follow = table.require(spec.name()).follow();
+    }
+
+    private RolloutStatus status() {
+        return follow.status().rollout();
+    }
+
+    /** Does all the work that is due, and returns the time until there is more. */
+    private long work() {
+        long idleMillis = 0;
+        while (idleMillis == 0) {
+            idleMillis = follow.driver().advance();
+        }
+        return idleMillis;
+    }
+
+    /** Does the two steps in which a node that has just started judges and serves its stored version. */
+    private void resume() {
+        follow.driver().advance();
+        follow.driver().advance();
     }
 
     private void follow(String options) {
@@ -94,8 +133,8 @@ class RolloutTest {
     }
 
     private void round() {
-        rollout.lookUp(true);
-        rollout.advance();
+        follow.watch(true);
+        work();
     }
 
     private void rollOut(Bytes32 capsule) {
@@ -105,46 +144,46 @@ class RolloutTest {
 
     private void pass(long millis) {
         mesh.advance(millis);
-        rollout.advance();
+        work();
     }
 
-    private void assertServes(Bytes32 capsule, FollowStatus.Phase phase) {
+    private void assertServes(Bytes32 capsule, RolloutStatus.Phase phase) {
         assertThat(host.served.values()).containsExactly(capsule);
-        assertThat(rollout.status().phase()).isEqualTo(phase);
-        assertThat(rollout.state().running().map(Release::capsule)).contains(capsule);
+        assertThat(status().phase()).isEqualTo(phase);
+        assertThat(status().state().running().map(Release::capsule)).contains(capsule);
     }
 
     @Test
-    void onlyThePreviousVersionStaysPinnedAndGoingBackFetchesNothing() {
-        follow("listed");
+    void onlyThePreviousVersionIsKeptAndGoingBackFetchesNothing() {
+        follow("");
         rollOut(TWO);
         rollOut(THREE);
         rollOut(TWO);
 
         assertServes(TWO, CURRENT);
         assertThat(host.fetched).containsExactly(ONE, TWO, THREE);
-        assertThat(host.pinned()).containsExactlyInAnyOrder(TWO, THREE);
-        assertThat(host.copyOf(ONE)).isEqualTo(CapsuleHost.Copy.MISSING);
+        assertThat(host.copies).containsExactlyInAnyOrder(TWO, THREE);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"fetch", "check", "probe", "serve"})
     void aFailedStepKeepsTheOldVersionAlsoAfterARestart(String step) {
         follow("");
-        host.failAt(step, true);
+        host.failAt(step, TWO, RolloutFailure.Kind.REFUSED);
         rollOut(TWO);
         assertServes(ONE, FAILED);
-        assertThat(rollout.status().problem().orElseThrow()).hasMessageContaining(step);
+        assertThat(status().problem().orElseThrow()).hasMessageContaining(step);
 
         host.beforeStep = _ -> {};
         boot("");
+        resume();
         assertServes(ONE, FETCHING);
         round();
         assertServes(TWO, CURRENT);
     }
 
     @Test
-    void aKillAtAnyPointOfASwitchLeavesAWholeVersionAndNoStrayPin() {
+    void aKillAtAnyPointOfASwitchLeavesAWholeVersionAndNoStrayCopy() {
         follow("");
         rollOut(TWO);
         int steps = 0;
@@ -156,17 +195,18 @@ class RolloutTest {
             boolean wasShown = host.served.containsValue(next);
 
             boot("");
+            resume();
             assertThat(host.served.values())
                     .as("killed after %d steps", steps)
                     .singleElement()
                     .isIn(next, wasShown ? next : old)
-                    .isIn(host.pinned());
+                    .isIn(host.copies);
             round();
             table.sweep();
             assertServes(next, CURRENT);
-            assertThat(host.pinned()).containsExactlyInAnyOrder(old, next);
+            assertThat(host.copies).containsExactlyInAnyOrder(old, next);
         }
-        assertThat(steps).isGreaterThan(10);
+        assertThat(steps).isGreaterThan(8);
     }
 
     /** Every write to the disk and every call of the host is a step. */
@@ -192,19 +232,20 @@ class RolloutTest {
         VirtualNode behind = mesh.add();
         point(ONE);
         follow("");
-        LabelSource.Sighting old = rollout.lookUp(false);
+        Sighting old = follow.watch(false).sighting();
         behind.partition = 1;
         mesh.discover();
         rollOut(TWO);
 
         node.partition = 1;
-        assertThat(new ZoneLabels(behind.roles).lookUp(spec, false).capsule()).contains(ONE);
+        assertThat(new ZoneLabels(behind.roles).lookUp(spec, false).sighting().capsule())
+                .contains(ONE);
         follow("");
-        rollout.saw(old);
-        rollout.advance();
+        follow.driver().report(new RolloutInput.Sighted(old));
+        work();
 
         assertServes(TWO, CURRENT);
-        assertThat(rollout.status().lookupProblem()).isPresent();
+        assertThat(status().lookupProblem()).isPresent();
     }
 
     @Test
@@ -212,17 +253,17 @@ class RolloutTest {
         follow("");
         node.online = false;
         rollOut(TWO);
-        assertThat(rollout.status().stale()).isFalse();
+        assertThat(status().stale()).isFalse();
         pass(3 * Intervals.HOUR);
         round();
         assertServes(ONE, CURRENT);
-        assertThat(rollout.status().stale()).isTrue();
-        assertThat(rollout.status().ageMillis() / Intervals.HOUR).isEqualTo(3);
+        assertThat(status().stale()).isTrue();
+        assertThat(status().ageMillis() / Intervals.HOUR).isEqualTo(3);
 
         node.online = true;
         round();
         assertServes(TWO, CURRENT);
-        assertThat(rollout.status().stale()).isFalse();
+        assertThat(status().stale()).isFalse();
     }
 
     @Test
@@ -230,11 +271,11 @@ class RolloutTest {
         follow("delay=1h");
         rollOut(TWO);
         owner.online = false;
-        pass(rollout.state().seen().expiresAtMillis() - mesh.nowMillis() + Intervals.DAY);
+        pass(status().state().seen().expiresAtMillis() - mesh.nowMillis() + Intervals.DAY);
 
         assertThat(host.served.values()).containsExactly(ONE);
-        assertThat(rollout.status().stale()).isTrue();
-        assertThat(rollout.status().lookupProblem().orElseThrow()).contains("expired");
+        assertThat(status().stale()).isTrue();
+        assertThat(status().lookupProblem().orElseThrow()).hasMessageContaining("expired");
     }
 
     @Test
@@ -256,7 +297,7 @@ class RolloutTest {
         List<Long> delays = new ArrayList<>();
         for (int number = 2; number < 6; number++) {
             rollOut(capsule(number));
-            delays.add(rollout.state().switchAtMillis() - mesh.nowMillis());
+            delays.add(status().state().backlog().waiting().getLast().dueAtMillis() - mesh.nowMillis());
         }
         assertThat(delays)
                 .doesNotHaveDuplicates()
@@ -280,74 +321,174 @@ class RolloutTest {
     void aVersionThatIsReplacedDuringItsProbeNeverRuns() {
         follow("");
         host.beforeStep = step -> {
-            if (step.equals("probe")) {
+            if (step.equals("probe " + TWO.hex())) {
                 point(THREE);
-                rollout.lookUp(false);
+                follow.watch(false);
             }
         };
         rollOut(TWO);
-        assertServes(ONE, FETCHING);
 
-        rollout.advance();
         assertServes(THREE, CURRENT);
+        assertThat(status().state().previous().map(Release::capsule)).contains(ONE);
     }
 
     @Test
     void aFaultOfTheNetworkIsRetriedAndReportedOnlyIfItLasts() {
         follow("");
-        host.failAt("fetch", false);
+        host.failAt("fetch", TWO, RolloutFailure.Kind.TRANSIENT);
         rollOut(TWO);
         assertServes(ONE, FETCHING);
         for (int attempt = 0; attempt < 3; attempt++) {
-            pass(rollout.advance());
+            pass(work());
         }
         assertServes(ONE, FAILED);
 
         host.beforeStep = _ -> {};
-        pass(rollout.advance());
+        pass(work());
         assertServes(TWO, CURRENT);
     }
 
     @Test
-    void theRunningVersionMustMeetNewTerms() {
-        follow("allow=clock");
-        follow("allow=clock,random");
+    void aRevokedProofStopsTheRunningVersionAtTheNextStart() {
+        host.proofs.put(ONE, KEY);
+        follow("require=" + KEY);
         assertServes(ONE, CURRENT);
 
-        host.failAt("check", true);
-        boot("");
+        host.proofs.clear();
+        node.online = false;
+        boot("require=" + KEY);
+        work();
+
+        assertThat(host.served).isEmpty();
+        assertThat(status().phase()).isEqualTo(FAILED);
+        assertThat(status().suspended().map(Release::capsule)).contains(ONE);
+    }
+
+    @Test
+    void aRequirementStaysUntilItIsDroppedOnPurpose() {
+        host.proofs.put(ONE, KEY);
+        restart();
+        put("start stable.shop require=" + KEY, false);
+        round();
+        rollOut(TWO);
+
+        put("start stable.shop live", false);
+        round();
+        assertServes(ONE, FAILED);
+        assertThat(follow.spec().terms().required()).containsExactly(KEY);
+
+        put("start stable.shop", true);
+        round();
+        assertServes(TWO, CURRENT);
+        assertThat(host.log).contains("stable.shop no longer requires a proof");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"start", "seed"})
+    void aMistypedRequirementSuspendsTheGoodVersionWithoutForgettingIt(String action) {
+        host.proofs.put(ONE, KEY);
+        restart();
+        put(action + " stable.shop listed require=" + KEY, false);
+        round();
+        rollOut(TWO);
+
+        put(action + " stable.shop listed require=" + MISTYPED_KEY, false);
         assertThat(host.served).isEmpty();
         round();
         assertThat(host.served).isEmpty();
-        assertThat(rollout.status().phase()).isEqualTo(FAILED);
+        assertThat(host.offered).isEmpty();
+
+        put(action + " stable.shop listed require=" + KEY, false);
+        round();
+        assertThat(status().accepted().map(Release::capsule)).contains(ONE);
+        assertThat(host.offered).containsExactly(ONE);
+        assertThat(host.fetched).containsExactly(ONE);
+    }
+
+    @Test
+    void anExpiringLabelIsReportedWeeksAheadAndItsFollowCanStillBeGivenAgain() {
+        restart();
+        put("start stable.shop", false);
+        round();
+        RolloutState.Seen seen = status().state().seen();
+        assertThat(RolloutStatus.expiresSoon(
+                        seen.signedAtMillis(), seen.expiresAtMillis(), mesh.nowMillis() + 7 * Intervals.DAY))
+                .isFalse();
+        assertThat(RolloutStatus.expiresSoon(
+                        seen.signedAtMillis(), seen.expiresAtMillis(), seen.expiresAtMillis() - 28 * Intervals.DAY))
+                .isTrue();
+
+        owner.online = false;
+        pass(100 * Intervals.DAY);
+        put("start stable.shop delay=1h", false);
+        work();
+
+        assertServes(ONE, CURRENT);
+        assertThat(status().stale()).isTrue();
+    }
+
+    @Test
+    void aNodeForOneCommandLeavesADeclaredFollowAlone() {
+        follow("delay=1h");
+        rollOut(TWO);
+
+        forOneCommand = true;
+        restart();
+        table.start();
+        assertThat(table.statuses()).hasSize(1);
+        forOneCommand = false;
+        follow("delay=1h");
+
+        assertServes(ONE, WAITING);
+    }
+
+    @Test
+    void eachSwitchAndEachRefusalLeavesOneLogLine() {
+        follow("");
+        host.failAt("probe", TWO, RolloutFailure.Kind.REFUSED);
+        rollOut(TWO);
+        for (int retry = 0; retry < 5; retry++) {
+            pass(20 * Intervals.MINUTE);
+        }
+        rollOut(THREE);
+
+        assertThat(host.log)
+                .satisfiesExactly(
+                        it -> assertThat(it)
+                                .startsWith("stable.shop has switched to capsule "
+                                        + ONE.hex().substring(0, 8)),
+                        it -> assertThat(it).contains("does not run", TWO.hex().substring(0, 8), "probe failed"),
+                        it -> assertThat(it)
+                                .contains("has switched from", THREE.hex().substring(0, 8)));
     }
 
     @Test
     void aLostCopyIsFetchedAgain() {
         follow("");
         host.copies.clear();
-        rollout.advance();
+        pass(Intervals.MINUTE);
 
-        assertThat(host.pinned()).containsExactly(ONE);
+        assertThat(host.copies).containsExactly(ONE);
     }
 
     @Test
     void aRemovedEntryReleasesOnlyWhatNobodyElseNeeds() {
-        host.copies.put(ONE, CapsuleHost.Copy.PINNED);
+        host.pinned.add(ONE);
         follow("");
         rollOut(TWO);
         rollOut(THREE);
         FollowSpec seed = spec("seed stable.other");
-        table.put(seed);
-
+        table.put(seed, false);
+        follow = table.require(seed.name()).follow();
+        work();
         restart();
         table.sweep();
         assertThat(host.served).isEmpty();
-        assertThat(table.statuses()).map(it -> it.state().spec()).containsExactly(seed);
-        assertThat(host.pinned()).containsExactlyInAnyOrder(ONE, THREE);
+        assertThat(table.statuses()).map(FollowStatus::spec).containsExactly(seed);
+        assertThat(host.copies).containsExactlyInAnyOrder(ONE, THREE);
 
         table.remove(seed.name());
-        assertThat(host.pinned()).containsExactly(ONE);
+        assertThat(host.copies).containsExactly(ONE);
     }
 
     @Test

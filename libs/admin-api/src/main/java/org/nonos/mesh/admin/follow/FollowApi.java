@@ -29,6 +29,18 @@ public final class FollowApi {
         return Call.post(NoContent.class, "follows/{name}/check", name).repeatable();
     }
 
+    /** Reports how a command's folder stands. The command repeats this call as often as {@code JobApi.report}. */
+    public static Call<NoContent> reportFolder(String jobId, FolderReportJson report) {
+        return Call.put(NoContent.class, "follows/folders/{jobId}", jobId)
+                .json(report)
+                .repeatable();
+    }
+
+    /** Removes a folder from the list and releases its copies. Its command is not stopped. */
+    public static Call<NoContent> removeFolder(String jobId) {
+        return Call.delete("follows/folders/{jobId}", jobId);
+    }
+
     /** Ends a follow that is not declared in the node's settings. */
     public static Call<NoContent> stop(String name) {
         return Call.delete("follows/{name}", name);

@@ -11,10 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param atNode whether the site is served at the node's own address instead of a hidden one
  * @param listed whether a hidden site fetches in public, which reveals its host
  * @param allow the permissions that a version may ask for, such as {@code clock,random}
- * @param require the keys or programs of which one must prove each version
+ * @param require the keys or programs of which one must prove each version; if there are none, an existing follow keeps its own
  * @param delay a time like {@code 10m}, or a range like {@code 1m..10m}
  * @param probe the path that a version must answer before it is served
  * @param live whether the node waits at a mirror even while the zone is quiet
+ * @param dropRequire whether an existing follow is to stop requiring a proof
  */
 public record NewFollowJson(
         @Nullable String action,
@@ -25,7 +26,22 @@ public record NewFollowJson(
         @Nullable List<String> require,
         @Nullable String delay,
         @Nullable String probe,
-        @Nullable Boolean live) {
+        @Nullable Boolean live,
+        @Nullable Boolean dropRequire) {
+
+    /** Makes a request that drops no requirement. */
+    public NewFollowJson(
+            @Nullable String action,
+            @Nullable String link,
+            @Nullable Boolean atNode,
+            @Nullable Boolean listed,
+            @Nullable String allow,
+            @Nullable List<String> require,
+            @Nullable String delay,
+            @Nullable String probe,
+            @Nullable Boolean live) {
+        this(action, link, atNode, listed, allow, require, delay, probe, live, null);
+    }
 
     @Override
     public String toString() {

@@ -15,6 +15,7 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.kit.boot.MeteredDefaults;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.zone.ZoneHead;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
@@ -23,6 +24,8 @@ import org.springframework.core.env.Environment;
 @GatewayFeature
 @EnableConfigurationProperties(FollowProperties.class)
 public class FollowConfiguration {
+    /** A command sets this property for a node that it starts for its own work. */
+    private static final String FOR_ONE_COMMAND = "node.exit-when-unlocked";
 
     @Bean
     NodeCapsules gatewayFollowedCapsules(
@@ -44,25 +47,43 @@ public class FollowConfiguration {
                     new ZoneLabels(roles),
                     capsules,
                     disk.keys(),
-                    properties.specs(),
-                    MeteredDefaults.isMetered(environment));
+                    new FollowTable.Settings(
+                            properties.specs(),
+                            MeteredDefaults.isMetered(environment),
+                            environment.containsProperty(FOR_ONE_COMMAND)));
         } catch (ZoneFailure e) {
             throw new OperatorError("data-folder-unusable", e.sentence(), e);
         }
     }
 
     @Bean
-    FollowMetrics gatewayFollowMetrics(FollowTable follows, MeterRegistry registry) {
-        return new FollowMetrics(follows, registry);
+    FolderFollows gatewayFolderFollows(ZoneContext context, NodeRoles roles, NodeCapsules capsules) {
+        return new FolderFollows(
+                context,
+                capsules,
+                zone -> roles.resolver()
+                        .stored(zone)
+                        .map(ZoneHead::signedAtMillis)
+                        .orElse(0L));
     }
 
     @Bean
-    FollowFindings gatewayFollowFindings(FollowTable follows) {
-        return new FollowFindings(follows);
+    FollowList gatewayFollowList(FollowTable follows, FolderFollows folders, FollowedSites sites, NodeRoles roles) {
+        return new FollowList(follows, folders, sites::address, new ZoneLabels(roles)::zoneOf);
     }
 
     @Bean
-    FollowLifecycle gatewayFollowLifecycle(FollowTable follows, EventBus events) {
-        return new FollowLifecycle(follows, events);
+    FollowMetrics gatewayFollowMetrics(FollowList follows, MeterRegistry registry, ZoneContext context) {
+        return new FollowMetrics(follows, registry, context.wallClock());
+    }
+
+    @Bean
+    FollowFindings gatewayFollowFindings(FollowList follows, ZoneContext context) {
+        return new FollowFindings(follows::all, context.wallClock());
+    }
+
+    @Bean
+    FollowLifecycle gatewayFollowLifecycle(FollowTable follows, FolderFollows folders, EventBus events) {
+        return new FollowLifecycle(follows, folders, events);
     }
 }

@@ -1,51 +1,89 @@
 package org.nonos.mesh.gateway.service.follow;
 
 import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.nonos.mesh.gateway.follow.FollowStatus;
-import org.nonos.mesh.gateway.follow.FollowTable;
+import java.util.stream.Stream;
+import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.protocol.text.Durations;
+import org.nonos.mesh.zone.rollout.RolloutStatus;
 
 /** Says which follows are behind and why. A finding names a follow, and never its link. */
-record FollowFindings(FollowTable follows) implements FindingSource {
+record FollowFindings(Supplier<List<FollowJson>> follows, LongSupplier wallClock) implements FindingSource {
+    private static final int MAX_NAMED = 8;
 
     @Override
     public void refresh(Findings findings) {
-        List<FollowStatus> all = follows.statuses();
-        String failed = all.stream()
-                .flatMap(it -> it
-                        .problem()
-                        .map(problem -> "The wanted version of " + it.name() + " does not run. " + problem.sentence())
-                        .stream())
-                .collect(Collectors.joining(" "));
-        findings.when(
-                !failed.isEmpty(),
-                Finding.warning(
-                        "GATEWAY-FOLLOW-FAILED",
-                        failed,
-                        "Run mesh capsule ps to see which version is running instead. Publish a repaired"
-                                + " version, or point the label at an earlier version with mesh zone set."));
-        String stale = all.stream()
-                .filter(FollowStatus::stale)
-                .map(FollowFindings::staleness)
-                .collect(Collectors.joining(" "));
-        findings.when(
-                !stale.isEmpty(),
-                Finding.warning(
-                        "GATEWAY-FOLLOW-STALE",
-                        stale,
-                        "The node keeps its current version. Check its network connection, and check that the"
-                                + " publisher's node is running and renews the zone."));
+        // A shared folder follows no label, and mesh status shows its problems with its job.
+        List<FollowJson> all =
+                follows.get().stream().filter(it -> !isSharedFolder(it)).toList();
+        raise(
+                findings,
+                "GATEWAY-FOLLOW-FAILED",
+                all.stream().filter(it -> it.problem() != null).map(FollowFindings::failure),
+                "Run mesh capsule ps to see which version is running instead. Publish a repaired"
+                        + " version, or point the label at an earlier version with mesh zone set.");
+        raise(
+                findings,
+                "GATEWAY-FOLLOW-STALE",
+                all.stream().filter(FollowJson::stale).map(this::staleness),
+                "The node keeps its current version. Check its network connection, and check that the"
+                        + " publisher's node is running and renews the zone.");
+        raise(
+                findings,
+                "GATEWAY-FOLLOW-BEHIND",
+                all.stream()
+                        .filter(it -> it.problem() == null
+                                && behindMillis(it, wallClock.getAsLong()) > RolloutStatus.MAX_LAG_MILLIS)
+                        .map(it -> "A newer version of " + it.name() + " has been due for "
+                                + Durations.formatRounded(behindMillis(it, wallClock.getAsLong())) + "."),
+                "The download may be slower than the releases come. Check the node's connection, add a seed, or release less often.");
+        raise(
+                findings,
+                "GATEWAY-FOLLOW-EXPIRING",
+                all.stream()
+                        .filter(FollowJson::expiresSoon)
+                        .map(it -> "The label " + it.name() + " expires in "
+                                + Durations.formatRounded(Math.max(0, it.expiresAtMillis() - wallClock.getAsLong()))
+                                + ", and no new follower can start after that."),
+                "Start the publisher's node, which then renews the zone. Running followers keep their version either way.");
     }
 
-    private static String staleness(FollowStatus status) {
-        String age = status.state().seen().confirmedAtMillis() == 0
+    /** A shared folder is the only kind of follow that never wants a capsule and has no name of its own. */
+    private static boolean isSharedFolder(FollowJson follow) {
+        return follow.name().equals(FollowJson.folderName(String.valueOf(follow.jobId()))) && follow.wanted() == null;
+    }
+
+    private static void raise(Findings findings, String code, Stream<String> sentences, String remedy) {
+        List<String> all = sentences.distinct().toList();
+        String more = all.size() > MAX_NAMED ? " More follows have this problem." : "";
+        findings.when(
+                !all.isEmpty(),
+                Finding.warning(code, all.stream().limit(MAX_NAMED).collect(Collectors.joining(" ")) + more, remedy));
+    }
+
+    static long behindMillis(FollowJson follow, long nowMillis) {
+        return follow.behindSinceMillis() == 0 ? 0 : Math.max(0, nowMillis - follow.behindSinceMillis());
+    }
+
+    private static String failure(FollowJson follow) {
+        return (follow.suspended() == null ? "The wanted version of " : "No version of ")
+                + follow.name()
+                + (follow.suspended() == null ? " does not run. " : " meets its terms. ")
+                + follow.problem();
+    }
+
+    private String staleness(FollowJson follow) {
+        String age = follow.confirmedAtMillis() == 0
                 ? " has never been read."
-                : " was last confirmed " + Durations.formatRounded(status.ageMillis()) + " ago.";
-        return "The label " + status.name() + age
-                + status.lookupProblem().map(" "::concat).orElse("");
+                : " was last confirmed "
+                        + Durations.formatRounded(Math.max(0, wallClock.getAsLong() - follow.confirmedAtMillis()))
+                        + " ago.";
+        return "The label " + follow.name() + age
+                + (follow.lookupProblem() == null ? "" : " " + follow.lookupProblem());
     }
 }

@@ -1,12 +1,16 @@
 package org.nonos.mesh.gateway.service.follow;
 
+import java.time.Duration;
 import java.util.Set;
 import org.nonos.mesh.admin.event.NodeEvent;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.service.event.EventBus;
 import org.nonos.mesh.kit.local.LocalServer;
+import org.nonos.mesh.zone.rollout.Release;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.scheduler.Schedulers;
 
 /** Runs the follows while the zones run, and tells them of the manifests that gossip spreads. */
 final class FollowLifecycle implements SmartLifecycle {
@@ -18,10 +22,13 @@ final class FollowLifecycle implements SmartLifecycle {
     private static final Set<String> GOSSIPED = Set.of("capsule-announced", "capsule-published");
 
     private final FollowTable follows;
+    private final FolderFollows folders;
     private final EventBus events;
+    private Disposable sweeps = () -> {};
     private Disposable subscription = () -> {};
 
-    FollowLifecycle(FollowTable follows, EventBus events) {
+    FollowLifecycle(FollowTable follows, FolderFollows folders, EventBus events) {
+        this.folders = folders;
         this.follows = follows;
         this.events = events;
     }
@@ -29,17 +36,22 @@ final class FollowLifecycle implements SmartLifecycle {
     @Override
     public void start() {
         follows.start();
+        if (!follows.isDormant()) {
+            sweeps = Flux.interval(Duration.ofMinutes(1), Schedulers.boundedElastic())
+                    .subscribe(_ -> folders.sweep());
+        }
         subscription = events.since(0)
                 .filter(event -> GOSSIPED.contains(event.type()))
                 .map(NodeEvent::attributes)
                 .subscribe(it -> follows.heardOf(
-                        NodeCapsules.series(it.getOrDefault("publisher", ""), it.getOrDefault("name", "")),
+                        Release.Details.series(it.getOrDefault("publisher", ""), it.getOrDefault("name", "")),
                         it.getOrDefault("capsuleId", "")));
     }
 
     @Override
     public void stop() {
         subscription.dispose();
+        sweeps.dispose();
         follows.stop();
     }
 

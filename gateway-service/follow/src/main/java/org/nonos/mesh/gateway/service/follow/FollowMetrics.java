@@ -6,87 +6,146 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
-import org.nonos.mesh.gateway.follow.FollowStatus;
-import org.nonos.mesh.gateway.follow.FollowTable;
-import org.nonos.mesh.gateway.follow.Release;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.follow.FollowJson;
+import org.nonos.mesh.admin.follow.FollowedVersionJson;
 
-/** Keeps one set of meters for each follow. Metrics need no token, so they carry neither links nor capsule ids. */
+/**
+ * Keeps one set of meters for each follow. Metrics need no token, so they carry neither links, paths nor capsule ids. Folders that follow
+ * the same label share their meters, which then show the worst of them.
+ */
 public final class FollowMetrics {
-
-    private final FollowTable follows;
+    private final FollowList follows;
     private final MeterRegistry registry;
+    private final LongSupplier wallClock;
     private final Map<Tags, List<Meter>> meters = new HashMap<>();
+    /** A scrape reads many meters, so they share one listing for a moment. */
+    private final AtomicReference<Listing> listing = new AtomicReference<>();
 
-    FollowMetrics(FollowTable follows, MeterRegistry registry) {
+    private record Listing(Map<Tags, List<FollowJson>> byTags, long atNanos) {}
+
+    FollowMetrics(FollowList follows, MeterRegistry registry, LongSupplier wallClock) {
         this.follows = follows;
         this.registry = registry;
+        this.wallClock = wallClock;
         refresh();
     }
 
     /** Adds and removes meters after a follow has begun or ended. */
     public synchronized void refresh() {
-        Set<Tags> ended = new HashSet<>(meters.keySet());
-        for (FollowStatus status : follows.statuses()) {
-            ended.remove(tagsOf(status));
-            meters.computeIfAbsent(tagsOf(status), this::register);
+        Set<Tags> present = list().byTags().keySet();
+        present.forEach(tags -> meters.computeIfAbsent(tags, this::register));
+        for (Tags tags : Set.copyOf(meters.keySet())) {
+            if (!present.contains(tags)) {
+                Objects.requireNonNull(meters.remove(tags)).forEach(registry::remove);
+            }
         }
-        ended.forEach(tags -> Objects.requireNonNull(meters.remove(tags)).forEach(registry::remove));
     }
 
-    private static Tags tagsOf(FollowStatus status) {
-        return Tags.of("follow", status.name(), "action", status.state().spec().action());
+    private Listing list() {
+        Listing now = new Listing(
+                follows.all().stream()
+                        .collect(Collectors.groupingBy(it -> Tags.of("follow", it.name(), "action", it.action()))),
+                System.nanoTime());
+        listing.set(now);
+        return now;
+    }
+
+    private DoubleStream values(Tags tags, ToDoubleFunction<FollowJson> value) {
+        Listing last = listing.get();
+        return (last == null || System.nanoTime() - last.atNanos() > TimeUnit.MILLISECONDS.toNanos(10) ? list() : last)
+                .byTags().getOrDefault(tags, List.of()).stream().mapToDouble(value);
     }
 
     private List<Meter> register(Tags tags) {
+        long registeredAtMillis = wallClock.getAsLong();
         return List.of(
-                gauge(
+                highest(
                         "mesh.gateway.follow.wanted.revision",
                         "The zone's revision that names the wanted version",
                         tags,
-                        it -> it.state().wanted().map(Release::revision).orElse(0L)),
-                gauge(
+                        it -> revision(it.wanted())),
+                lowest(
                         "mesh.gateway.follow.running.revision",
                         "The zone's newest revision that named the running version",
                         tags,
-                        it -> it.state().running().map(Release::revision).orElse(0L)),
-                gauge(
+                        it -> revision(it.running())),
+                highest(
                         "mesh.gateway.follow.failed",
                         "1 if the wanted version is refused or cannot be fetched",
                         tags,
-                        it -> it.problem().isPresent() ? 1 : 0),
-                gauge(
+                        it -> it.problem() != null ? 1 : 0),
+                highest(
                         "mesh.gateway.follow.stale",
                         "1 if the label has expired, is gone, or has long been unconfirmed",
                         tags,
                         it -> it.stale() ? 1 : 0),
-                gauge(
+                highest(
                         "mesh.gateway.follow.confirmed.age.seconds",
                         "The time since another node confirmed the label",
                         tags,
-                        it -> it.ageMillis() / 1_000.0),
-                FunctionCounter.builder("mesh.gateway.follow.switches", follows, reading(tags, FollowStatus::switches))
+                        it -> Math.max(
+                                        0,
+                                        wallClock.getAsLong()
+                                                - (it.confirmedAtMillis() == 0
+                                                        ? registeredAtMillis
+                                                        : it.confirmedAtMillis()))
+                                / 1_000.0),
+                highest(
+                        "mesh.gateway.follow.behind.seconds",
+                        "The time since a newer version became due",
+                        tags,
+                        it -> FollowFindings.behindMillis(it, wallClock.getAsLong()) / 1_000.0),
+                highest(
+                        "mesh.gateway.follow.expiring",
+                        "1 if the label expires soon because its publisher has not renewed it",
+                        tags,
+                        it -> it.expiresSoon() ? 1 : 0),
+                lowest(
+                        "mesh.gateway.follow.expiry.timestamp.seconds",
+                        "The time at which the label expires",
+                        tags,
+                        it -> it.expiresAtMillis() / 1_000.0),
+                lowest(
+                        "mesh.gateway.follow.proof.required",
+                        "1 if each version needs a proof",
+                        tags,
+                        it -> it.require().isEmpty() ? 0 : 1),
+                FunctionCounter.builder(
+                                "mesh.gateway.follow.switches",
+                                this,
+                                it -> it.values(tags, FollowJson::switches).sum())
                         .description("Versions that the follow has taken")
                         .tags(tags)
                         .register(registry));
     }
 
-    private Meter gauge(String name, String description, Tags tags, ToDoubleFunction<FollowStatus> value) {
-        return Gauge.builder(name, follows, reading(tags, value))
+    private static long revision(@Nullable FollowedVersionJson version) {
+        return version == null ? 0 : version.revision();
+    }
+
+    private Meter highest(String name, String description, Tags tags, ToDoubleFunction<FollowJson> value) {
+        return gauge(name, description, tags, it -> it.values(tags, value).max().orElse(0));
+    }
+
+    private Meter lowest(String name, String description, Tags tags, ToDoubleFunction<FollowJson> value) {
+        return gauge(name, description, tags, it -> it.values(tags, value).min().orElse(0));
+    }
+
+    private Meter gauge(String name, String description, Tags tags, ToDoubleFunction<FollowMetrics> value) {
+        return Gauge.builder(name, this, value)
                 .description(description)
                 .tags(tags)
                 .register(registry);
-    }
-
-    private static ToDoubleFunction<FollowTable> reading(Tags tags, ToDoubleFunction<FollowStatus> value) {
-        return table -> table.statuses().stream()
-                .filter(it -> tagsOf(it).equals(tags))
-                .mapToDouble(value)
-                .sum();
     }
 }

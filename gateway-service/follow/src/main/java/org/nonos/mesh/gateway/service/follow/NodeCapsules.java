@@ -3,19 +3,18 @@ package org.nonos.mesh.gateway.service.follow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.follow.CapsuleHost;
-import org.nonos.mesh.gateway.follow.FollowFailure;
 import org.nonos.mesh.gateway.follow.FollowSpec;
-import org.nonos.mesh.gateway.follow.Release;
+import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.DeniedCapsule;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -26,83 +25,111 @@ import org.nonos.mesh.gateway.service.runtime.RunningTree;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.local.state.CapsuleView;
 import org.nonos.mesh.local.state.FetchRequest;
+import org.nonos.mesh.local.state.ProofRequest;
 import org.nonos.mesh.local.state.TransferView;
+import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.zone.rollout.RolloutFailure;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.Exceptions;
 
 /** Carries out the work of follows with the state layer and the runtime. */
-record NodeCapsules(CapsuleClient capsules, FollowedSites sites, RequirementGuard guard, RunningTree running)
-        implements CapsuleHost {
+final class NodeCapsules implements CapsuleHost {
+    private static final Logger LOG = LoggerFactory.getLogger(FollowTable.class);
+    private static final int MAX_CHECKED = 256;
+    private static final Set<String> REFUSALS =
+            Set.of(ErrorCodes.PROOF_REQUIRED, ErrorCodes.NOT_RUNNABLE, ErrorCodes.NEEDS_PERMISSION, ErrorCodes.DENIED);
+    private static final Set<String> OBSTACLES =
+            Set.of(ErrorCodes.PORT_IN_USE, ErrorCodes.RESOURCE_EXHAUSTED, ErrorCodes.TRAFFIC_POSTPONED);
 
-    private static final Duration POLL = Duration.ofMillis(100);
-    private static final Duration MAX_STALL = Duration.ofMinutes(5);
-    private static final Set<String> REFUSALS = Set.of(
-            ErrorCodes.PROOF_REQUIRED,
-            ErrorCodes.NOT_RUNNABLE,
-            ErrorCodes.NEEDS_PERMISSION,
-            ErrorCodes.DENIED,
-            ErrorCodes.PORT_IN_USE);
+    private record Check(Bytes32 capsule, List<String> allowed) {}
 
-    static String series(String publisherHex, String name) {
-        return publisherHex + "/" + name;
+    private final CapsuleClient capsules;
+    private final FollowedSites sites;
+    private final RequirementGuard guard;
+    private final RunningTree running;
+    /**
+     * The kinds of the capsules that the runtime has accepted. Its settings last as long as this process, and asking it again each minute
+     * would keep the sandbox of an idle program alive.
+     */
+    private final Map<Check, String> checked = Collections.synchronizedMap(new BoundedMap<>(MAX_CHECKED));
+
+    NodeCapsules(CapsuleClient capsules, FollowedSites sites, RequirementGuard guard, RunningTree running) {
+        this.capsules = capsules;
+        this.sites = sites;
+        this.guard = guard;
+        this.running = running;
     }
 
     @Override
-    public CapsuleHost.Copy copyOf(Bytes32 capsule) {
-        return call(() -> capsules.find(capsule))
-                .filter(CapsuleView::getHeld)
-                .map(it -> it.getPinned() ? CapsuleHost.Copy.PINNED : CapsuleHost.Copy.HELD)
-                .orElse(CapsuleHost.Copy.MISSING);
+    public void claim(String owner, Set<Bytes32> needed, Set<Bytes32> spare, boolean listed) {
+        run(() -> capsules.claim(owner, needed, spare, listed));
     }
 
     @Override
-    public void pin(Bytes32 capsule) {
-        run(() -> capsules.pin(capsule, true));
+    public Set<String> owners() {
+        return call(capsules::owners);
     }
 
     @Override
-    public boolean release(Bytes32 capsule, boolean delete) {
-        if (running.activities().containsKey(capsule)) {
-            return false;
-        }
-        run(() -> capsules.find(capsule).ifPresent(_ -> {
-            capsules.pin(capsule, false);
-            cancelFetch(capsule);
-            if (delete) {
-                capsules.state().removeCapsule(CapsuleClient.about(capsule));
-            }
-        }));
-        return true;
-    }
-
-    private void cancelFetch(Bytes32 capsule) {
-        try {
-            capsules.state().cancelFetch(CapsuleClient.about(capsule));
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
-                throw e;
-            }
+    public void unpin(Bytes32 capsule) {
+        // A site that the operator has started by hand shares the pin, and still needs it.
+        if (!running.activities().containsKey(capsule) || sites.nameOf(capsule).isPresent()) {
+            run(() -> capsules.find(capsule).ifPresent(_ -> capsules.pin(capsule, false)));
         }
     }
 
     @Override
-    public Release.Details prepare(FollowSpec spec, Bytes32 capsule, BooleanSupplier wanted) {
-        FollowSpec.Terms terms = spec.terms();
-        return call(() -> capsules.leased(capsule, () -> {
-            requireProof(terms, capsule);
-            startFetch(capsule, terms.listed()).ifPresent(transfer -> await(transfer, wanted));
-            // Only now can the proof be compared with the content, which happens before a byte is released.
-            capsules.range(capsule, 0, 1);
-            requireProof(terms, capsule);
-            capsules.pin(capsule, true);
-            CapsuleView view = capsules.state().capsule(CapsuleClient.about(capsule));
-            return new Release.Details(
-                    series(Params.hex(view.getPublisher()), view.getName()),
-                    view.getVersion(),
-                    terms.serves() ? sites.check(capsule, String.join(",", terms.allowed())) : "");
-        }));
+    public Optional<Release.Details> judge(FollowSpec spec, Bytes32 capsule) {
+        return call(() ->
+                capsules.find(capsule).filter(CapsuleView::getHeld).map(view -> judge(spec.terms(), capsule, view)));
+    }
+
+    private Release.Details judge(FollowSpec.Terms terms, Bytes32 capsule, CapsuleView view) {
+        // The state layer compares a proof with the content before it releases a byte.
+        capsules.range(capsule, 0, 1);
+        requireProof(terms, capsule);
+        return new Release.Details(
+                Release.Details.series(Params.hex(view.getPublisher()), view.getName()),
+                view.getVersion(),
+                terms.serves() ? kindOf(new Check(capsule, terms.allowed())) : "");
+    }
+
+    private String kindOf(Check check) {
+        String kind = checked.get(check);
+        if (kind == null) {
+            kind = sites.check(check.capsule(), String.join(",", check.allowed()));
+            checked.put(check, kind);
+        }
+        return kind;
+    }
+
+    @Override
+    public long publishedCycle(FollowSpec spec, Bytes32 capsule) {
+        return call(() -> capsules.find(capsule)
+                .orElseGet(() -> capsules.state()
+                        .findProof(ProofRequest.newBuilder()
+                                .setCapsuleId(ByteString.copyFrom(capsule.toArray()))
+                                .setAnnounced(spec.terms().listed())
+                                .build()))
+                .getPublishedCycle());
+    }
+
+    @Override
+    public void fetch(FollowSpec spec, Bytes32 capsule, BooleanSupplier wanted) {
+        run(() -> {
+            requireProof(spec.terms(), capsule);
+            startFetch(capsule, spec.terms().listed()).ifPresent(transfer -> capsules.awaitFetch(transfer, wanted));
+        });
+    }
+
+    @Override
+    public void offer(Bytes32 capsule) {
+        run(() -> startFetch(capsule, true));
     }
 
     private void requireProof(FollowSpec.Terms terms, Bytes32 capsule) {
@@ -122,36 +149,14 @@ record NodeCapsules(CapsuleClient capsules, FollowedSites sites, RequirementGuar
                     .fetch(FetchRequest.newBuilder()
                             .setCapsuleId(ByteString.copyFrom(capsule.toArray()))
                             .setUnlisted(!listed)
+                            .setForFollow(true)
                             .build()));
         } catch (StatusRuntimeException e) {
             boolean refused = CallFailure.of(e).kind() != CallFailure.Kind.UNAVAILABLE;
-            if (refused && copyOf(capsule) != CapsuleHost.Copy.MISSING) {
+            if (refused && capsules.find(capsule).filter(CapsuleView::getHeld).isPresent()) {
                 return Optional.empty();
             }
             throw e;
-        }
-    }
-
-    /** A fetch that is given up goes on until {@link #release}, because another follow may need it. */
-    private void await(TransferView started, BooleanSupplier wanted) {
-        TransferView transfer = started;
-        long progressAtNanos = System.nanoTime();
-        while (transfer.getState().equals("running")
-                && wanted.getAsBoolean()
-                && System.nanoTime() - progressAtNanos < MAX_STALL.toNanos()) {
-            LockSupport.parkNanos(POLL.toNanos());
-            long doneBytes = transfer.getDoneBytes();
-            transfer = capsules.transfer(transfer.getTransferId());
-            if (transfer.getDoneBytes() != doneBytes) {
-                progressAtNanos = System.nanoTime();
-            }
-        }
-        if (!transfer.getState().equals("done")) {
-            throw CallFailure.conflict(
-                    ErrorCodes.CAPSULE_NOT_HELD,
-                    transfer.getFailure().isEmpty()
-                            ? "The fetch makes no progress; check that a holder is online and that the disk has room."
-                            : transfer.getFailure());
         }
     }
 
@@ -183,6 +188,11 @@ record NodeCapsules(CapsuleClient capsules, FollowedSites sites, RequirementGuar
         sites.withdraw(name.text());
     }
 
+    @Override
+    public void log(String line) {
+        LOG.info("{}", line);
+    }
+
     private static void run(Runnable work) {
         call(() -> {
             work.run();
@@ -193,14 +203,19 @@ record NodeCapsules(CapsuleClient capsules, FollowedSites sites, RequirementGuar
     private static <T> T call(Supplier<T> work) {
         try {
             return work.get();
-        } catch (FollowFailure e) {
-            throw e;
         } catch (RuntimeException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw ZoneFailure.interrupted();
             }
             CallFailure failure = DeniedCapsule.in(e).orElseGet(() -> CallFailure.of(Exceptions.unwrap(e)));
-            throw new FollowFailure(failure.code(), failure.detail(), REFUSALS.contains(failure.code()));
+            throw new RolloutFailure(kindOf(failure.code()), failure.code(), failure.detail());
         }
+    }
+
+    private static RolloutFailure.Kind kindOf(String code) {
+        if (REFUSALS.contains(code)) {
+            return RolloutFailure.Kind.REFUSED;
+        }
+        return OBSTACLES.contains(code) ? RolloutFailure.Kind.BLOCKED : RolloutFailure.Kind.TRANSIENT;
     }
 }

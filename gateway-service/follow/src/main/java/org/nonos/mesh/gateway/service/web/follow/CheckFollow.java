@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.web.follow;
 
 import org.nonos.mesh.gateway.follow.FollowTable;
+import org.nonos.mesh.gateway.service.follow.FollowList;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.springframework.http.HttpStatus;
@@ -10,11 +11,11 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "Reads the label now, and retries a version that has failed.")
-record CheckFollow(FollowTable follows) {
+record CheckFollow(FollowTable follows, FollowList list) {
 
     @PostMapping("/follows/{name}/check")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> checkFollow(@PathVariable String name) {
-        return ZoneCalls.run(() -> follows.check(FollowMapper.name(name)));
+        return ZoneCalls.run(() -> follows.check(FollowMapper.ownName(list, name)));
     }
 }

@@ -3,25 +3,18 @@ package org.nonos.mesh.gateway.service.web.follow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
-import org.nonos.mesh.admin.JsonEnums;
 import org.nonos.mesh.admin.follow.FollowJson;
-import org.nonos.mesh.admin.follow.FollowedVersionJson;
 import org.nonos.mesh.admin.follow.NewFollowJson;
-import org.nonos.mesh.gateway.follow.FollowFailure;
 import org.nonos.mesh.gateway.follow.FollowSpec;
-import org.nonos.mesh.gateway.follow.FollowState;
-import org.nonos.mesh.gateway.follow.FollowStatus;
 import org.nonos.mesh.gateway.follow.FollowSyntax;
-import org.nonos.mesh.gateway.follow.Release;
 import org.nonos.mesh.gateway.service.call.CallFailure;
-import org.nonos.mesh.gateway.service.runtime.FollowedSites;
+import org.nonos.mesh.gateway.service.follow.FollowList;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.zone.follow.LabelName;
 
-/** Translates between follows and their JSON. */
+/** Reads the names and options in requests about follows. */
 final class FollowMapper {
 
     private FollowMapper() {}
@@ -47,6 +40,12 @@ final class FollowMapper {
                 throw CallFailure.badRequest(
                         ErrorCodes.BAD_REQUEST, "Only a hidden site can fetch unlisted; leave listed out.");
             }
+            if (Boolean.TRUE.equals(asked.dropRequire())
+                    && !spec.terms().required().isEmpty()) {
+                throw CallFailure.badRequest(
+                        ErrorCodes.BAD_REQUEST,
+                        "Give either require or dropRequire; a new requirement replaces the old one by itself.");
+            }
             return spec;
         } catch (IllegalArgumentException e) {
             throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "The follow is refused: " + e.getMessage() + ".");
@@ -65,31 +64,27 @@ final class FollowMapper {
         }
     }
 
-    static FollowJson of(FollowStatus status, FollowedSites sites) {
-        FollowState state = status.state();
-        return new FollowJson(
-                status.name(),
-                state.spec().action(),
-                state.declared(),
-                state.spec().terms().listed(),
-                JsonEnums.text(status.phase()),
-                version(state.wanted()),
-                version(state.running()),
-                version(state.installed().previous()),
-                sites.address(status.name()).orElse(null),
-                status.phase() == FollowStatus.Phase.WAITING ? state.switchAtMillis() : 0,
-                state.installed().sinceMillis(),
-                state.seen().confirmedAtMillis(),
-                state.seen().expiresAtMillis(),
-                status.stale(),
-                status.problem().map(FollowFailure::sentence).orElse(null),
-                status.problem().map(FollowFailure::code).orElse(null),
-                status.lookupProblem().orElse(null));
+    /** Returns the site or seed of this name, and otherwise the first folder. */
+    static FollowJson find(FollowList follows, String typed) {
+        String name = name(typed).text();
+        return follows.all().stream()
+                .filter(it -> it.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> CallFailure.notFound(
+                        ErrorCodes.NOT_FOUND,
+                        "This node does not follow " + name + "; mesh capsule ps lists its follows."));
     }
 
-    private static @Nullable FollowedVersionJson version(Optional<Release> release) {
-        return release.map(it ->
-                        new FollowedVersionJson(it.capsule().hex(), it.details().version(), it.revision()))
-                .orElse(null);
+    /** Returns the name of a site or seed. Only a folder's own command can act on the folder, so that REST never runs its hook. */
+    static LabelName ownName(FollowList follows, String typed) {
+        FollowJson follow = find(follows, typed);
+        if (follow.jobId() != null) {
+            throw CallFailure.conflict(
+                    ErrorCodes.CONFLICT,
+                    "A mesh follow command writes " + follow.name()
+                            + " to a folder, and the node cannot steer it. To end it, press Ctrl-C"
+                            + " there, or run mesh capsule stop " + follow.name() + " on its machine.");
+        }
+        return name(typed);
     }
 }

@@ -4,8 +4,8 @@ import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.admin.follow.NewFollowJson;
 import org.nonos.mesh.gateway.follow.FollowStatus;
 import org.nonos.mesh.gateway.follow.FollowTable;
+import org.nonos.mesh.gateway.service.follow.FollowList;
 import org.nonos.mesh.gateway.service.follow.FollowMetrics;
-import org.nonos.mesh.gateway.service.runtime.FollowedSites;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -14,16 +14,17 @@ import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "Starts following a label, or replaces the options of the follow, and responds once the"
-                + " label has been read. The status is 409 `conflict` if the settings declare this follow.")
-record PutFollow(FollowTable follows, FollowedSites sites, FollowMetrics metrics) {
+        summary =
+                "Starts following a label, or replaces the options of the follow, and responds once the"
+                        + " label has been read. A follow keeps its requirement unless `require` names another or `dropRequire` is true. The status is 409 `conflict` if the settings declare this follow.")
+record PutFollow(FollowTable follows, FollowList list, FollowMetrics metrics) {
 
     @PutMapping("/follows/{name}")
     Mono<FollowJson> putFollow(@PathVariable String name, @RequestBody NewFollowJson body) {
         return ZoneCalls.call(() -> {
-            FollowStatus status = follows.put(FollowMapper.spec(name, body));
+            FollowStatus status = follows.put(FollowMapper.spec(name, body), Boolean.TRUE.equals(body.dropRequire()));
             metrics.refresh();
-            return FollowMapper.of(status, sites);
+            return list.describe(status);
         });
     }
 }

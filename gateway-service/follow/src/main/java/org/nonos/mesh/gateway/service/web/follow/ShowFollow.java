@@ -1,8 +1,7 @@
 package org.nonos.mesh.gateway.service.web.follow;
 
 import org.nonos.mesh.admin.follow.FollowJson;
-import org.nonos.mesh.gateway.follow.FollowTable;
-import org.nonos.mesh.gateway.service.runtime.FollowedSites;
+import org.nonos.mesh.gateway.service.follow.FollowList;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -10,10 +9,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "Returns one follow. Its name is LABEL.ZONE.")
-record ShowFollow(FollowTable follows, FollowedSites sites) {
+record ShowFollow(FollowList follows) {
 
     @GetMapping("/follows/{name}")
     Mono<FollowJson> showFollow(@PathVariable String name) {
-        return ZoneCalls.call(() -> FollowMapper.of(follows.status(FollowMapper.name(name)), sites));
+        return ZoneCalls.call(() -> FollowMapper.find(follows, name));
     }
 }

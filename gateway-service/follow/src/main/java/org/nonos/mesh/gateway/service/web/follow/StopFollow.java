@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.web.follow;
 
 import org.nonos.mesh.gateway.follow.FollowTable;
+import org.nonos.mesh.gateway.service.follow.FollowList;
 import org.nonos.mesh.gateway.service.follow.FollowMetrics;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
@@ -12,14 +13,14 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary = "Ends a follow, stops its site and releases its versions. The status is 409 `conflict`"
-                + " if the settings declare this follow.")
-record StopFollow(FollowTable follows, FollowMetrics metrics) {
+                + " if the settings declare this follow, or if a command runs it.")
+record StopFollow(FollowTable follows, FollowList list, FollowMetrics metrics) {
 
     @DeleteMapping("/follows/{name}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> stopFollow(@PathVariable String name) {
         return ZoneCalls.run(() -> {
-            follows.remove(FollowMapper.name(name));
+            follows.remove(FollowMapper.ownName(list, name));
             metrics.refresh();
         });
     }

@@ -1,0 +1,181 @@
+package org.nonos.mesh.gateway.follow;
+
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.zone.rollout.RolloutDriver;
+import org.nonos.mesh.zone.rollout.RolloutEffect;
+import org.nonos.mesh.zone.rollout.RolloutFailure;
+import org.nonos.mesh.zone.rollout.RolloutHost;
+import org.nonos.mesh.zone.rollout.RolloutInput;
+import org.nonos.mesh.zone.rollout.RolloutPolicy;
+import org.nonos.mesh.zone.rollout.RolloutState;
+import org.nonos.mesh.zone.rollout.Sighting;
+
+/** One site or seed that the node follows. It does the work of its {@link RolloutDriver} with the node's zones, storage and runtime. */
+final class NodeFollow implements RolloutHost {
+    private final FollowParts parts;
+    private final CapsuleHost host;
+    private final FollowSpec spec;
+    private final boolean declared;
+    private final RolloutDriver driver;
+    private volatile boolean claimed;
+    private boolean offered;
+
+    NodeFollow(FollowParts parts, FollowRow row) {
+        ZoneContext context = parts.context();
+        this.parts = parts;
+        this.host = parts.host();
+        this.spec = row.spec();
+        this.declared = row.declared();
+        this.driver = new RolloutDriver(
+                row.state(),
+                new RolloutPolicy(spec.delay(), true, Intervals.MINUTE, parts.metered()),
+                this,
+                () -> new Clocks(context.nowMillis(), 1_000 * context.steadyMillis()),
+                context.random());
+    }
+
+    FollowSpec spec() {
+        return spec;
+    }
+
+    RolloutDriver driver() {
+        return driver;
+    }
+
+    FollowRow row() {
+        return new FollowRow(spec, declared, driver.status().state());
+    }
+
+    FollowStatus status() {
+        return new FollowStatus(spec, declared, driver.status());
+    }
+
+    /** Returns whether the state layer has learned which copies this follow needs. */
+    boolean hasClaimed() {
+        return claimed;
+    }
+
+    /** @throws ZoneFailure if the zone cannot be read, which the status then shows too */
+    LabelSource.Lookup watch(boolean recheck) {
+        try {
+            LabelSource.Lookup lookup = parts.labels().lookUp(spec, recheck);
+            driver.report(new RolloutInput.Sighted(lookup.sighting()));
+            return lookup;
+        } catch (ZoneFailure e) {
+            driver.report(new RolloutInput.LookupFailed(ofLookup(e)));
+            throw e;
+        }
+    }
+
+    @Override
+    public Sighting lookUp() {
+        try {
+            return parts.labels().lookUp(spec, false).sighting();
+        } catch (ZoneFailure e) {
+            throw ofLookup(e);
+        }
+    }
+
+    static RolloutFailure ofLookup(ZoneFailure failure) {
+        return new RolloutFailure(
+                failure.reason() == ZoneFailure.Reason.UNREACHABLE
+                        ? RolloutFailure.Kind.TRANSIENT
+                        : RolloutFailure.Kind.BLOCKED,
+                ErrorCodes.LINK_UNREACHABLE,
+                failure.sentence());
+    }
+
+    @Override
+    public void store(RolloutState state) {
+        try {
+            parts.rows().put(FollowRow.key(spec.name()), new FollowRow(spec, declared, state));
+        } catch (ZoneFailure e) {
+            throw new RolloutFailure(RolloutFailure.Kind.TRANSIENT, ErrorCodes.RESOURCE_EXHAUSTED, e.sentence());
+        }
+    }
+
+    @Override
+    public void keep(RolloutEffect.Keep copies) {
+        host.claim(
+                FollowClaims.owner(spec.name().text()),
+                Stream.concat(copies.next().stream(), copies.running().stream()).collect(Collectors.toSet()),
+                copies.previous().stream().collect(Collectors.toSet()),
+                spec.terms().listed() && driver.status().suspended().isEmpty());
+        claimed = true;
+    }
+
+    @Override
+    public Optional<Release.Details> judge(Release release) {
+        Optional<Release.Details> details = host.judge(spec, release.capsule());
+        // The copy is not offered if it was suspended, or if the follow was hidden when it fetched the copy.
+        if (details.isPresent() && spec.terms().listed() && !offered) {
+            host.offer(release.capsule());
+            offered = true;
+        }
+        return details;
+    }
+
+    @Override
+    public long inspect(Release release) {
+        return host.publishedCycle(spec, release.capsule());
+    }
+
+    @Override
+    public Release.Details prepare(Release release, BooleanSupplier wanted) {
+        host.fetch(spec, release.capsule(), wanted);
+        Release.Details details = host.judge(spec, release.capsule())
+                .orElseThrow(() -> new RolloutFailure(
+                        RolloutFailure.Kind.TRANSIENT,
+                        ErrorCodes.CAPSULE_NOT_HELD,
+                        "The fetched copy is gone; the node fetches it again."));
+        if (spec.terms().serves() && wanted.getAsBoolean()) {
+            host.probe(spec, release.capsule());
+        }
+        return details;
+    }
+
+    @Override
+    public void switchTo(Release release, long sinceMillis) {
+        activate(release, sinceMillis);
+    }
+
+    @Override
+    public void activate(Release release, long sinceMillis) {
+        if (spec.terms().serves()) {
+            host.serve(spec, release, sinceMillis);
+        }
+    }
+
+    @Override
+    public void withdraw() {
+        host.withdraw(spec.name());
+        offered = false;
+    }
+
+    @Override
+    public void log(RolloutEffect.Event event) {
+        String name = spec.name().text();
+        host.log(
+                switch (event) {
+                    case RolloutEffect.Switched(Optional<Release> from, Release to) ->
+                        name + " has switched "
+                                + from.map(it -> "from " + brief(it) + " ").orElse("") + "to " + brief(to);
+                    case RolloutEffect.Refused(Release release, RolloutFailure failure) ->
+                        name + " does not run " + brief(release) + ": " + failure.sentence();
+                });
+    }
+
+    private static String brief(Release release) {
+        String version = release.details().version().replaceAll("\\p{C}", " ");
+        return "capsule " + release.capsule().hex().substring(0, 8) + (version.isEmpty() ? "" : " (" + version + ")");
+    }
+}

@@ -1,0 +1,113 @@
+package org.nonos.mesh.gateway.service.follow;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.JsonEnums;
+import org.nonos.mesh.admin.follow.FollowJson;
+import org.nonos.mesh.admin.follow.FollowedVersionJson;
+import org.nonos.mesh.gateway.follow.FollowSpec;
+import org.nonos.mesh.gateway.follow.FollowStatus;
+import org.nonos.mesh.gateway.follow.FollowTable;
+import org.nonos.mesh.gateway.service.zone.FollowedLabels;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.zone.rollout.RolloutFailure;
+import org.nonos.mesh.zone.rollout.RolloutState;
+import org.nonos.mesh.zone.rollout.RolloutStatus;
+
+/** The one list of all follows: the node's own sites and seeds, and the folders that commands write. Its calls do not block. */
+public final class FollowList implements FollowedLabels {
+    private final FollowTable table;
+    private final FolderFollows folders;
+    private final Function<String, Optional<String>> addresses;
+    private final Function<FollowSpec, Optional<Bytes32>> zones;
+
+    /**
+     * @param addresses returns the address at which the follow of this name is served
+     * @param zones returns the zone that a follow's link or name stands for now
+     */
+    FollowList(
+            FollowTable table,
+            FolderFollows folders,
+            Function<String, Optional<String>> addresses,
+            Function<FollowSpec, Optional<Bytes32>> zones) {
+        this.table = table;
+        this.folders = folders;
+        this.addresses = addresses;
+        this.zones = zones;
+    }
+
+    /** Returns all follows in the order of their names. A site or seed comes before the folders of the same name. */
+    public List<FollowJson> all() {
+        return Stream.concat(table.statuses().stream().map(this::describe), folders.all())
+                .sorted(Comparator.comparing(FollowJson::name)
+                        .thenComparing(it -> Objects.requireNonNullElse(it.jobId(), "")))
+                .toList();
+    }
+
+    public FollowJson describe(FollowStatus follow) {
+        RolloutStatus status = follow.rollout();
+        RolloutState state = status.state();
+        Optional<RolloutFailure> problem = table.isDormant() ? Optional.empty() : status.problem();
+        return new FollowJson(
+                follow.name(),
+                follow.spec().action(),
+                follow.declared(),
+                follow.spec().terms().listed(),
+                JsonEnums.text(table.isDormant() ? RolloutStatus.Phase.RESOLVING : status.phase()),
+                version(state.wanted()),
+                version(status.running()),
+                version(state.previous()),
+                addresses.apply(follow.name()).orElse(null),
+                status.switchAtMillis(),
+                state.sinceMillis(),
+                state.seen().confirmedAtMillis(),
+                state.seen().expiresAtMillis(),
+                status.stale(),
+                problem.map(RolloutFailure::sentence).orElse(null),
+                problem.map(RolloutFailure::code).orElse(null),
+                table.isDormant()
+                        ? FollowTable.DORMANT
+                        : status.lookupProblem().map(RolloutFailure::sentence).orElse(null),
+                follow.spec().terms().required(),
+                version(status.suspended()),
+                status.behindSinceMillis(),
+                RolloutStatus.expiresSoon(
+                        state.seen().signedAtMillis(),
+                        state.seen().expiresAtMillis(),
+                        status.clocks().wallMillis()),
+                status.switches(),
+                null);
+    }
+
+    private static @Nullable FollowedVersionJson version(Optional<Release> release) {
+        return release.map(it -> new FollowedVersionJson(
+                        it.capsule().hex(), it.details().version(), it.version().revision()))
+                .orElse(null);
+    }
+
+    /** If several follows have the same label, a site or seed decides before a folder. */
+    @Override
+    public Optional<Followed> find(Bytes32 zoneHash, Label label) {
+        Stream<Followed> own = table.statuses().stream()
+                .filter(it -> it.spec().name().label().equals(label))
+                .filter(it -> it.rollout().state().seen().zone().equals(zoneHash)
+                        || zones.apply(it.spec()).equals(Optional.of(zoneHash)))
+                .map(it -> new Followed(
+                        it.name(),
+                        it.rollout()
+                                .accepted()
+                                .filter(release -> release.zone().equals(zoneHash))
+                                .map(Release::capsule),
+                        table.isDormant()
+                                ? Optional.of(FollowTable.DORMANT)
+                                : it.rollout().problem().map(RolloutFailure::sentence)));
+        return Stream.concat(own, folders.following(zoneHash, label)).findFirst();
+    }
+}
