@@ -114,6 +114,7 @@ class RolloutIT {
         assertThat(metrics(commanded)).doesNotContain(SHOP);
 
         declared.restart(setting);
+        awaitState(declared, SHOP, "current", first, first);
         assertThat("http://" + follow(declared, SHOP).address() + "/").isEqualTo(hidden);
     }
 
@@ -136,8 +137,11 @@ class RolloutIT {
         assertThat(commanded.client().send(CapsuleApi.show(second)).name()).startsWith("build-1");
         assertAnnouncedAsFollowed(second);
         assertThat(followOnce("--exec", hook, "--require", KEY.name()).status()).isEqualTo(ExitCode.UNPROVEN);
+        assertThat(followOnce("--exec", hook).status())
+                .as("the requirement stays")
+                .isEqualTo(ExitCode.UNPROVEN);
         assertThat(work.resolve("copy/build-1")).exists();
-        assertThat(followOnce("--exec", "exit 3", "--delay", "10ms").refused()).contains("waiting", "status 3");
+        assertThat(followOnce("--exec", "exit 3", "--drop-require").refused()).contains("status 3");
         followOnce("--exec", hook).done();
         assertThat(work.resolve("copy.log")).hasContent("1 build-1\n2; $(exit 1) build-2");
 
@@ -150,7 +154,9 @@ class RolloutIT {
                 .readId();
         publish(Files.writeString(work.resolve("tool.bin"), "one file"), "--as", "stable.tool");
         await().until(() -> commanded.client().send(ReadApi.awaitNews(read)).newer());
-        followOnce().done();
+        Typed delayed = followOnce("--delay", "10ms");
+        delayed.done();
+        assertThat(delayed.err()).contains("waiting");
         assertThat(work.resolve("copy/tool.bin")).hasContent("one file");
     }
 
@@ -164,7 +170,8 @@ class RolloutIT {
                 .blockFirst(TestMesh.LIMIT)
                 .attributes();
         assertThat(node.bean("gatewayFollows", FollowTable.class).statuses())
-                .map(it -> it.state().running().orElseThrow().details().series())
+                .map(it ->
+                        it.rollout().state().running().orElseThrow().details().series())
                 .contains(announced.get("publisher") + "/" + announced.get("name"));
     }
 

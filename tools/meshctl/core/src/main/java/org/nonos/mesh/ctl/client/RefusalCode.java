@@ -8,6 +8,7 @@ import org.nonos.mesh.admin.ErrorCodes;
 public enum RefusalCode {
     BAD_LINK(ErrorCodes.BAD_LINK),
     BAD_TICKET(ErrorCodes.BAD_TICKET),
+    UNKNOWN_NAME(ErrorCodes.UNKNOWN_NAME),
     LINK_EXPIRED(ErrorCodes.LINK_EXPIRED),
     LINK_WITHDRAWN(ErrorCodes.LINK_WITHDRAWN),
     LINK_UNREACHABLE(ErrorCodes.LINK_UNREACHABLE),

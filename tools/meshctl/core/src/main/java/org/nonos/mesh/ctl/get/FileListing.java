@@ -39,6 +39,8 @@ record FileListing(
 
     static final String FOLDER = "folder";
 
+    /** The origin of an executable file in a release. */
+    static final String EXECUTABLE = "executable";
     /** The version has this path, but what is there is the user's. */
     static final String FOREIGN = "foreign";
 
@@ -99,6 +101,11 @@ record FileListing(
         Map<String, String> result = new HashMap<>(values);
         names.forEach(name -> result.compute(name, (_, _) -> earlier.get(name)));
         return result;
+    }
+
+    /** Returns this listing without its stamps, so that a comparison reads every file. */
+    FileListing unstamped() {
+        return new FileListing(zoneId, version, contentId, entries, origins, Map.of(), adopted);
     }
 
     /** Each folder before what it contains. */

@@ -26,7 +26,7 @@ public record FollowOutcome(
         int moved,
         Set<Path> unwritable) {
 
-    static FollowOutcome unchanged(Set<Path> unwritable) {
+    public static FollowOutcome unchanged(Set<Path> unwritable) {
         return new FollowOutcome(false, 0, 0, 0, Set.of(), Set.of(), Optional.empty(), 0, unwritable);
     }
 

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.file.Databases;
 import org.nonos.mesh.ctl.view.NameNotes;
+import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.platform.name.NameMapping;
 import org.nonos.mesh.platform.name.NameRules;
 import org.nonos.mesh.platform.name.Substitute;
@@ -51,10 +53,20 @@ final class FollowPlan {
 
     private final Map<String, Moves.Move> moves = new TreeMap<>();
     private final boolean mayMove;
+    private final boolean release;
 
-    /** @param mayMove whether files that the folder has under other paths are moved instead of downloaded */
-    FollowPlan(LocalTree tree, Map<String, LocalTree.State> states, boolean mayMove) {
-        this.mayMove = mayMove;
+    /** What is being followed. */
+    enum Mode {
+        SHARED,
+        /** Files that the folder has under other paths are downloaded instead of moved. */
+        SHARED_WITHOUT_MOVES,
+        /** Any file with the content of the release belongs to the release, whoever has put it there. */
+        RELEASE
+    }
+
+    FollowPlan(LocalTree tree, Map<String, LocalTree.State> states, Mode mode) {
+        this.mayMove = mode == Mode.SHARED;
+        this.release = mode == Mode.RELEASE;
         this.tree = tree;
         this.current = tree.listing();
         this.states = states;
@@ -108,7 +120,9 @@ final class FollowPlan {
         Moves.plan(staging, moves);
         List<String> occupants = new ArrayList<>();
         for (String name : staged) {
-            occupants.add(currentSpelling(name));
+            if (!(release && staying.contains(name))) {
+                occupants.add(currentSpelling(name));
+            }
         }
         return new EditedDatabases(tree, staying)
                 .leaveAlone(
@@ -121,6 +135,28 @@ final class FollowPlan {
                                 origins,
                                 stamps,
                                 adopted));
+    }
+
+    /** Returns the paths at which the user's files would keep the folder from becoming the version that was prepared. */
+    Set<String> conflicts(FileListing next) throws IOException {
+        Set<String> conflicts = new TreeSet<>();
+        for (String name : Stream.concat(entries.keySet().stream(), next.entries().keySet().stream())
+                .toList()) {
+            String planned = entries.getOrDefault(name, FileListing.FOREIGN);
+            if ((planned.equals(FileListing.FOREIGN)
+                            || !planned.equals(next.entries().get(name)))
+                    && tree.has(name)) {
+                conflicts.add(name);
+            }
+        }
+        for (Map.Entry<String, String> earlier : current.entries().entrySet()) {
+            String name = earlier.getKey();
+            boolean file = !Set.of(FileListing.FOLDER, FileListing.FOREIGN).contains(earlier.getValue());
+            if (file && !entries.containsKey(name) && tree.has(name) && !tree.isRemovable(name)) {
+                conflicts.add(name);
+            }
+        }
+        return conflicts;
     }
 
     private void findMoves(List<EntryJson> listed) throws IOException {
@@ -199,17 +235,19 @@ final class FollowPlan {
         boolean present = tree.has(earlier) && (earlier.equals(name) || !tree.isRemovable(earlier));
         boolean same = present && tree.isInside(name) && tree.equalsStaged(name);
         // As after mesh get, or in a renamed folder. Later on, an equal file is one that the user has added.
-        boolean adopts = same && current.equals(FileListing.EMPTY);
+        boolean adopts = same && (release || current.equals(FileListing.EMPTY));
         boolean folder = Files.isDirectory(staged);
         // A file is deleted before a folder can take its place.
         boolean foreign = !adopts && present && !(folder ? tree.isRemovable(name) : tree.isOurs(name));
         String fingerprint = foreign ? FileListing.FOREIGN : FileListing.fingerprint(staged);
         entries.put(name, fingerprint);
-        origins.put(name, folder ? FileListing.FOLDER : "");
+        origins.put(
+                name,
+                folder ? FileListing.FOLDER : release && UnixModes.isExecutable(staged) ? FileListing.EXECUTABLE : "");
         boolean staysAdopted = present
                 && current.adopted().contains(name)
                 && fingerprint.equals(current.entries().get(name));
-        if ((adopts && !folder) || staysAdopted) {
+        if (!release && ((adopts && !folder) || staysAdopted)) {
             adopted.add(name);
         }
         stamp(name, same ? tree.root().resolve(name) : staged);

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -120,8 +121,8 @@ public final class FollowedFolder implements AutoCloseable {
         return update(read, new NodeVersion(session, read, terminal));
     }
 
-    /** Brings the folder to that version. */
-    public FollowOutcome update(ReadJson read, VersionSource source) throws IOException, InterruptedException {
+    /** Refuses a read of another link, or of an older version than the folder has. */
+    public void admit(ReadJson read) throws IOException {
         // The disk may have been elsewhere since the last round, so its own listing counts.
         recover();
         if (!current.zoneId().equals(read.zoneId())) {
@@ -132,6 +133,11 @@ public final class FollowedFolder implements AutoCloseable {
                     ExitCode.TRY_LATER,
                     "only version " + read.version() + " was found; the folder stays at " + current.version());
         }
+    }
+
+    /** Brings the folder to that version. */
+    public FollowOutcome update(ReadJson read, VersionSource source) throws IOException, InterruptedException {
+        admit(read);
         Map<String, LocalTree.State> states = tree().survey();
         if (read.contentId().equals(attemptedContentId)
                 && !unwritable.isEmpty()
@@ -143,9 +149,10 @@ public final class FollowedFolder implements AutoCloseable {
         if (!current.contentId().equals(read.contentId())
                 || states.containsValue(LocalTree.State.MISSING)
                 || !Files.exists(root)) {
-            done = apply(new FollowPlan(tree(), states, true), read, source);
+            done = commit(stage(new FollowPlan(tree(), states, FollowPlan.Mode.SHARED), read, source));
             if (missedMoves) {
-                done = done.plus(apply(new FollowPlan(tree(), tree().survey(), false), read, source));
+                FollowPlan again = new FollowPlan(tree(), tree().survey(), FollowPlan.Mode.SHARED_WITHOUT_MOVES);
+                done = done.plus(commit(stage(again, read, source)));
             }
             unwritable = done.unwritable();
             attemptedContentId = read.contentId();
@@ -155,12 +162,18 @@ public final class FollowedFolder implements AutoCloseable {
         return withKept(done, states);
     }
 
-    private FollowOutcome apply(FollowPlan plan, ReadJson read, VersionSource source)
-            throws IOException, InterruptedException {
+    /** Downloads a version, and returns the listing that the folder will have after {@link #commit}. */
+    FileListing stage(FollowPlan plan, ReadJson read, VersionSource source) throws IOException, InterruptedException {
         reserveRoom();
-        FileListing next = plan.prepare(read, source, () -> requireAttached(isAttached()));
+        return plan.prepare(read, source, () -> requireAttached(isAttached()));
+    }
+
+    /** The hook has to run again for another version or for other files, but not when a missing file is restored. */
+    FollowOutcome commit(FileListing next) throws IOException {
         requireAttached(isAttached());
-        Files.deleteIfExists(staging.resolve(ACKNOWLEDGED));
+        if (!holds(next.contentId()) || !current.entries().equals(next.entries())) {
+            Files.deleteIfExists(staging.resolve(ACKNOWLEDGED));
+        }
         next.write(staging.resolve(NEXT));
         return switchTo(next);
     }
@@ -183,17 +196,41 @@ public final class FollowedFolder implements AutoCloseable {
         return current.contentId().equals(contentId);
     }
 
-    Path root() {
+    /** What the folder holds. */
+    public record Installed(String zoneId, String version, String contentId) {}
+
+    /** Returns nothing if the folder has no version, or if the last update had to skip some paths. */
+    public Optional<Installed> installed() {
+        return hasVersion() && !holds(FileListing.INCOMPLETE)
+                ? Optional.of(new Installed(current.zoneId(), current.version(), current.contentId()))
+                : Optional.empty();
+    }
+
+    public Path root() {
         return root;
     }
 
-    /** Whether an {@link UpdateHook} has succeeded since the last update began. */
-    boolean isAcknowledged() {
+    /** Returns the path of a file that lies with the folder's own state. */
+    public Path stateFile(String name) {
+        return staging.resolve(name);
+    }
+
+    /** Keeps the folder's state even if no version is ever installed. */
+    public void keepState() {
+        staging.keep();
+    }
+
+    /** Returns whether the hook has succeeded since the folder got its present content. */
+    public boolean isAcknowledged() {
         return Files.exists(staging.resolve(ACKNOWLEDGED));
     }
 
-    void acknowledge() throws IOException {
+    public void acknowledge() throws IOException {
         Files.write(staging.resolve(ACKNOWLEDGED), new byte[0]);
+    }
+
+    ReplacedFiles replaced() {
+        return replaced;
     }
 
     private FollowOutcome withKept(FollowOutcome done, Map<String, LocalTree.State> states) {
@@ -215,7 +252,7 @@ public final class FollowedFolder implements AutoCloseable {
                 done.unwritable());
     }
 
-    private LocalTree tree() {
+    LocalTree tree() {
         return new LocalTree(root, staging, current, checked);
     }
 

@@ -16,7 +16,7 @@ import org.nonos.mesh.zone.ZoneEntry;
 import tools.jackson.core.JacksonException;
 
 /** A version that a node has looked up. */
-record NodeVersion(ReadSession session, ReadJson read, boolean terminal) implements VersionSource {
+public record NodeVersion(ReadSession session, ReadJson read, boolean terminal) implements VersionSource {
 
     @Override
     public Optional<List<EntryJson>> entries() throws IOException, InterruptedException {

@@ -99,6 +99,11 @@ public final class ReadSession implements AutoCloseable {
         return Objects.requireNonNull(client);
     }
 
+    /** Returns another client of the same node, which a later lookup does not close. The caller closes it. */
+    public NodeClient newClient() {
+        return temporary != null ? temporary.connect() : own.connector().get();
+    }
+
     /** Chooses a node without a lookup. Returns whether it is the user's own. */
     public boolean connect() throws IOException, InterruptedException {
         // A node that came online for each link would show its peers when its user reads.

@@ -143,6 +143,13 @@ record ReplacedFiles(Path folder, InstantSource clock, long maxBytes) {
         }
     }
 
+    /** Deletes all updates but the newest. */
+    void keepOnlyNewest() throws IOException {
+        for (Update update : newestFirst().stream().skip(1).toList()) {
+            FileTrees.delete(update.path());
+        }
+    }
+
     private List<Update> newestFirst() throws IOException {
         try (Stream<Path> paths = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
             return paths.map(path -> NAME.matcher(String.valueOf(path.getFileName())))

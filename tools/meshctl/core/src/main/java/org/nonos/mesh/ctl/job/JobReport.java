@@ -3,8 +3,11 @@ package org.nonos.mesh.ctl.job;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.NoContent;
+import org.nonos.mesh.admin.follow.FolderReportJson;
+import org.nonos.mesh.admin.follow.FollowApi;
 import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.admin.zone.JobJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -21,6 +24,7 @@ public final class JobReport implements AutoCloseable {
     private final Thread hook = new Thread(this::end);
     private JobJson status;
     private boolean ended;
+    private Optional<Supplier<FolderReportJson>> folder = Optional.empty();
 
     private JobReport(OwnNode node, Job job, boolean kept) {
         this.node = node;
@@ -56,6 +60,11 @@ public final class JobReport implements AutoCloseable {
         return !before.equals(status.problem());
     }
 
+    /** Adds a followed folder to the node's list of follows. The supplier is asked for each report, on any thread. */
+    public synchronized void describe(Supplier<FolderReportJson> report) {
+        folder = Optional.of(report);
+    }
+
     /** Stores why a kept job has ended on purpose, so that the node does not start it again. */
     public synchronized void endForGood(String reason) throws IOException {
         if (status.kept()) {
@@ -75,9 +84,10 @@ public final class JobReport implements AutoCloseable {
         report();
     }
 
-    private synchronized void report() {
+    public synchronized void report() {
         if (!ended) {
             send(node, JobApi.report(status));
+            folder.ifPresent(it -> send(node, FollowApi.reportFolder(job.id(), it.get())));
         }
     }
 
@@ -86,6 +96,13 @@ public final class JobReport implements AutoCloseable {
             report();
             LockSupport.parkNanos(JobApi.REPORT_INTERVAL.toNanos());
         }
+    }
+
+    /** Deletes a kept job, and removes it from the node's lists. The node then ends the job's process. */
+    public static void forget(OwnNode node, String id) throws IOException {
+        new JobFolder(node.data()).remove(id);
+        send(node, JobApi.remove(id));
+        send(node, FollowApi.removeFolder(id));
     }
 
     public static void send(OwnNode node, Call<NoContent> call) {
@@ -99,12 +116,15 @@ public final class JobReport implements AutoCloseable {
     /** A kept job stays listed with its problem, or with the reason for which it has ended. */
     private synchronized void end() {
         if (!ended) {
-            JobFolder folder = new JobFolder(node.data());
-            Optional<Job> stored = status.kept() ? folder.read(job.id()) : Optional.empty();
+            JobFolder jobs = new JobFolder(node.data());
+            Optional<Job> stored = status.kept() ? jobs.read(job.id()) : Optional.empty();
             if (stored.isEmpty()) {
                 send(node, JobApi.remove(job.id()));
             } else if (stored.get().hasEnded()) {
-                send(node, JobApi.report(folder.status(stored.get(), "")));
+                send(node, JobApi.report(jobs.status(stored.get(), "")));
+            }
+            if (folder.isPresent() && stored.map(Job::hasEnded).orElse(true)) {
+                send(node, FollowApi.removeFolder(job.id()));
             }
         }
         ended = true;

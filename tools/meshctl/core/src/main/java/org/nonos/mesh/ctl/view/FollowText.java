@@ -2,7 +2,9 @@ package org.nonos.mesh.ctl.view;
 
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.follow.FollowJson;
@@ -14,21 +16,38 @@ public final class FollowText {
 
     private FollowText() {}
 
-    /** Prints a table, and below it a sentence for each follow that waits or has a problem. */
-    public static void print(List<FollowJson> follows, PrintStream out) {
-        Table table = new Table("FOLLOW", "ACTION", "STATE", "WANTED", "RUNNING", "CONFIRMED", "ADDRESS");
+    /**
+     * Prints a table, and below it a sentence for each follow that waits or has a problem.
+     *
+     * @param folders the paths of the followed folders, by the ids of their jobs
+     */
+    public static void print(List<FollowJson> follows, Map<String, String> folders, PrintStream out) {
+        Table table = new Table("FOLLOW", "ACTION", "STATE", "WANTED", "RUNNING", "REQUIRES", "CONFIRMED", "ADDRESS");
         follows.forEach(it -> table.row(
                 it.name(),
                 it.action(),
                 it.state() + (it.stale() ? ", stale" : ""),
                 version(it.wanted()),
                 version(it.running()),
+                it.require().isEmpty()
+                        ? "-"
+                        : it.require().stream().map(FollowText::brief).collect(Collectors.joining(" or ")),
                 age(it.confirmedAtMillis()),
-                Objects.requireNonNullElse(it.address(), "-")));
+                it.jobId() == null
+                        ? Objects.requireNonNullElse(it.address(), "-")
+                        : PeerText.plain(folders.getOrDefault(it.jobId(), "job " + it.jobId()))));
         table.print(out, "");
         for (FollowJson follow : follows) {
             if (follow.switchAtMillis() > 0) {
                 out.println(follow.name() + ": The delay ends at " + ZoneText.time(follow.switchAtMillis()) + ".");
+            }
+            if (follow.suspended() != null) {
+                out.println(follow.name() + ": The version " + version(follow.suspended())
+                        + " is suspended, because it no longer meets the follow's terms.");
+            }
+            if (follow.expiresSoon()) {
+                out.println(follow.name() + ": The label expires at " + ZoneText.time(follow.expiresAtMillis())
+                        + " unless the publisher's node comes online to renew it.");
             }
             Stream.concat(Stream.ofNullable(follow.problem()), Stream.ofNullable(follow.lookupProblem()))
                     .distinct()
@@ -42,6 +61,11 @@ public final class FollowText {
         }
         return Sizes.brief(version.capsuleId())
                 + (version.version().isEmpty() ? "" : " (" + PeerText.plain(version.version()) + ")");
+    }
+
+    /** Shortens the hash in a proof's name; {@code --json} has the whole name. */
+    private static String brief(String proofName) {
+        return PeerText.plain(proofName).replaceFirst("([0-9a-f]{8})[0-9a-f]{24,}", "$1…");
     }
 
     private static String age(long atMillis) {

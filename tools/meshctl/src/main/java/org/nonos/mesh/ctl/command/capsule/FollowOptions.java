@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl.command.capsule;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
@@ -18,6 +19,7 @@ import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.follow.FollowDelay;
 import org.nonos.mesh.zone.follow.LabelName;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options with which {@code seed} and {@code capsule start} have the node follow a label. */
@@ -45,10 +47,13 @@ public final class FollowOptions {
                     + " of traffic a day.")
     boolean live;
 
+    @Mixin
+    DropRequireOption drop = new DropRequireOption();
+
     /** @throws CtlFailure if an option that needs {@code --follow} is given without it */
     public boolean isGiven() {
-        if (!follow && (live || delay != null)) {
-            throw new CtlFailure(ExitCode.USAGE, "--delay and --live apply only with --follow");
+        if (!follow && (live || delay != null || drop.drop)) {
+            throw new CtlFailure(ExitCode.USAGE, "--delay, --live and --drop-require apply only with --follow");
         }
         return follow;
     }
@@ -73,12 +78,12 @@ public final class FollowOptions {
         }
     }
 
-    /** Returns the node's follow of this name, if the text is such a name. */
+    /** Returns the node's own site or seed of this name, if the text is such a name. */
     public static Optional<FollowJson> find(NodeClient client, String typed) {
         return LabelName.parse(typed)
                 .asOptional()
                 .flatMap(name -> list(client).stream()
-                        .filter(it -> it.name().equals(name.text()))
+                        .filter(it -> it.name().equals(name.text()) && it.jobId() == null)
                         .findFirst());
     }
 
@@ -86,7 +91,17 @@ public final class FollowOptions {
         return begin(
                 client,
                 typed,
-                new NewFollowJson("seed", null, null, null, null, required.names(), delayText(), null, live));
+                new NewFollowJson(
+                        "seed",
+                        null,
+                        null,
+                        null,
+                        null,
+                        required.names(),
+                        delayText(),
+                        null,
+                        live,
+                        drop.isGiven(required)));
     }
 
     Answer<FollowJson> start(
@@ -103,7 +118,8 @@ public final class FollowOptions {
                         capsule.required.names(),
                         delayText(),
                         probe,
-                        live));
+                        live,
+                        drop.isGiven(capsule.required)));
     }
 
     private @Nullable String delayText() {
@@ -124,6 +140,11 @@ public final class FollowOptions {
                 });
         Answer<FollowJson> answer = client.exchange(FollowApi.put(name, request));
         System.err.println("the node follows " + name + " until you run mesh capsule stop " + name);
+        if (Objects.requireNonNullElse(request.require(), List.of()).isEmpty()
+                && !answer.value().require().isEmpty()) {
+            System.err.println("note: the follow still requires a proof for "
+                    + String.join(" or ", answer.value().require()) + "; --drop-require ends that");
+        }
         Polling polling = Polling.every(POLL_MILLIS);
         while (answer.value().knownState() == FollowJson.State.FETCHING) {
             polling.pause();
@@ -134,6 +155,16 @@ public final class FollowOptions {
             throw new CtlFailure(
                     exitCode(String.valueOf(result.problemCode())),
                     PeerText.plain(result.problem()) + " The node keeps following, and takes the next good version.");
+        }
+        if (result.running() == null) {
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER,
+                    PeerText.plain(Objects.requireNonNullElse(result.lookupProblem(), "No version runs yet."))
+                            + " The node keeps following.");
+        }
+        if (result.lookupProblem() != null) {
+            System.err.println(
+                    "warning: the version that runs may not be the newest. " + PeerText.plain(result.lookupProblem()));
         }
         return answer;
     }

@@ -38,6 +38,13 @@ public final class RequireOption {
         }
     }
 
+    /** Returns the option as if it had been given with these names. */
+    public static RequireOption of(List<String> names) {
+        RequireOption option = new RequireOption();
+        option.names.addAll(names);
+        return option;
+    }
+
     public boolean isGiven() {
         return !names.isEmpty();
     }

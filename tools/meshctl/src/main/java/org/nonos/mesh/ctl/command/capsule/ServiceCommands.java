@@ -105,11 +105,14 @@ final class ServiceCommands {
         @Parameters(
                 index = "0",
                 paramLabel = "CAPSULE",
-                description = "The capsule's id, or the followed label as LABEL.ZONE.")
+                description = "The capsule's id, or a follow's name as mesh capsule ps shows it.")
         String capsule = "";
 
         @Override
-        public Integer call() {
+        public Integer call() throws IOException {
+            if (FolderJobs.stop(node, capsule)) {
+                return ExitCode.OK;
+            }
             return node.change(
                     "stopped",
                     LabelName.parse(capsule)
@@ -122,7 +125,7 @@ final class ServiceCommands {
     @Command(
             name = "ps",
             mixinStandardHelpOptions = true,
-            description = "Lists the capsules that this node runs and the labels that it follows.")
+            description = "Lists the capsules that this node runs and all follows, including those that write folders.")
     static final class Ps implements Callable<Integer> {
 
         @Mixin
@@ -147,7 +150,7 @@ final class ServiceCommands {
                         "nothing runs");
                 if (!follows.isEmpty()) {
                     System.out.println();
-                    FollowText.print(follows, System.out);
+                    FollowText.print(follows, FolderJobs.paths(client), System.out);
                 }
             }
             return ExitCode.OK;

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.admin.zone.JobJson;
 import org.nonos.mesh.ctl.autostart.Autostart;
 import org.nonos.mesh.ctl.autostart.ShellLaunch;
@@ -115,7 +114,7 @@ public final class UserServiceCommand {
             @Parameters(
                             paramLabel = "JOB",
                             description =
-                                    "The job's id, the name of the watched zone, or the folder that the job keeps up to date.")
+                                    "The job's id, the name that it watches or follows, or the folder that the job keeps up to date.")
                     String typed)
             throws IOException {
         JobFolder folder = new JobFolder(node.data);
@@ -125,7 +124,8 @@ public final class UserServiceCommand {
         List<String> found = folder.ids().stream()
                 .filter(id -> spellings.contains(id)
                         || folder.read(id)
-                                .filter(it -> spellings.contains(it.subject()))
+                                .filter(it -> spellings.contains(it.subject())
+                                        || spellings.contains(it.input().toLowerCase(Locale.ROOT)))
                                 .isPresent())
                 .toList();
         if (found.size() != 1) {
@@ -134,8 +134,7 @@ public final class UserServiceCommand {
                     (found.isEmpty() ? "no such job is kept" : "that name matches more than one job")
                             + "; mesh service jobs lists their ids");
         }
-        folder.remove(found.getFirst());
-        JobReport.send(node.own(), JobApi.remove(found.getFirst()));
+        JobReport.forget(node.own(), found.getFirst());
         System.out.println("forgotten; it stops within seconds");
     }
 

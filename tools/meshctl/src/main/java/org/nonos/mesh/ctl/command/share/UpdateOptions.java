@@ -1,38 +1,29 @@
 package org.nonos.mesh.ctl.command.share;
 
-import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.admin.capsule.CapsuleApi;
-import org.nonos.mesh.admin.capsule.CapsuleJson;
-import org.nonos.mesh.admin.capsule.FetchOptions;
-import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.ctl.client.Polling;
-import org.nonos.mesh.ctl.command.capsule.CapsuleFetch;
+import org.nonos.mesh.ctl.command.capsule.DropRequireOption;
 import org.nonos.mesh.ctl.command.capsule.RequireOption;
-import org.nonos.mesh.ctl.get.CapsuleVersion;
-import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.ctl.follow.FolderTerms;
+import org.nonos.mesh.ctl.follow.UpdateHook;
 import org.nonos.mesh.ctl.option.TypedDelay;
-import org.nonos.mesh.ctl.view.ProgressBar;
-import org.nonos.mesh.protocol.text.Durations;
 import org.nonos.mesh.zone.follow.FollowDelay;
+import org.nonos.mesh.zone.selection.PatternException;
+import org.nonos.mesh.zone.selection.SelectionRules;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code follow} that decide when a version is taken, which proof it needs, and what runs afterwards. */
 final class UpdateOptions {
-
-    private static final Duration MANIFEST_TIMEOUT = Duration.ofSeconds(15);
-
     @Mixin
     RequireOption required = new RequireOption();
+
+    @Mixin
+    DropRequireOption drop = new DropRequireOption();
 
     @Option(
             names = "--exec",
@@ -45,68 +36,52 @@ final class UpdateOptions {
     @Option(names = "--delay", paramLabel = "DELAY", converter = TypedDelay.class, description = TypedDelay.HELP)
     FollowDelay delay = FollowDelay.NONE;
 
-    private final SecureRandom random = new SecureRandom();
+    @Option(names = "--unpack", description = "Treat each release as a ZIP file, and install the files in it.")
+    boolean unpack;
 
-    /** The content whose delay has passed, so that a failed download does not wait again. */
-    private String awaited = "";
+    @Option(
+            names = "--ignore",
+            paramLabel = "PATTERN",
+            description =
+                    "Allow matching files beside a release, such as logs/ or .env, although a proof is required. Patterns are"
+                            + " written as in .gitignore. Repeat the option for several.")
+    List<String> ignored = new ArrayList<>();
 
-    private Optional<CapsuleJson> checked = Optional.empty();
-
-    void check() {
+    /** @param quiet whether the hook's standard output is discarded */
+    FolderTerms terms(boolean quiet) {
         if (exec != null && exec.isBlank()) {
             throw new CtlFailure(ExitCode.USAGE, "--exec is empty; give a command, or leave the option out");
+        }
+        try {
+            SelectionRules rules = SelectionRules.of(ignored, true);
+            return new FolderTerms(
+                    delay,
+                    required.names(),
+                    drop.isGiven(required),
+                    unpack,
+                    (path, folder) -> !rules.matchingOptions(path, folder).stream()
+                            .reduce("!", (_, last) -> last)
+                            .startsWith("!"),
+                    Optional.ofNullable(exec).map(it -> UpdateHook.shell(it, quiet)));
+        } catch (PatternException e) {
+            throw new CtlFailure(ExitCode.USAGE, String.valueOf(e.getMessage()).replace("--exclude", "--ignore"));
         }
     }
 
     /** Returns these options for a kept job. */
-    List<String> arguments() {
+    List<String> arguments(List<String> requirement) {
         List<String> arguments = new ArrayList<>();
-        required.names().forEach(name -> arguments.add("--require=" + name));
+        requirement.forEach(name -> arguments.add("--require=" + name));
+        ignored.forEach(pattern -> arguments.add("--ignore=" + pattern));
         if (exec != null) {
             arguments.add("--exec=" + exec);
         }
         if (delay.maxMillis() > 0) {
             arguments.add("--delay=" + delay.text());
         }
+        if (unpack) {
+            arguments.add("--unpack");
+        }
         return arguments;
-    }
-
-    /** Waits if the read would replace the folder's version. Returns whether it did, in which case the read may be outdated. */
-    boolean awaitDelay(FollowedFolder folder, ReadJson read) throws InterruptedException {
-        String content = Objects.requireNonNullElse(read.target(), read.contentId());
-        boolean waits =
-                delay.maxMillis() > 0 && folder.hasVersion() && !folder.holds(content) && !content.equals(awaited);
-        awaited = content;
-        if (waits) {
-            long millis = delay.drawMillis(random);
-            System.err.println(
-                    "waiting " + Durations.formatRounded(millis) + " before taking version " + read.version());
-            Thread.sleep(millis);
-        }
-        return waits;
-    }
-
-    /** Returns the capsule that a label names, if it meets the requirement. It is fetched unlisted when the folder needs it. */
-    CapsuleVersion capsuleOf(NodeClient client, ReadJson read, boolean showsBars) {
-        if (read.zoneId() == null) {
-            throw new CtlFailure(
-                    ExitCode.FAILED, "the node is too old to follow a label that names a capsule; upgrade it");
-        }
-        if (!read.path().isEmpty()) {
-            throw new CtlFailure(ExitCode.USAGE, "a capsule can only be followed as a whole; leave the path out");
-        }
-        String id = Objects.requireNonNull(read.target());
-        CapsuleJson capsule = checked.filter(it -> it.capsuleId().equals(id))
-                .orElseGet(() -> Polling.retry(
-                        MANIFEST_TIMEOUT,
-                        e -> e.exitCode() == ExitCode.NOT_FOUND,
-                        () -> client.send(required.on(CapsuleApi.find(id)))));
-        checked = Optional.of(capsule);
-        return new CapsuleVersion(
-                client,
-                capsule,
-                false,
-                () -> new CapsuleFetch(client, id, System.err, required)
-                        .run(FetchOptions.UNLISTED, 0, ProgressBar.logging(showsBars, "fetching")));
     }
 }

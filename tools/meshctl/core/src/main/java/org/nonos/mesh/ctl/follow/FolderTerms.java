@@ -1,0 +1,22 @@
+package org.nonos.mesh.ctl.follow;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import org.nonos.mesh.zone.follow.FollowDelay;
+
+/**
+ * What the user has asked of a followed folder.
+ *
+ * @param required the names of which one must prove each release; if there are none, the folder keeps its earlier requirement
+ * @param dropRequirement whether the folder is to forget its earlier requirement
+ * @param unpack whether each release is a ZIP file that is unpacked
+ * @param ignored matches the paths that may lie beside a release although a proof is required
+ */
+public record FolderTerms(
+        FollowDelay delay,
+        List<String> required,
+        boolean dropRequirement,
+        boolean unpack,
+        BiPredicate<String, Boolean> ignored,
+        Optional<UpdateHook> hook) {}

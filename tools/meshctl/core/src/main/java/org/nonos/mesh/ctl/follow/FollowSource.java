@@ -1,0 +1,35 @@
+package org.nonos.mesh.ctl.follow;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.get.VersionSource;
+
+/** What a followed folder needs from a node. Calls block, and fail with a {@link CtlFailure}. */
+public interface FollowSource {
+    /**
+     * The files of one capsule.
+     *
+     * @param tree whether the capsule is unpacked; otherwise it becomes the folder's only file
+     * @param bareArchive says whether that only file would be a ZIP file, and may fetch the capsule to find out
+     */
+    record CapsuleFiles(boolean tree, BooleanSupplier bareArchive, VersionSource files) {}
+
+    /**
+     * Looks the followed name up. The result is a capsule or the files of a zone.
+     *
+     * @param expectsNoNews whether one node's word that nothing has changed is enough
+     */
+    ReadJson read(boolean expectsNoNews) throws IOException, InterruptedException;
+
+    /** Returns the files of a shared folder. */
+    VersionSource files(ReadJson read);
+
+    /** Describes a capsule if it has a proof under one of the names, or if there are no names. */
+    CapsuleJson find(String capsuleId, List<String> required);
+
+    /** Returns the files of a capsule, which is fetched when they are needed. */
+    CapsuleFiles files(CapsuleJson capsule, List<String> required);
+}

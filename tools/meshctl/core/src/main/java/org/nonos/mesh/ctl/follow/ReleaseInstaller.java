@@ -1,0 +1,156 @@
+package org.nonos.mesh.ctl.follow;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.get.FollowOutcome;
+import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.ctl.get.ReleaseFolder;
+import org.nonos.mesh.ctl.publish.FolderCapsule;
+import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.rollout.Release;
+
+/** Installs the capsules that a label names. The folder holds exactly one of them, or the work fails and says why. */
+final class ReleaseInstaller implements Installer {
+    private static final String TREE = "tree";
+    private static final String FILE = "file";
+    private static final Pattern TAR_NAME = Pattern.compile("(?is).*\\.(tar(\\.\\w{1,4})?|tgz|tbz2?|txz|tzst|7z|rar)");
+    /** A file can change without a new size or time, so all files are read again this often, and before each hook. */
+    private static final long THOROUGH_MILLIS = Duration.ofDays(1).toMillis();
+
+    private final FollowedFolder folder;
+    private final ReleaseFolder files;
+    private final FollowSource source;
+    private final List<String> required;
+    private final boolean unpack;
+    private final FolderRollout.Listener listener;
+    private final Supplier<Clocks> clocks;
+    private final Function<Release, ReadJson> reads;
+    private long thoroughAtMillis = Long.MIN_VALUE;
+    private boolean confirmed;
+    private boolean hasTree;
+
+    /** @param reads describes a release as a read of the label */
+    ReleaseInstaller(FolderRollout.Parts parts, List<String> required, Function<Release, ReadJson> reads) {
+        this.folder = parts.folder();
+        this.files =
+                new ReleaseFolder(folder, Optional.of(parts.terms().ignored()).filter(_ -> !required.isEmpty()));
+        this.source = parts.source();
+        this.required = required;
+        this.unpack = parts.terms().unpack();
+        this.listener = parts.listener();
+        this.clocks = parts.clocks();
+        this.reads = reads;
+    }
+
+    @Override
+    public Optional<Release.Details> judge(Release release) throws IOException {
+        Release.Details details = release.details();
+        hasTree = details.kind().isEmpty()
+                ? !files.isSingleFile()
+                : details.kind().equals(TREE);
+        if (!required.isEmpty() || details.equals(Release.Details.UNKNOWN)) {
+            CapsuleJson capsule = source.find(release.capsule().hex(), required);
+            hasTree |= capsule.name().endsWith(FolderCapsule.ENDING);
+            details = detailsOf(capsule, hasTree);
+        }
+        if (!folder.holds(release.capsule().hex()) || (unpack && !hasTree)) {
+            return Optional.empty();
+        }
+        long nowMillis = clocks.get().steadyMillis();
+        boolean thorough = nowMillis >= thoroughAtMillis;
+        boolean whole = files.verify(thorough);
+        if (thorough) {
+            thoroughAtMillis = nowMillis + THOROUGH_MILLIS;
+        }
+        return Optional.of(details).filter(_ -> whole);
+    }
+
+    @Override
+    public long inspect(Release release) {
+        return source.find(release.capsule().hex(), List.of()).publishedCycle();
+    }
+
+    @Override
+    public Release.Details prepare(Release release) throws IOException, InterruptedException {
+        CapsuleJson capsule = source.find(release.capsule().hex(), required);
+        FollowSource.CapsuleFiles content = source.files(capsule, required);
+        if (!content.tree()) {
+            checkBareFile(capsule, content);
+        }
+        files.stage(reads.apply(release), content.files());
+        return detailsOf(capsule, content.tree());
+    }
+
+    private void checkBareFile(CapsuleJson capsule, FollowSource.CapsuleFiles content) {
+        String name = PeerText.plain(capsule.name());
+        boolean zip = content.bareArchive().getAsBoolean();
+        if (hasTree && (zip || TAR_NAME.matcher(name).matches())) {
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    "the release is the archive " + name + ", which would replace all files in " + folder.root() + "; "
+                            + (zip
+                                    ? "add --unpack to install its files"
+                                    : "have it published as a folder or a ZIP file")
+                            + ", or follow into an empty folder to get the archive itself");
+        }
+        if (zip && !folder.hasVersion()) {
+            listener.note(name + " is a ZIP file, and is written as it is; add --unpack to install its files instead");
+        }
+    }
+
+    private static Release.Details detailsOf(CapsuleJson capsule, boolean tree) {
+        return new Release.Details(
+                Release.Details.series(capsule.publisher(), capsule.name()), capsule.version(), tree ? TREE : FILE);
+    }
+
+    @Override
+    public void switchTo(Release release) throws IOException {
+        FollowOutcome outcome = files.commit();
+        Installer.requireComplete(outcome);
+        hasTree = release.details().kind().equals(TREE);
+        // Somebody may have changed a file between the download and the switch.
+        requireWhole(false);
+        confirmed = true;
+        listener.checked(reads.apply(release), outcome);
+    }
+
+    @Override
+    public void confirm(Release release) {
+        if (!confirmed) {
+            confirmed = true;
+            listener.checked(reads.apply(release), FollowOutcome.unchanged(Set.of()));
+        }
+    }
+
+    @Override
+    public boolean admitsHook(Release release) throws IOException {
+        requireWhole(true);
+        return true;
+    }
+
+    private void requireWhole(boolean thorough) throws IOException {
+        if (!files.verify(thorough)) {
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER,
+                    "files of the release have just been removed from " + folder.root()
+                            + "; the next round restores them");
+        }
+    }
+
+    @Override
+    public void discardUnless(Optional<Bytes32> content) throws IOException {
+        files.discardUnless(content.map(Bytes32::hex).orElse(""));
+    }
+}

@@ -1,0 +1,67 @@
+package org.nonos.mesh.ctl.follow;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.get.FollowOutcome;
+import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.rollout.Release;
+
+/**
+ * Installs the versions of a shared folder, which keeps the user's edits. Its download is a part of its switch, so a folder that changes
+ * all the time is not given up for a newer version halfway.
+ *
+ * @param newest returns the last read, if one has succeeded; no older version can be downloaded
+ */
+record SharedInstaller(
+        FollowedFolder folder,
+        FollowSource source,
+        Supplier<Optional<ReadJson>> newest,
+        FolderRollout.Listener listener)
+        implements Installer {
+    /** An update to the same version restores missing files, and deletes old copies of replaced ones. */
+    @Override
+    public Optional<Release.Details> judge(Release release) throws IOException, InterruptedException {
+        if (newest.get()
+                .filter(it -> FolderRollout.contentOf(it).equals(release.capsule()))
+                .isPresent()) {
+            switchTo(release);
+        }
+        return Optional.of(Release.Details.UNKNOWN);
+    }
+
+    @Override
+    public long inspect(Release release) {
+        throw new IllegalStateException("a shared folder has only its newest version");
+    }
+
+    @Override
+    public Release.Details prepare(Release release) {
+        return Release.Details.UNKNOWN;
+    }
+
+    @Override
+    public void switchTo(Release release) throws IOException, InterruptedException {
+        ReadJson read = newest.get().orElseThrow();
+        FollowOutcome outcome = folder.update(read, source.files(read));
+        listener.checked(read, outcome);
+        Installer.requireComplete(outcome);
+    }
+
+    @Override
+    public void confirm(Release release) {
+        // Each update has already reported its outcome.
+    }
+
+    @Override
+    public boolean admitsHook(Release release) {
+        return folder.installed().isPresent();
+    }
+
+    @Override
+    public void discardUnless(Optional<Bytes32> content) {
+        // Nothing is prepared in advance.
+    }
+}

@@ -1,0 +1,89 @@
+package org.nonos.mesh.ctl.command.capsule;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nonos.mesh.admin.follow.FollowJson;
+import org.nonos.mesh.admin.zone.JobApi;
+import org.nonos.mesh.admin.zone.JobJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.NodeRefusal;
+import org.nonos.mesh.ctl.job.JobFolder;
+import org.nonos.mesh.ctl.job.JobReport;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.protocol.text.TypedText;
+import org.nonos.mesh.zone.follow.LabelName;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Connects the folders in the list of follows with the jobs that write them. */
+final class FolderJobs {
+    private FolderJobs() {}
+
+    /** Returns the path of each followed folder by its job's id. The read-only token gets none. */
+    static Map<String, String> paths(NodeClient client) {
+        try {
+            return client.list(JobApi.list()).collect(Collectors.toMap(JobJson::jobId, JobJson::subject));
+        } catch (NodeRefusal _) {
+            return Map.of();
+        }
+    }
+
+    /**
+     * Ends the follow of a folder, and returns false if the name stands for something else. If the node also has a site or seed of that
+     * name, that one is meant.
+     *
+     * @param typed a follow's name, or {@code folder-} and a job's id
+     */
+    static boolean stop(NodeOptions node, String typed) throws IOException {
+        String name = LabelName.parse(typed).asOptional().map(LabelName::text).orElse(TypedText.word(typed));
+        if (!name.contains(".") && !name.startsWith("folder-")) {
+            return false;
+        }
+        try (NodeClient client = node.connect()) {
+            List<FollowJson> named = FollowOptions.list(client).stream()
+                    .filter(it -> it.name().equals(name)
+                            || (it.jobId() != null && name.equals(FollowJson.folderName(it.jobId()))))
+                    .toList();
+            Map<String, String> paths = paths(client);
+            String folders = named.stream()
+                    .flatMap(it -> Stream.ofNullable(it.jobId()))
+                    .map(id -> FollowJson.folderName(id)
+                            + (paths.containsKey(id) ? " for " + PeerText.plain(paths.get(id)) : ""))
+                    .collect(Collectors.joining(", "));
+            if (named.isEmpty() || named.getFirst().jobId() == null) {
+                if (!folders.isEmpty()) {
+                    System.err.println("note: folders go on following " + name
+                            + "; mesh capsule stop ends them by these names: " + folders);
+                }
+                return false;
+            }
+            if (named.size() > 1) {
+                throw new CtlFailure(
+                        ExitCode.FAILED, "several folders follow " + name + "; give one of these names: " + folders);
+            }
+            end(node, Objects.requireNonNull(named.getFirst().jobId()), paths);
+            return true;
+        }
+    }
+
+    /** A job that is not kept is listed only while its command runs. */
+    private static void end(NodeOptions node, String jobId, Map<String, String> running) throws IOException {
+        if (!new JobFolder(node.data).ids().contains(jobId) && running.containsKey(jobId)) {
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    "a mesh follow command that was started without --keep writes " + PeerText.plain(running.get(jobId))
+                            + "; end it with Ctrl-C, or stop the service that runs it");
+        }
+        JobReport.forget(node.own(), jobId);
+        node.show(
+                System.out,
+                JsonMapper.shared().createObjectNode(),
+                () -> System.out.println("stopped; the folder is left as it is"));
+    }
+}

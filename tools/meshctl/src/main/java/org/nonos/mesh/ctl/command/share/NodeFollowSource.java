@@ -1,0 +1,95 @@
+package org.nonos.mesh.ctl.command.share;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.command.capsule.CapsuleFetch;
+import org.nonos.mesh.ctl.command.capsule.RequireOption;
+import org.nonos.mesh.ctl.follow.FollowSource;
+import org.nonos.mesh.ctl.get.CapsuleVersion;
+import org.nonos.mesh.ctl.get.NodeVersion;
+import org.nonos.mesh.ctl.get.ReadSession;
+import org.nonos.mesh.ctl.get.ReadTarget;
+import org.nonos.mesh.ctl.get.VersionSource;
+import org.nonos.mesh.ctl.view.ProgressBar;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads a followed name and its capsules through a node. Capsules are fetched unlisted. */
+final class NodeFollowSource implements FollowSource {
+    private static final Duration MANIFEST_TIMEOUT = Duration.ofSeconds(15);
+
+    private final ReadSession session;
+    private final ReadTarget target;
+    private final boolean unpack;
+    private final boolean showsBars;
+    private ObjectNode lastAnswer = JsonMapper.shared().createObjectNode();
+
+    NodeFollowSource(ReadSession session, ReadTarget target, boolean unpack, boolean showsBars) {
+        this.session = session;
+        this.target = target;
+        this.unpack = unpack;
+        this.showsBars = showsBars;
+    }
+
+    /** Returns a copy of the JSON of the last read. */
+    ObjectNode lastAnswer() {
+        return lastAnswer.deepCopy();
+    }
+
+    @Override
+    public ReadJson read(boolean expectsNoNews) throws IOException, InterruptedException {
+        Answer<ReadJson> answer = session.openFollowed(expectsNoNews);
+        ReadJson read = answer.value();
+        if (read.knownKind() != ReadJson.Kind.CAPSULE) {
+            if (!GetCommand.hasFiles(read)) {
+                throw GetCommand.noFiles(read, target);
+            }
+        } else if (read.zoneId() == null) {
+            throw new CtlFailure(
+                    ExitCode.FAILED, "the node is too old to follow a label that names a capsule; upgrade it");
+        } else if (!read.path().isEmpty()) {
+            throw new CtlFailure(ExitCode.USAGE, "a capsule can only be followed as a whole; leave the path out");
+        }
+        GetCommand.warn(read);
+        lastAnswer = (ObjectNode) answer.json();
+        return read;
+    }
+
+    @Override
+    public VersionSource files(ReadJson read) {
+        return new NodeVersion(session, read, showsBars);
+    }
+
+    @Override
+    public CapsuleJson find(String capsuleId, List<String> required) {
+        return Polling.retry(
+                MANIFEST_TIMEOUT,
+                e -> e.exitCode() == ExitCode.NOT_FOUND,
+                () -> session.client().send(CapsuleApi.requiring(CapsuleApi.find(capsuleId), required)));
+    }
+
+    @Override
+    public CapsuleFiles files(CapsuleJson capsule, List<String> required) {
+        NodeClient client = session.client();
+        AtomicBoolean fetched = new AtomicBoolean();
+        CapsuleVersion version = new CapsuleVersion(client, capsule, unpack, () -> {
+            // The fetch describes the proof, which is worth reading only once.
+            if (!fetched.getAndSet(true)) {
+                new CapsuleFetch(client, capsule.capsuleId(), System.err, RequireOption.of(required))
+                        .run(FetchOptions.UNLISTED, 0, ProgressBar.logging(showsBars, "fetching"));
+            }
+        });
+        return new CapsuleFiles(version.isTree(), version::isBareArchive, version);
+    }
+}
