@@ -303,6 +303,24 @@ groups:
           remedy: "Run mesh capsule ps on that node for the reason. Publish a repaired version, or point the label back. Any earlier version keeps running."
           runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshrolloutfailed"
 
+      - alert: MeshRolloutBehind
+        expr: max by (namespace, node, follow) (mesh_gateway_follow_behind_seconds) > 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} has not taken a due version of {{ $labels.follow }} for over an hour."
+          remedy: "Run mesh capsule ps on that node. If it is still fetching, check its connection, add a seed, or release less often."
+          runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshrolloutbehind"
+
+      - alert: MeshFollowExpiring
+        expr: max by (namespace, node, follow) (mesh_gateway_follow_expiring) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The label {{ $labels.follow }}, which node {{ $labels.node }} follows, will expire, and no new follower can start after that."
+          remedy: "Start the publisher's node, which then renews the zone. Run mesh capsule ps on the follower to see the date."
+          runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshfollowexpiring"
+
       - alert: MeshFollowStale
         expr: max by (namespace, node, follow) (mesh_gateway_follow_stale) > 0
         for: 15m

@@ -442,6 +442,47 @@ tests:
         alertname: MeshRolloutFailed
         exp_alerts: []
 
+  - name: a follower falls behind its label
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_follow_behind_seconds{node="a",follow="stable.shop",action="folder"}'
+        values: '0+60x70 0x10'
+      # This node finishes a slow download within the hour.
+      - series: 'mesh_gateway_follow_behind_seconds{node="b",follow="stable.shop",action="start"}'
+        values: '0x15 0+60x55 0x10'
+    alert_rule_test:
+      - eval_time: 68m
+        alertname: MeshRolloutBehind
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a, follow: stable.shop}
+            exp_annotations:
+              summary: "Node a has not taken a due version of stable.shop for over an hour."
+              remedy: "Run mesh capsule ps on that node. If it is still fetching, check its connection, add a seed, or release less often."
+              runbook_url: docs/reference/alerts.md#meshrolloutbehind
+      - eval_time: 75m
+        alertname: MeshRolloutBehind
+        exp_alerts: []
+
+  - name: a followed label is about to expire
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_follow_expiring{node="a",follow="stable.shop",action="seed"}'
+        values: '1x20 0x10'
+      - series: 'mesh_gateway_follow_expiring{node="a",follow="canary.shop",action="seed"}'
+        values: '0x30'
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: MeshFollowExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a, follow: stable.shop}
+            exp_annotations:
+              summary: "The label stable.shop, which node a follows, will expire, and no new follower can start after that."
+              remedy: "Start the publisher's node, which then renews the zone. Run mesh capsule ps on the follower to see the date."
+              runbook_url: docs/reference/alerts.md#meshfollowexpiring
+      - eval_time: 22m
+        alertname: MeshFollowExpiring
+        exp_alerts: []
+
   - name: a followed label cannot be confirmed
     interval: 1m
     input_series:

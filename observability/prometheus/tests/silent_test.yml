@@ -102,6 +102,10 @@ tests:
         values: '0+50x90'
       - series: 'mesh_gateway_follow_failed{node="a", follow="stable.shop"}'
         values: '0x87 1x3'
+      - series: 'mesh_gateway_follow_behind_seconds{node="a", follow="stable.shop"}'
+        values: '0x40 0+60x50'
+      - series: 'mesh_gateway_follow_expiring{node="a", follow="stable.shop"}'
+        values: '0x80 1x10'
       - series: 'mesh_gateway_follow_stale{node="a", follow="stable.shop"}'
         values: '0x80 1x10'
     alert_rule_test:
@@ -136,4 +140,6 @@ tests:
       - {eval_time: 90m, alertname: MeshWebBudgetSpent, exp_alerts: []}
       - {eval_time: 90m, alertname: MeshWebRefusesVisitors, exp_alerts: []}
       - {eval_time: 90m, alertname: MeshRolloutFailed, exp_alerts: []}
+      - {eval_time: 90m, alertname: MeshRolloutBehind, exp_alerts: []}
+      - {eval_time: 90m, alertname: MeshFollowExpiring, exp_alerts: []}
       - {eval_time: 90m, alertname: MeshFollowStale, exp_alerts: []}
