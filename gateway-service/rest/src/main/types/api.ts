@@ -93,7 +93,8 @@ declare namespace Api {
   interface FollowedVersion { capsuleId: string; version: string }
   interface Follow {
     name: string; action: string; declared: boolean; state: string; address?: string;
-    wanted?: FollowedVersion; running?: FollowedVersion;
+    wanted?: FollowedVersion; running?: FollowedVersion; suspended?: FollowedVersion;
+    require: string[]; jobId?: string; expiresSoon: boolean; expiresAtMillis: number;
     switchAtMillis: number; confirmedAtMillis: number; stale: boolean; problem?: string; lookupProblem?: string;
   }
   interface Running { capsuleId: string; reported: boolean; kind: string; address?: string }

@@ -17,27 +17,34 @@ function confirmation({ confirmedAtMillis, stale }) {
 }
 
 /** @param {Api.Follow} follow */
-const actions = ({ name, state, action, declared }) => html`
+const actions = ({ name, state, action, declared, jobId }) => !jobId && html`
   <${Action} label=${state === 'failed' ? 'Retry' : 'Check'} about=${name} work=${() => send('POST', `follows/${name}/check`)} />
   ${!declared && html`
     <${ConfirmedAction} label="Stop" about="following ${name}" work=${() => send('DELETE', `follows/${name}`)}
       consequence=${action === 'start' ? 'Your node stops serving this site.' : 'Your node fetches no further versions.'} />`}`;
 
 /** @param {Api.Follow} follow */
+const requirement = ({ require }) => require.length > 0 && html`
+  <p>Each version needs a proof for ${require.map((name, i) => html`${i > 0 && ' or '}<code class="whole">${name}</code>`)}.</p>`;
+
+/** @param {Api.Follow} follow */
 const row = follow => html`
-  <tr key=${follow.name}>
+  <tr key="${follow.name} ${follow.jobId}">
     <td>${follow.name}</td>
     <td>${version(follow.wanted)}</td>
     <td>${version(follow.running)}</td>
     <td>${follow.state}${follow.switchAtMillis > 0 && ` until ${day(follow.switchAtMillis)}`}</td>
     <td class="actions">${actions(follow)}</td>
   </tr>
-  <tr key="${follow.name} details" class="details">
+  <tr key="${follow.name} ${follow.jobId} details" class="details">
     <td colspan="5">
       ${[follow.problem, follow.lookupProblem].map(problem => problem && html`<p class="problem">${problem}</p>`)}
+      ${follow.suspended && html`<p class="problem">${version(follow.suspended)} is suspended, because it no longer meets the follow's terms.</p>`}
+      ${follow.expiresSoon && html`<p class="problem">The label expires on ${day(follow.expiresAtMillis)} unless its publisher's node renews it.</p>`}
+      ${requirement(follow)}
       ${follow.address && html`<p><code class="whole">${follow.address}</code></p>`}
       <p class="quiet">
-        ${follow.action === 'seed' && 'Your node only seeds it. '}${follow.declared && 'The settings declare it. '}${confirmation(follow)}
+        ${follow.jobId && 'A mesh follow command writes it to a folder. '}${follow.action === 'seed' && 'Your node only seeds it. '}${follow.declared && 'The settings declare it. '}${confirmation(follow)}
       </p>
     </td>
   </tr>`;

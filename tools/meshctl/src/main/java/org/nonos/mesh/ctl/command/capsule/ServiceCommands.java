@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.follow.FollowApi;
 import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.admin.run.RunApi;
@@ -151,6 +152,11 @@ final class ServiceCommands {
                 if (!follows.isEmpty()) {
                     System.out.println();
                     FollowText.print(follows, FolderJobs.paths(client), System.out);
+                    if (follows.stream().anyMatch(FollowJson::listed)
+                            && client.send(CapsuleApi.storage()).seedingOff()) {
+                        System.out.println(
+                                "This node offers none of these versions to others, because it is metered, near its traffic limit, or told not to seed.");
+                    }
                 }
             }
             return ExitCode.OK;

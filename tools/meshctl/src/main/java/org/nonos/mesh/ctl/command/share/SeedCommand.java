@@ -119,11 +119,12 @@ public final class SeedCommand implements Callable<Integer> {
                     "no longer followed; copies that were fetched only for this follow are deleted",
                     FollowApi.stop(seed.name()));
         }
-        System.err.println(NOTICE);
+        boolean offers = printCapsuleNotice(client, Optional.empty());
         node.show(
                 System.out,
                 follow.seed(client, text, required),
-                it -> System.out.println("seeding " + FollowText.version(it.running()) + ", and later versions"));
+                it -> System.out.println((offers ? "seeding " : "storing ") + FollowText.version(it.running())
+                        + ", and later versions"));
         return ExitCode.OK;
     }
 
