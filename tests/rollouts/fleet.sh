@@ -1,0 +1,33 @@
+# shellcheck shell=bash
+# Provides a publisher, a relay and a follower on loopback, and the steps that both scripts in this folder use.
+export nodes=3
+MESH=${MESH:-$(realpath "$(dirname "$0")/../../mesh")}
+# shellcheck source=tests/nodes.sh
+source "$(dirname "$0")/../nodes.sh"
+publisher=1 follower=3
+export capsule=""
+
+fail() {
+  echo "FAILED: $*" >&2
+  exit 1
+}
+
+# release NUMBER BYTES publishes a site with that many random bytes under the label stable.shop, and sets $capsule to its id.
+release() {
+  mkdir -p "$folder/shop"
+  echo "version $1" >"$folder/shop/index.html"
+  head -c "$2" /dev/urandom >"$folder/shop/data.bin"
+  mesh_of $publisher capsule publish "$folder/shop" --as stable.shop --version-label "$1" --json >"$folder/published"
+  capsule=$(jq -r '.capsuleId // .capsule.capsuleId' "$folder/published")
+}
+
+# runs FOLLOW CAPSULE succeeds if the follower's site or seed is current at this capsule.
+runs() { api $follower "follows/$1" | jq -e --arg id "$2" '.state == "current" and .running.capsuleId == $id'; }
+
+# site_shows TEXT asks the hidden site through the publisher's node.
+site_shows() {
+  local address url
+  address=$(api $follower follows/stable.shop | jq -r .address)
+  url=$(api $publisher sites -X POST -H 'Content-Type: application/json' -d "{\"target\": \"$address\"}" | jq -r .url)
+  [ "$(curl -sf --noproxy '*' --max-time 60 "$url")" = "$1" ]
+}
