@@ -8,7 +8,7 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
- * Says of each copy whether the operator has pinned it, whether it is unlisted, and who its {@link Keeper} is. Without a keeper's
+ * Says of each copy whether the operator has pinned it, whether it is unlisted, and who its {@link BaseOwner} is. Without a base owner's
  * bit, a listed copy is the operator's and an unlisted one is the cache's, which also covers the marks of earlier releases.
  */
 public final class CapsuleMarks {
@@ -36,13 +36,13 @@ public final class CapsuleMarks {
         return (marks.getOrDefault(capsuleId, 0) & UNLISTED) != 0;
     }
 
-    /** Returns the keeper that the copy has when it is not pinned. */
-    public Keeper keeper(Bytes32 capsuleId) {
+    /** Returns the base owner that the copy has when it is not pinned. */
+    public BaseOwner baseOwner(Bytes32 capsuleId) {
         int bits = marks.getOrDefault(capsuleId, 0);
         if ((bits & ONLY_CLAIMED) != 0) {
-            return Keeper.NOBODY;
+            return BaseOwner.NOBODY;
         }
-        return (bits & KEEPING) == 0 ? Keeper.OPERATOR : Keeper.CACHE;
+        return (bits & KEEPING) == 0 ? BaseOwner.OPERATOR : BaseOwner.CACHE;
     }
 
     /** Returns the capsules that have any mark. */
@@ -55,11 +55,11 @@ public final class CapsuleMarks {
     }
 
     /** A copy of the operator is always listed. */
-    List<Write> keep(Bytes32 capsuleId, Keeper keeper, boolean listed) {
+    List<Write> keep(Bytes32 capsuleId, BaseOwner baseOwner, boolean listed) {
         return set(
                 capsuleId,
                 KEEPING,
-                switch (keeper) {
+                switch (baseOwner) {
                     case OPERATOR -> 0;
                     case CACHE -> listed ? LISTED_CACHE : UNLISTED;
                     case NOBODY -> listed ? ONLY_CLAIMED : ONLY_CLAIMED | UNLISTED;

@@ -203,7 +203,7 @@ public final class Catalogue {
         StoredManifest known = manifest(capsuleId);
         if (known != null) {
             proofs.forgetPrivate(known.manifest());
-            if (keeper(capsuleId) != Keeper.OPERATOR) {
+            if (baseOwner(capsuleId) != BaseOwner.OPERATOR) {
                 // Without its manifest and marks, nothing would ever count or evict this file.
                 writes.addAll(noGenerations(known.manifest()));
                 abandoned.add(capsuleId);
@@ -409,25 +409,25 @@ public final class Catalogue {
     }
 
     /** Returns who owns the copy apart from its claims. What this node has published or pinned is always the operator's. */
-    public Keeper keeper(Bytes32 capsuleId) {
+    public BaseOwner baseOwner(Bytes32 capsuleId) {
         StoredManifest known = manifest(capsuleId);
         boolean own = known != null && isOwn(known.manifest());
-        return own || marks.isPinned(capsuleId) ? Keeper.OPERATOR : marks.keeper(capsuleId);
+        return own || marks.isPinned(capsuleId) ? BaseOwner.OPERATOR : marks.baseOwner(capsuleId);
     }
 
-    /** Sets the copy's keeper, and whether others may know of the copy. An offer of a copy that becomes unlisted is withdrawn. */
-    public List<Write> keep(Bytes32 capsuleId, Keeper keeper, boolean listed) {
+    /** Sets the copy's base owner, and whether others may know of the copy. An offer of a copy that becomes unlisted is withdrawn. */
+    public List<Write> keep(Bytes32 capsuleId, BaseOwner baseOwner, boolean listed) {
         if (!listed && isListed(capsuleId)) {
             reviews.add(capsuleId);
         }
-        List<Write> writes = new ArrayList<>(marks.keep(capsuleId, keeper, listed));
-        if (keeper != Keeper.CACHE) {
+        List<Write> writes = new ArrayList<>(marks.keep(capsuleId, baseOwner, listed));
+        if (baseOwner != BaseOwner.CACHE) {
             writes.addAll(cache.remove(capsuleId));
         }
         return writes;
     }
 
-    /** Forgets the pin and the keeper of a copy that is deleted. Its claims stay. */
+    /** Forgets the pin and the base owner of a copy that is deleted. Its claims stay. */
     public List<Write> unmark(Bytes32 capsuleId) {
         return Stream.concat(marks.clear(capsuleId).stream(), cache.remove(capsuleId).stream())
                 .toList();
@@ -436,12 +436,12 @@ public final class Catalogue {
     /** Returns the names of the capsule's owners. The operator or the cache comes first, but only if there is a copy. */
     private List<String> owners(Bytes32 capsuleId) {
         boolean hasCopy = holds(capsuleId) || cache.storedBytes(capsuleId).orElse(0) > 0;
-        Stream<String> keeper = switch (hasCopy ? keeper(capsuleId) : Keeper.NOBODY) {
+        Stream<String> baseOwner = switch (hasCopy ? baseOwner(capsuleId) : BaseOwner.NOBODY) {
             case OPERATOR -> Stream.of(Owners.OPERATOR);
             case CACHE -> Stream.of(Owners.CACHE);
             case NOBODY -> Stream.empty();
         };
-        return Stream.concat(keeper, claims.on(capsuleId).map(ClaimTable.Claim::owner))
+        return Stream.concat(baseOwner, claims.on(capsuleId).map(ClaimTable.Claim::owner))
                 .toList();
     }
 

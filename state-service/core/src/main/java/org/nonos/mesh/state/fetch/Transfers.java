@@ -28,7 +28,7 @@ import org.nonos.mesh.state.api.StateEffect.Persist;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferState;
-import org.nonos.mesh.state.catalogue.Keeper;
+import org.nonos.mesh.state.catalogue.BaseOwner;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
 import org.nonos.mesh.state.intake.FoundContent;
@@ -190,7 +190,7 @@ public final class Transfers {
                     info.options().paying(FareOrder.FREE),
                     parts,
                     startedAtMillis);
-            if (parts.catalogue().keeper(info.capsuleId()) != Keeper.NOBODY) {
+            if (parts.catalogue().baseOwner(info.capsuleId()) != BaseOwner.NOBODY) {
                 transfer.joined();
             }
             live.put(info.transferId(), transfer);
@@ -253,7 +253,7 @@ public final class Transfers {
         }
         List<Write> writes = new ArrayList<>(records.apply(transfer));
         Bytes32 capsuleId = transfer.manifest().capsuleId();
-        if (parts.catalogue().marks().keeper(capsuleId) == Keeper.CACHE) {
+        if (parts.catalogue().marks().baseOwner(capsuleId) == BaseOwner.CACHE) {
             writes.add(parts.catalogue().cache().stored(capsuleId, transfer.storedBytes()));
         }
         if (!writes.isEmpty()) {

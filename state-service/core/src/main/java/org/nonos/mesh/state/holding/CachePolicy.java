@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.catalogue.BaseOwner;
 import org.nonos.mesh.state.catalogue.Catalogue;
-import org.nonos.mesh.state.catalogue.Keeper;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
 
 /**
@@ -37,7 +37,7 @@ final class CachePolicy {
     }
 
     void used(Bytes32 id, long nowMillis) {
-        if (catalogue.marks().keeper(id) == Keeper.CACHE) {
+        if (catalogue.marks().baseOwner(id) == BaseOwner.CACHE) {
             catalogue.cache().used(id);
             lastRead = id;
             lastReadAtMillis = nowMillis;

@@ -12,9 +12,9 @@ import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.catalogue.BaseOwner;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.catalogue.DenyList;
-import org.nonos.mesh.state.catalogue.Keeper;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.fetch.Transfers;
 import org.nonos.mesh.state.intake.RecordIntake;
@@ -49,10 +49,10 @@ public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transf
                 intake.privately().proof(manifest, receipt, out);
             }
         }
-        if (catalogue.holds(id) && catalogue.marks().keeper(id) != Keeper.OPERATOR) {
+        if (catalogue.holds(id) && catalogue.marks().baseOwner(id) != BaseOwner.OPERATOR) {
             // No content follows for a copy that is here. The node must still offer it, as a node without a hidden copy
             // would.
-            out.add(new StateEffect.Persist(catalogue.keep(id, Keeper.OPERATOR, true)));
+            out.add(new StateEffect.Persist(catalogue.keep(id, BaseOwner.OPERATOR, true)));
             out.add(new StateEffect.KeepManifest(manifest));
         }
         return catalogue.isProven(manifest)
@@ -77,7 +77,7 @@ public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transf
                 writes.add(
                         Tables.generation(id, generation, imported.generations().get(generation)));
             }
-            writes.addAll(catalogue.keep(id, Keeper.OPERATOR, true));
+            writes.addAll(catalogue.keep(id, BaseOwner.OPERATOR, true));
             catalogue.hold(id, 0, writes);
             intake.manifest(manifest, out);
             intake.privately().manifest(manifest, out);

@@ -9,15 +9,15 @@ import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateEffect.Persist;
 import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.catalogue.BaseOwner;
 import org.nonos.mesh.state.catalogue.CapsuleMarks;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.catalogue.ClaimTable;
 import org.nonos.mesh.state.catalogue.ClaimTable.Claim;
-import org.nonos.mesh.state.catalogue.Keeper;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
 
 /**
- * Decides who owns each copy. Follows and labels own a copy by claiming it. Apart from them, the copy has a {@link Keeper}, which
+ * Decides who owns each copy. Follows and labels own a copy by claiming it. Apart from them, the copy has a {@link BaseOwner}, which
  * the fetches set and which outlasts every claim. {@link Retention} deletes copies according to their owners.
  */
 final class Ownership {
@@ -32,7 +32,7 @@ final class Ownership {
         this.claims = catalogue.claims();
     }
 
-    /** Sets the keeper before a fetch begins. A listed fetch lists the copy, but an unlisted one hides no copy that is here. */
+    /** Sets the base owner before a fetch begins. A listed fetch lists the copy, but an unlisted one hides no copy that is here. */
     void fetching(StateInput.Fetch fetch, boolean isRunning, Effects<StateEffect> out) {
         Bytes32 id = fetch.capsuleId();
         StoredManifest known = catalogue.manifest(id);
@@ -41,12 +41,12 @@ final class Ownership {
         }
         boolean wasUnlisted = marks.isUnlisted(id);
         boolean present = catalogue.holds(id) || isRunning;
-        boolean cached = marks.keeper(id) == Keeper.CACHE
+        boolean cached = marks.baseOwner(id) == BaseOwner.CACHE
                 && catalogue.cache().storedBytes(id).orElse(1) > 0;
-        Keeper before = present || cached ? marks.keeper(id) : Keeper.NOBODY;
-        Keeper keeper = keeperAfter(fetch, before);
-        out.add(new Persist(catalogue.keep(id, keeper, !fetch.unlisted() || (present && !wasUnlisted))));
-        if (keeper == Keeper.CACHE && !present && !cached) {
+        BaseOwner before = present || cached ? marks.baseOwner(id) : BaseOwner.NOBODY;
+        BaseOwner baseOwner = baseOwnerAfter(fetch, before);
+        out.add(new Persist(catalogue.keep(id, baseOwner, !fetch.unlisted() || (present && !wasUnlisted))));
+        if (baseOwner == BaseOwner.CACHE && !present && !cached) {
             out.add(new Persist(List.of(catalogue.cache().stored(id, 0))));
         }
         if (wasUnlisted && catalogue.isListed(id)) {
@@ -55,11 +55,11 @@ final class Ownership {
         }
     }
 
-    private Keeper keeperAfter(StateInput.Fetch fetch, Keeper before) {
+    private BaseOwner baseOwnerAfter(StateInput.Fetch fetch, BaseOwner before) {
         if (!fetch.unlisted()) {
-            return fetch.forFollow() ? before : Keeper.OPERATOR;
+            return fetch.forFollow() ? before : BaseOwner.OPERATOR;
         }
-        return before == Keeper.NOBODY && !claims.isFollowed(fetch.capsuleId()) ? Keeper.CACHE : before;
+        return before == BaseOwner.NOBODY && !claims.isFollowed(fetch.capsuleId()) ? BaseOwner.CACHE : before;
     }
 
     Reply<String> claim(StateInput.Claim input, Effects<StateEffect> out) {
@@ -99,8 +99,8 @@ final class Ownership {
     }
 
     private void unlistUnlessOperators(Bytes32 id, Effects<StateEffect> out) {
-        if (catalogue.keeper(id) != Keeper.OPERATOR) {
-            out.add(new Persist(catalogue.keep(id, marks.keeper(id), false)));
+        if (catalogue.baseOwner(id) != BaseOwner.OPERATOR) {
+            out.add(new Persist(catalogue.keep(id, marks.baseOwner(id), false)));
         }
     }
 
@@ -111,12 +111,12 @@ final class Ownership {
 
     /** Returns whether the copy has lost its last owner. */
     boolean isOrphan(Bytes32 id) {
-        return catalogue.keeper(id) == Keeper.NOBODY && !claims.isClaimed(id);
+        return catalogue.baseOwner(id) == BaseOwner.NOBODY && !claims.isClaimed(id);
     }
 
     /** Returns whether the cache is the copy's only owner. */
     boolean isOnlyCached(Bytes32 id) {
-        return catalogue.keeper(id) == Keeper.CACHE && !claims.isClaimed(id);
+        return catalogue.baseOwner(id) == BaseOwner.CACHE && !claims.isClaimed(id);
     }
 
     /** Returns why the operator may not remove the copy, and what she can do instead. */

@@ -19,8 +19,8 @@ import org.nonos.mesh.state.api.StateEffect.Happening;
 import org.nonos.mesh.state.api.StateEffect.Notify;
 import org.nonos.mesh.state.api.StateEffect.Persist;
 import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.catalogue.BaseOwner;
 import org.nonos.mesh.state.catalogue.Catalogue;
-import org.nonos.mesh.state.catalogue.Keeper;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
 import org.nonos.mesh.state.intake.RecordIntake;
@@ -67,7 +67,7 @@ public final class Publications {
                                     "This node has just published the same bytes, name and version with another proof. Give this capsule another name or version.")));
             return false;
         }
-        writes.addAll(catalogue.keep(id, Keeper.OPERATOR, true));
+        writes.addAll(catalogue.keep(id, BaseOwner.OPERATOR, true));
         catalogue.hold(id, publish.holder().untilCycle(), writes);
         catalogue.add(new StoredManifest(manifest, time.nowMillis()), cycles.current(), writes);
         catalogue.receipts().add(publish.receipt(), cycles.current());

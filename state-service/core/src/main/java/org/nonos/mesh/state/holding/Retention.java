@@ -22,9 +22,9 @@ import org.nonos.mesh.state.api.StateEffect.Persist;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.StoredContent;
 import org.nonos.mesh.state.api.TransferInfo;
+import org.nonos.mesh.state.catalogue.BaseOwner;
 import org.nonos.mesh.state.catalogue.CapsuleMarks;
 import org.nonos.mesh.state.catalogue.Catalogue;
-import org.nonos.mesh.state.catalogue.Keeper;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
 import org.nonos.mesh.state.fetch.Transfers;
 import org.nonos.mesh.state.intake.RecordIntake;
@@ -270,7 +270,7 @@ public final class Retention {
         if (!catalogue.holds(id)) {
             return Rank.UNFINISHED;
         }
-        if (catalogue.keeper(id) == Keeper.OPERATOR) {
+        if (catalogue.baseOwner(id) == BaseOwner.OPERATOR) {
             return Rank.FETCHED_BY_OPERATOR;
         }
         return ownership.isOnlyCached(id) ? Rank.CACHED : Rank.SPARE;
@@ -292,7 +292,7 @@ public final class Retention {
                 && !known.manifest().description().publisher().equals(self)
                 && !marks.isPinned(id)
                 && !catalogue.claims().isNeeded(id)
-                && (anyCopy || catalogue.keeper(id) != Keeper.OPERATOR);
+                && (anyCopy || catalogue.baseOwner(id) != BaseOwner.OPERATOR);
     }
 
     void delete(Bytes32 id, String event, Effects<StateEffect> out) {
@@ -302,7 +302,7 @@ public final class Retention {
         // A fetch that begins anew keeps its marks.
         if (!catalogue.isInUse(id)) {
             writes.addAll(catalogue.unmark(id));
-        } else if (marks.keeper(id) == Keeper.CACHE) {
+        } else if (marks.baseOwner(id) == BaseOwner.CACHE) {
             writes.add(catalogue.cache().stored(id, 0));
         }
         catalogue.loseHold(id, writes);

@@ -19,8 +19,8 @@ import org.nonos.mesh.state.api.StateEffect.CheckContent;
 import org.nonos.mesh.state.api.StateEffect.KeepManifest;
 import org.nonos.mesh.state.api.StateEffect.Persist;
 import org.nonos.mesh.state.api.StateInput.ContentFile;
+import org.nonos.mesh.state.catalogue.BaseOwner;
 import org.nonos.mesh.state.catalogue.Catalogue;
-import org.nonos.mesh.state.catalogue.Keeper;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
 import org.nonos.mesh.state.time.TimeOfDay;
@@ -176,8 +176,8 @@ public final class FoundContent {
                 && !catalogue.isOwn(stored.manifest())) {
             // Unlisted and unfinished copies have no manifest beside them, and their marks may have been lost with the
             // records.
-            boolean followed = catalogue.marks().keeper(capsuleId) == Keeper.NOBODY;
-            out.add(new Persist(catalogue.keep(capsuleId, followed ? Keeper.NOBODY : Keeper.CACHE, false)));
+            boolean followed = catalogue.marks().baseOwner(capsuleId) == BaseOwner.NOBODY;
+            out.add(new Persist(catalogue.keep(capsuleId, followed ? BaseOwner.NOBODY : BaseOwner.CACHE, false)));
         }
         if (allowed && stored != null && stored.manifest().describes(generations)) {
             // The repair finds every chunk on the disk, and only compares them with the proof.
