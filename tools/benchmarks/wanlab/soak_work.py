@@ -130,6 +130,8 @@ class Work:
 
     def rollout(self, _: random.Random, number: int) -> None:
         until("the publisher", lambda: self.nodes.victim != SITE_PUBLISHER)
+        # A publisher that has just come back would end with status 75 without a link.
+        until("a link", lambda: self.nodes.api(SITE_PUBLISHER, "status").get("links"))
         self.publish_site(number)
         checks = {
             f"version {number} on node {host}": partial(
