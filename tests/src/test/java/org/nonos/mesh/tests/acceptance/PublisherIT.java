@@ -85,6 +85,22 @@ class PublisherIT {
     }
 
     @Test
+    void theFollowersOwnBrowserGetsOnlyWhatItsFollowHasAccepted() throws IOException {
+        publish("accepted", "stable.seen").done();
+        peer.mesh("name", "add", "seen", zone("seen").link()).done();
+        peer.mesh("capsule", "start", "stable.seen", "--follow", "--delay", "1d")
+                .done();
+        publish("still delayed", "stable.seen").done();
+
+        SiteVisitor visitor = new SiteVisitor(peer);
+        assertThat(visitor.curl(visitor.open("stable.seen"))).isEqualTo("accepted");
+        assertThat(visitor.curl("http://stable.seen.mesh/")).isEqualTo("accepted");
+
+        peer.mesh("capsule", "stop", "stable.seen").done();
+        assertThat(visitor.curl("http://stable.seen.mesh/")).isEqualTo("still delayed");
+    }
+
+    @Test
     void changesThatReachNobodyEndWithStatus75AndArriveLater() throws IOException {
         String first = publish("good", "stable.cut").id();
         publisher.mesh("zone", "set", "cut", "canary", first).done();
