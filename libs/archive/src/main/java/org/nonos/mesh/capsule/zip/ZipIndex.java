@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -95,9 +94,9 @@ public final class ZipIndex {
         return ZipDirectory.find(archive)
                 .then(directory -> directory.scan(Integer.MAX_VALUE, collect))
                 .then(_ -> spellings.stream()
-                        .map(found::get)
-                        .filter(Objects::nonNull)
+                        .filter(found::containsKey)
                         .findFirst()
+                        .map(found::get)
                         .map(best -> best.then(member -> Decoded.ok(Optional.of(member))))
                         .orElseGet(() -> Decoded.ok(Optional.empty())));
     }
