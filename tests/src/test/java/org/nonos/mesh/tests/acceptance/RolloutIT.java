@@ -99,6 +99,17 @@ class RolloutIT {
             assertReported("carries no proof", link);
 
             assertThat(declared.client().send(CapsuleApi.show(first)).pinned()).isTrue();
+            declared.mesh("name", "add", "alias", link).done();
+            assertThat(List.of(browse(commanded, SHOP), browse(declared, "stable.alias")))
+                    .containsOnly("two");
+            assertThat(commanded.mesh("capsule", "start", SHOP, "--follow", "--public", "--probe", "/health", "--live"))
+                    .satisfies(it -> assertThat(it.status()).isEqualTo(ExitCode.UNPROVEN))
+                    .satisfies(it -> assertThat(it.err())
+                            .contains("still requires", KEY.name().toString()));
+            assertThat(new SiteVisitor(publisher).curl("--head", open)).containsIgnoringCase("Last-Modified");
+            assertThat(new SiteVisitor(publisher).curl("--head", hidden))
+                    .containsIgnoringCase("ETag")
+                    .doesNotContainIgnoringCase("Last-Modified");
             publisher.mesh("zone", "set", "shop", "stable", first).done();
             awaitBoth("current", first, first);
             atNode.awaitPages("one", "two", "one");
@@ -160,6 +171,65 @@ class RolloutIT {
         assertThat(work.resolve("copy/tool.bin")).hasContent("one file");
     }
 
+    @Test
+    void aRunningFolderIsInTheListAndGetsOnlyProvedArchives() throws Exception {
+        String name = "stable.app";
+        Path app = work.resolve("app");
+        Path log = work.resolve("app.log");
+        String first = publishSite(name, "one", true, true);
+        commanded.mesh("name", "add", "app", linkOf("app")).done();
+        Thread command = Thread.ofPlatform()
+                .start(() -> commanded.mesh(
+                        "follow",
+                        name,
+                        "-o",
+                        app,
+                        "--live",
+                        "--unpack",
+                        "--require",
+                        KEY.name(),
+                        "--exec",
+                        "cat \"$MESH_OUTPUT/index.html\" >> \"$MESH_OUTPUT.log\""));
+        try {
+            await().atMost(TestMesh.LIMIT).until(() -> Files.exists(log));
+            awaitState(commanded, name, "current", first, first);
+            assertThat(commanded.client().send(CapsuleApi.show(first)).owners())
+                    .singleElement()
+                    .asString()
+                    .startsWith("follow:folder-");
+
+            awaitState(commanded, name, "failed", publishSite(name, "unproved", true, false), first);
+            assertThat(commanded.mesh("capsule", "ps").done())
+                    .contains(
+                            name,
+                            "folder",
+                            app.toString(),
+                            KEY.name().toString().substring(0, 16),
+                            "carries no proof");
+            assertThat(metrics(commanded))
+                    .containsPattern("mesh_gateway_follow_failed\\{action=\"folder\".*stable.app.*} 1")
+                    .containsPattern("mesh_gateway_follow_proof_required\\{action=\"folder\".*stable.app.*} 1");
+            assertThat(browse(commanded, name)).isEqualTo("one");
+            assertThat(commanded.mesh("capsule", "stop", name).refused()).contains("Ctrl-C");
+
+            String second = publishSite(name, "two", true, true);
+            awaitState(commanded, name, "current", second, second);
+            assertThat(log).hasContent("onetwo");
+            await().atMost(TestMesh.LIMIT)
+                    .until(() ->
+                            !commanded.client().send(CapsuleApi.show(first)).held());
+        } finally {
+            command.interrupt();
+            command.join();
+        }
+    }
+
+    /** Returns what a browser on the node's own machine gets under the label. */
+    private static String browse(TestNode node, String name) throws IOException {
+        SiteVisitor visitor = new SiteVisitor(node);
+        return visitor.curl("--fail", "--location", visitor.local(name));
+    }
+
     /** A quiet follow wakes only if the state layer's event names a capsule as the follow does. */
     private void assertAnnouncedAsFollowed(String id) {
         InProcessNode node = (InProcessNode) commanded;
@@ -214,6 +284,10 @@ class RolloutIT {
     }
 
     private String publishSite(String text, boolean healthy, boolean proved) throws IOException {
+        return publishSite(SHOP, text, healthy, proved);
+    }
+
+    private String publishSite(String label, String text, boolean healthy, boolean proved) throws IOException {
         Path site = work.resolve("site.zip");
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(site))) {
             for (String name : List.of("index.html", healthy ? "health" : "other")) {
@@ -221,7 +295,7 @@ class RolloutIT {
                 zip.write(text.getBytes(UTF_8));
             }
         }
-        List<Object> words = new ArrayList<>(List.of(site, "--as", SHOP, "--version-label", text));
+        List<Object> words = new ArrayList<>(List.of(site, "--as", label, "--version-label", text));
         if (proved) {
             Bytes32 hash = Hashes.sha256(Files.readAllBytes(site));
             words.add("--proof=" + Files.writeString(work.resolve("proof"), KEY.proofJson(hash)));

@@ -106,7 +106,7 @@ final class FollowRounds {
             lastRead = Optional.of(rollout.lookUp(expectsNoNews));
             lookupWarning = "";
         } catch (CtlFailure e) {
-            lookupWarning = handle(e, output.hasReported(), lookupWarning);
+            lookupWarning = handle(e, lookupWarning);
         }
     }
 
@@ -124,9 +124,7 @@ final class FollowRounds {
         if (handled.isEmpty()) {
             workWarning = "";
         } else if (changed) {
-            // A server that has a release waits for a better one, or for its operator.
-            boolean settled = output.hasReported() || (rollout.followsReleases() && folder.hasVersion());
-            workWarning = handle(FolderRollout.causeOf(handled.get()), settled, workWarning);
+            workWarning = handle(FolderRollout.causeOf(handled.get()), workWarning);
         }
         return idleMillis;
     }
@@ -185,10 +183,11 @@ final class FollowRounds {
     /**
      * Throws the failure unless a later round may succeed, and otherwise warns of it once.
      *
-     * @param settled whether the follow has worked before, in which case the owner's next version may fix any fault
      * @return the warning that is now on the screen
      */
-    private String handle(CtlFailure failure, boolean settled, String shown) {
+    private String handle(CtlFailure failure, String shown) {
+        // Once the follow has worked, the owner's next version may fix any fault.
+        boolean settled = output.hasReported() || (rollout.followsReleases() && folder.hasVersion());
         boolean temporary = ReadSession.mayPass(failure)
                 || failure.exitCode() == ExitCode.UNREACHABLE
                 || (failure.exitCode() == ExitCode.UNPROVEN && folder.hasVersion())
