@@ -31,7 +31,8 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StorageIT {
 
-    private static final String FOLLOW = "follow:stable.shop";
+    /** The node releases the claim of an unknown site within a minute, but gives a folder's command longer to report. */
+    private static final String FOLLOW = "follow:folder-0123abcd";
 
     @TempDir
     Path work;
@@ -99,7 +100,7 @@ class StorageIT {
             current = Set.of(next);
             capsules(small).claim(FOLLOW, current, previous, true);
             assertThat(small.mesh("capsule", "remove", "--force", next.hex()).refused())
-                    .contains("mesh capsule stop stable.shop");
+                    .contains("mesh capsule stop folder-0123abcd");
         }
         assertThat(small.mesh("capsule", "list").done()).contains(FOLLOW);
         assertThat(capsules(small).owners()).containsExactly(FOLLOW);

@@ -101,7 +101,7 @@ public final class FollowOptions {
                         delayText(),
                         null,
                         live,
-                        drop.isGiven(required)));
+                        dropRequire(required)));
     }
 
     Answer<FollowJson> start(
@@ -119,7 +119,12 @@ public final class FollowOptions {
                         delayText(),
                         probe,
                         live,
-                        drop.isGiven(capsule.required)));
+                        dropRequire(capsule.required)));
+    }
+
+    /** A node of release 0.4.0 refuses the field, so it is sent only when it is true. */
+    private @Nullable Boolean dropRequire(RequireOption required) {
+        return drop.isGiven(required) ? Boolean.TRUE : null;
     }
 
     private @Nullable String delayText() {
