@@ -3,6 +3,7 @@ package org.nonos.mesh.state.holding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -69,7 +70,7 @@ final class CachePolicy {
                 overBytes -= copy.bytes();
                 evicted.add(copy.id());
             } else if (copy.bytes() > limitBytes
-                    && !(copy.id().equals(lastRead) && nowMillis - lastReadAtMillis < GRACE_MILLIS)) {
+                    && !(Objects.equals(copy.id(), lastRead) && nowMillis - lastReadAtMillis < GRACE_MILLIS)) {
                 evicted.add(copy.id());
             }
         }
