@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -17,6 +18,7 @@ import org.nonos.mesh.gateway.zone.owner.LabelledCapsules.Holders;
 import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.state.ceremony.Offer;
 import org.nonos.mesh.zone.Label;
 
 /** Each label owns the copy of its capsule, and the owner hears of labels whose capsule nobody offers. */
@@ -146,6 +148,16 @@ class LabelledCapsulesTest extends WithMesh {
 
         assertThat(set("stable", NEW).view().labels().undelivered()).isTrue();
         assertThat(copies.claims).isEqualTo(Map.of(STABLE, Set.of(OLD, NEW)));
+    }
+
+    @Test
+    void aZoneWithoutAMirrorCanBeRotatedAmongManyDirectories() {
+        IntStream.range(0, 8).forEach(_ -> mesh.add());
+        set("stable", OLD);
+
+        service.rotate("shop", Optional.empty(), ZoneRecovery.Choice.NONE);
+
+        assertThat(owner.owned("shop").head().version().epoch()).isEqualTo(2);
     }
 
     @Test

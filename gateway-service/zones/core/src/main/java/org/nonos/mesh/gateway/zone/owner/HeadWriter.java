@@ -16,7 +16,6 @@ import org.nonos.mesh.zone.HeadSettings;
 import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneHead;
-import org.nonos.mesh.zone.ZoneVersion;
 
 /** The steps that all changes of an owner share: looking the zone up, and signing and storing its next head. */
 final class HeadWriter {
@@ -64,8 +63,9 @@ final class HeadWriter {
     private HeadAnswers find(OwnedZone zone) {
         long endMillis = context.steadyMillis() + SETTLE_MILLIS;
         while (true) {
-            HeadAnswers answers =
-                    parts.mirrors().heads(zone.hash()).find(zone.head().zone(), ZoneVersion.FIRST, zone.mirrors());
+            HeadAnswers answers = parts.mirrors()
+                    .heads(zone.hash())
+                    .findForWriting(zone.head().zone(), zone.mirrors());
             if (answers.hasQuorum(zone.mirrors())
                     || context.steadyMillis() >= endMillis
                     || Collections.disjoint(parts.tickets().connect().answered(), zone.mirrors())) {

@@ -18,7 +18,6 @@ import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneReader;
-import org.nonos.mesh.zone.ZoneVersion;
 
 /** Gets zones back after a restored backup, a lost machine or a stolen key. */
 public final class ZoneRecovery {
@@ -132,9 +131,8 @@ public final class ZoneRecovery {
             }
             HeadAnswers answers = found.orElseGet(() -> parts.mirrors()
                     .heads(zone)
-                    .find(
+                    .findForWriting(
                             address.id(),
-                            ZoneVersion.FIRST,
                             parts.tickets().all().stream()
                                     .map(it -> it.ticket().mirror())
                                     .toList()));

@@ -40,6 +40,21 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
         return find(zone, min, mirrors, List.of());
     }
 
+    /**
+     * Like {@link #find}, but waits until the answers {@linkplain HeadAnswers#hasQuorum have a quorum}. Three directories are enough for
+     * a reader, but they are no majority of six, and a writer must not miss a higher head.
+     */
+    public HeadAnswers findForWriting(ZoneId zone, Collection<NodeId> mirrors) {
+        return lookUp(
+                zone,
+                Optional.empty(),
+                network.ring().directories(zone),
+                mirrors,
+                List.of(),
+                it -> context.accepts(it.head()),
+                true);
+    }
+
     /** @param contacts those of the mirrors that the link leads to; they are asked over circuits like all others */
     public HeadAnswers find(ZoneId zone, ZoneVersion min, Collection<NodeId> mirrors, List<NodeId> contacts) {
         return lookUp(
@@ -48,7 +63,8 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
                 network.ring().directories(zone),
                 mirrors,
                 contacts,
-                it -> it.head().version().compareTo(min) >= 0 && context.accepts(it.head()));
+                it -> it.head().version().compareTo(min) >= 0 && context.accepts(it.head()),
+                false);
     }
 
     /** Waits for everybody. Nodes that have the same head do not send it. */
@@ -58,7 +74,7 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
 
     /** Like {@link #survey}, with only these directories. */
     public HeadAnswers sample(ZoneHead known, List<NodeId> directories, Collection<NodeId> mirrors) {
-        return lookUp(known.zone(), Optional.of(known), directories, mirrors, List.of(), _ -> false);
+        return lookUp(known.zone(), Optional.of(known), directories, mirrors, List.of(), _ -> false, false);
     }
 
     private HeadAnswers lookUp(
@@ -67,7 +83,8 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
             List<NodeId> directories,
             Collection<NodeId> knownMirrors,
             List<NodeId> contacts,
-            Predicate<HeadAnswers.NodeAnswer> counts) {
+            Predicate<HeadAnswers.NodeAnswer> counts,
+            boolean needsQuorum) {
         HeadAnswers answers = new HeadAnswers(context, directories, new HashSet<>(), new LinkedHashMap<>());
         Set<NodeId> mirrors = new LinkedHashSet<>(knownMirrors);
         ParallelRequest request = send(
@@ -79,7 +96,8 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
 
         while (needsMore(request, answers.directories(), counted, quorum)
                 || needsMore(request, mirrors, counted, 1)
-                || needsWitness(request, answers, mirrors)) {
+                || needsWitness(request, answers, mirrors)
+                || (needsQuorum && !answers.hasQuorum(mirrors) && request.awaitsAny(directories))) {
             Optional<ParallelRequest.Outcome> next = request.next(TIMEOUT_MILLIS);
             if (next.isEmpty()) {
                 break;
