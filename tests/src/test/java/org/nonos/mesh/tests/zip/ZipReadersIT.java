@@ -35,6 +35,7 @@ import org.nonos.mesh.capsule.TestModules;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.get.CapsuleVersion;
 import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.ctl.get.ReleaseFolder;
 import org.nonos.mesh.tests.acceptance.TestMesh;
 import org.nonos.mesh.tests.acceptance.TestNode;
 import org.nonos.mesh.tests.acceptance.Typed;
@@ -168,8 +169,8 @@ class ZipReadersIT {
                 String.valueOf(version),
                 0,
                 true,
-                "",
-                0,
+                capsule.capsuleId(),
+                1,
                 0,
                 0,
                 Map.of(),
@@ -177,7 +178,9 @@ class ZipReadersIT {
                 null,
                 0);
         try (FollowedFolder followed = new FollowedFolder(folder, InstantSource.system(), _ -> {})) {
-            followed.update(source.describe(label), source);
+            ReleaseFolder release = new ReleaseFolder(followed, Optional.empty());
+            release.stage(label, source);
+            release.commit();
         }
     }
 

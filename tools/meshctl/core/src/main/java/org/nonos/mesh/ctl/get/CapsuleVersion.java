@@ -7,14 +7,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.zone.EntryJson;
-import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.Target;
@@ -53,27 +51,6 @@ public record CapsuleVersion(NodeClient client, CapsuleJson capsule, boolean unp
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Returns the label's read with this capsule as its content. */
-    public ReadJson describe(ReadJson label) {
-        return new ReadJson(
-                label.readId(),
-                label.kind(),
-                label.target(),
-                "",
-                label.zoneId(),
-                label.version(),
-                label.expiresAtMillis(),
-                label.confirmed(),
-                capsule.capsuleId(),
-                1,
-                capsule.length(),
-                0,
-                Map.of(),
-                null,
-                null,
-                label.confirmedTimeMillis());
     }
 
     @Override
