@@ -18,7 +18,6 @@ import org.nonos.mesh.gateway.zone.owner.LabelledCapsules.Holders;
 import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
-import org.nonos.mesh.state.ceremony.Offer;
 import org.nonos.mesh.zone.Label;
 
 /** Each label owns the copy of its capsule, and the owner hears of labels whose capsule nobody offers. */
