@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.admin.node.DiskJson;
 import org.nonos.mesh.admin.node.FindingJson;
 import org.nonos.mesh.admin.node.HealthJson;
@@ -15,6 +16,7 @@ import org.nonos.mesh.admin.zone.JobJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.command.capsule.FollowOptions;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.JobText;
 import org.nonos.mesh.ctl.view.Sizes;
@@ -60,7 +62,16 @@ public final class StatusCommand implements Callable<Integer> {
             System.out.println();
             printCounters(status);
             findings.stream().filter(HealthText::isNote).map(HealthText::line).forEach(System.out::println);
-            JobText.print(jobs(node), System.out);
+            JobText.print(jobs(node), follows(node), System.out);
+        }
+    }
+
+    /** Returns none if the node is stopped. */
+    static List<FollowJson> follows(NodeOptions node) {
+        try (NodeClient client = node.connect()) {
+            return FollowOptions.list(client);
+        } catch (CtlFailure e) {
+            return List.of();
         }
     }
 

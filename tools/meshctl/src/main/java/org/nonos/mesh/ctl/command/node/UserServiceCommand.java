@@ -98,7 +98,7 @@ public final class UserServiceCommand {
         node.show(
                 System.out,
                 JsonMapper.shared().<JsonNode>valueToTree(Map.of("items", all.values())),
-                () -> JobText.print(List.copyOf(all.values()), System.out));
+                () -> JobText.print(List.copyOf(all.values()), StatusCommand.follows(node), System.out));
         if (all.isEmpty()) {
             System.err.println("there are no jobs; to create one, add --keep to mesh share --watch or mesh follow");
         }
