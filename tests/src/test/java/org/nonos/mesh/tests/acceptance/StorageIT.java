@@ -22,6 +22,7 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.runtime.CapsuleClient;
 import org.nonos.mesh.local.state.FetchRequest;
@@ -145,6 +146,16 @@ class StorageIT {
         assertThatThrownBy(() -> fetchForFollow(metered, large))
                 .isInstanceOfSatisfying(
                         CallFailure.class, it -> assertThat(it.code()).isEqualTo(ErrorCodes.TRAFFIC_POSTPONED));
+        publisher.mesh("zone", "set", "large", "stable", large.hex()).done();
+        metered.mesh(
+                        "name",
+                        "add",
+                        "large",
+                        publisher.client().send(ZoneApi.find("large")).link())
+                .done();
+        assertThat(metered.mesh("follow", "stable.large", "--once", "-o", work.resolve("large"))
+                        .refused())
+                .contains("postponed");
         assertThat(TestMesh.linkedPeers(metered)).isNotEmpty();
     }
 

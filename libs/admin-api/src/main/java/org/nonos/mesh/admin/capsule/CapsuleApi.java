@@ -79,6 +79,14 @@ public final class CapsuleApi {
                 .repeatable();
     }
 
+    /**
+     * Starts an unlisted fetch that nobody is waiting for. If it would exceed the monthly traffic limit, its transfer fails before it
+     * downloads. Nodes of release 0.4.0 refuse this call with {@code unknown-parameter}.
+     */
+    public static Call<TransferJson> fetchWithinTrafficLimit(String capsuleId) {
+        return fetch(capsuleId, FetchOptions.UNLISTED).query("postpone", true);
+    }
+
     /** Ends a fetch; received data is kept. */
     public static Call<NoContent> cancelFetch(String capsuleId) {
         return Call.delete("capsules/{id}/fetch", capsuleId);

@@ -85,6 +85,9 @@ public final class Transfer implements Leg.User {
     /** Counts the clients that wait for the capsule. Follows are not among them, because their claims keep the copy. */
     private int clients;
 
+    /** Counts the follows that wait for the capsule without a claim, as {@code mesh follow --once} does. */
+    private int unclaimedFollows;
+
     /** Holds what the node may still download, until it has been compared with what is missing. */
     private long trafficLeftBytes = Long.MAX_VALUE;
 
@@ -462,8 +465,8 @@ public final class Transfer implements Leg.User {
         endedAtMillis = nowMillis;
         turn.end(out);
         membership.end();
-        if (clients > 0) {
-            parts.catalogue().leases().awaitPickup(capsuleId, clients, nowMillis);
+        if (clients + unclaimedFollows > 0) {
+            parts.catalogue().leases().awaitPickup(capsuleId, clients + unclaimedFollows, nowMillis);
         }
         return true;
     }
@@ -552,6 +555,9 @@ public final class Transfer implements Leg.User {
 
     /** A follow waits for this fetch, and the node may still download this much. */
     void wantedByFollow(long leftBytes) {
+        if (!parts.catalogue().claims().isFollowed(capsuleId)) {
+            unclaimedFollows++;
+        }
         trafficLeftBytes = leftBytes;
     }
 

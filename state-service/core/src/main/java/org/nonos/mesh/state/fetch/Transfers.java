@@ -63,12 +63,14 @@ public final class Transfers {
         resumeAll(nowMillis);
         Bytes32 capsuleId = request.capsuleId();
         Reply<TransferInfo> reply = fetch(capsuleId, request.options(), nowMillis, out);
-        if (request.forFollow()) {
-            ofCapsule(capsuleId).ifPresent(transfer -> transfer.wantedByFollow(request.trafficLeftBytes()));
-        } else if (parts.catalogue().holds(capsuleId)) {
+        if (!parts.catalogue().holds(capsuleId)) {
+            ofCapsule(capsuleId)
+                    .ifPresent(
+                            request.forFollow()
+                                    ? it -> it.wantedByFollow(request.trafficLeftBytes())
+                                    : Transfer::joined);
+        } else if (!request.forFollow() || !parts.catalogue().claims().isFollowed(capsuleId)) {
             parts.catalogue().leases().awaitPickup(capsuleId, 1, nowMillis);
-        } else {
-            ofCapsule(capsuleId).ifPresent(Transfer::joined);
         }
         return reply;
     }

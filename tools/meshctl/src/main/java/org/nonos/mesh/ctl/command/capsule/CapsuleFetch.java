@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Optional;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.JsonEnums;
 import org.nonos.mesh.admin.capsule.AttachedProofJson;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
@@ -13,7 +14,9 @@ import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.ctl.view.TransferProgress;
@@ -57,7 +60,23 @@ public final class CapsuleFetch {
 
     /** @param onTransfer runs once it is known that there is something to fetch */
     public Answer<TransferJson> run(FetchOptions options, int waitSeconds, ProgressBar bar, Runnable onTransfer) {
-        Answer<TransferJson> transfer = start(options, waitSeconds);
+        return run(CapsuleApi.fetch(capsuleId, options), waitSeconds, bar, onTransfer);
+    }
+
+    /** Fetches a follow's release unlisted, unless that would take the node beyond its traffic limit. */
+    public void runForFollow(ProgressBar bar) {
+        try {
+            run(CapsuleApi.fetchWithinTrafficLimit(capsuleId), 0, bar, () -> {});
+        } catch (NodeRefusal e) {
+            if (!NodeRefusal.hasCode(e, RefusalCode.UNKNOWN_PARAMETER)) {
+                throw e;
+            }
+            run(FetchOptions.UNLISTED, 0, bar);
+        }
+    }
+
+    private Answer<TransferJson> run(Call<TransferJson> fetch, int waitSeconds, ProgressBar bar, Runnable onTransfer) {
+        Answer<TransferJson> transfer = start(fetch, waitSeconds);
         if (!isHeld(transfer)) {
             onTransfer.run();
             transfer = follow(transfer.value(), bar);
@@ -112,12 +131,12 @@ public final class CapsuleFetch {
         return transfer.json().has(HELD);
     }
 
-    private Answer<TransferJson> start(FetchOptions options, int waitSeconds) {
+    private Answer<TransferJson> start(Call<TransferJson> fetch, int waitSeconds) {
         Polling polling = Polling.every(POLL_MILLIS);
         boolean told = false;
         while (true) {
             try {
-                return client.exchange(required.on(CapsuleApi.fetch(capsuleId, options)));
+                return client.exchange(required.on(fetch));
             } catch (CtlFailure refusal) {
                 if (refusal.exitCode() == ExitCode.FAILED) {
                     return held(refusal);

@@ -7,7 +7,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
-import org.nonos.mesh.admin.capsule.FetchOptions;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -87,7 +86,7 @@ final class NodeFollowSource implements FollowSource {
             // The fetch describes the proof, which is worth reading only once.
             if (!fetched.getAndSet(true)) {
                 new CapsuleFetch(client, capsule.capsuleId(), System.err, RequireOption.of(required))
-                        .run(FetchOptions.UNLISTED, 0, ProgressBar.logging(showsBars, "fetching"));
+                        .runForFollow(ProgressBar.logging(showsBars, "fetching"));
             }
         });
         return new CapsuleFiles(version.isTree(), version::isBareArchive, version);

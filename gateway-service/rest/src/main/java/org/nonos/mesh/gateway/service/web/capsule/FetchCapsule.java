@@ -23,14 +23,15 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "Starts a fetch, or returns the one that is running. The status is 409 `conflict` if the"
-                + " node already has the capsule. `legs` is the number of circuits, from 1 to 4; the"
-                + " default, 0, means 3 for 4+2 coding and 4 for 6+2. `profile` is `frugal` (the default,"
-                + " which requests parity shards only for late or lost chunks) or `fast` (which always"
-                + " requests them). `fare` is the priority class, from 0 to 3, and defaults to that of"
-                + " ordinary circuits. These three apply only to a new fetch. `atMost` limits the units"
-                + " that the circuits spend together, after which they continue without paying. With"
-                + " `unlisted`, the copy is not offered to other nodes.")
+        summary =
+                "Starts a fetch, or returns the one that is running. The status is 409 `conflict` if the"
+                        + " node already has the capsule. `legs` is the number of circuits, from 1 to 4; the"
+                        + " default, 0, means 3 for 4+2 coding and 4 for 6+2. `profile` is `frugal` (the default,"
+                        + " which requests parity shards only for late or lost chunks) or `fast` (which always"
+                        + " requests them). `fare` is the priority class, from 0 to 3, and defaults to that of"
+                        + " ordinary circuits. These three apply only to a new fetch. `atMost` limits the units"
+                        + " that the circuits spend together, after which they continue without paying. With"
+                        + " `unlisted`, the copy is not offered to other nodes. With `postpone` as well, a fetch that would exceed the monthly traffic limit fails before it downloads.")
 final class FetchCapsule {
 
     private static final int MAX_LEGS = 4;
@@ -50,6 +51,7 @@ final class FetchCapsule {
             @RequestParam(defaultValue = "0") int legs,
             @RequestParam(defaultValue = "frugal") String profile,
             @RequestParam(defaultValue = "false") boolean unlisted,
+            @RequestParam(defaultValue = "false") boolean postpone,
             @RequestParam(required = false) @Nullable Integer fare,
             @RequestParam(required = false) @Nullable Long atMost,
             @RequestParam(required = false) @Nullable List<String> require) {
@@ -61,10 +63,15 @@ final class FetchCapsule {
         if (!profile.equals("frugal") && !profile.equals("fast")) {
             throw CallFailure.badRequest(ErrorCodes.BAD_PROFILE, "profile must be frugal or fast.");
         }
+        if (postpone && !unlisted) {
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_REQUEST, "postpone applies only to an unlisted fetch; add unlisted=true.");
+        }
         FetchRequest.Builder request = FetchRequest.newBuilder()
                 .setCapsuleId(Params.id(id, "capsule"))
                 .setLegs(legs)
                 .setUnlisted(unlisted)
+                .setForFollow(postpone)
                 .setProfile(profile.equals("fast") ? FetchProfile.FAST : FetchProfile.FRUGAL);
         if (fare != null || atMost != null) {
             request.setFare(choice(fare, atMost));
