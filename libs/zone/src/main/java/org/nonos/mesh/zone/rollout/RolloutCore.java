@@ -120,6 +120,10 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
             prepared = false;
             work = work.filter(Work::concernsRunning);
         }
+        // A host may put off the running release's activation while a successor is under way.
+        if (next.isPresent() && chosen.isEmpty() && ofRunning.last().isEmpty()) {
+            ofRunning.hurry();
+        }
         next = chosen;
     }
 

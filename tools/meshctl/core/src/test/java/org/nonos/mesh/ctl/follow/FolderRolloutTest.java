@@ -333,6 +333,25 @@ class FolderRolloutTest {
         assertThat(hooked).hasSize(1);
     }
 
+    @Test
+    void aFailedHookRunsAgainWhenTheNextReleaseIsTakenBackDuringItsDownload() throws Exception {
+        String first = release("main=1");
+        afterHook = _ -> {
+            throw new CtlFailure(ExitCode.FAILED, "the hook failed");
+        };
+        assertThat(fails(List.of())).contains("hook failed");
+        afterHook = _ -> {};
+        release("main=2");
+        duringDownload = () -> {
+            nowMillis += MINUTE;
+            point(first);
+        };
+
+        succeeds(List.of());
+
+        assertThat(hooked).containsExactly("main=1", "main=1");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"app.zip", "app.tar.gz"})
     void aBareArchiveNeverReplacesATree(String name) throws Exception {
