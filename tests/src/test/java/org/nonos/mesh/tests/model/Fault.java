@@ -1,6 +1,7 @@
 package org.nonos.mesh.tests.model;
 
 import java.util.List;
+import org.nonos.mesh.tests.planting.Mutation;
 
 /** A fault that {@link PlantedFaultsTest} plants: it replaces the guard, which occurs once in the file. */
 record Fault(String effect, Theme theme, String file, String guard, String replacement) {
@@ -130,6 +131,10 @@ record Fault(String effect, Theme theme, String file, String guard, String repla
     /** Makes a share run the statement while it can still be cancelled. */
     private static Fault beforeCommit(String effect, Theme theme, String statement) {
         return new Fault(effect, theme, ZONES + "owner/ZoneOwner", "attempt.stage(", statement + " attempt.stage(");
+    }
+
+    Mutation mutation() {
+        return new Mutation(file, guard, replacement);
     }
 
     @Override

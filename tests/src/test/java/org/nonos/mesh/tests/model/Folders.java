@@ -9,15 +9,24 @@ import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 
 /** Folders of small text files. */
-final class Folders {
+public final class Folders {
+    private static final Path MEMORY = Path.of("/dev/shm");
+
     private Folders() {}
 
-    static void write(Path file, String text) throws IOException {
+    /** Creates a temporary folder in memory if the system allows it, because syncing a real disk would take most of a model's time. */
+    public static Path createInMemory() throws IOException {
+        return Files.isWritable(MEMORY)
+                ? Files.createTempDirectory(MEMORY, "mesh-model")
+                : Files.createTempDirectory("mesh-model");
+    }
+
+    public static void write(Path file, String text) throws IOException {
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
     }
 
-    static Map<String, String> read(Path folder) throws IOException {
+    public static Map<String, String> read(Path folder) throws IOException {
         Map<String, String> files = new TreeMap<>();
         try (Stream<Path> all = Files.exists(folder) ? Files.walk(folder) : Stream.empty()) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {

@@ -1,7 +1,6 @@
 package org.nonos.mesh.tests.model;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +14,6 @@ import org.springframework.util.FileSystemUtils;
 /** Runs the sequences of many seeds, each in a new {@link World}. */
 final class Search {
     private static final int STEPS = 30;
-
-    /** Syncing a real disk would take most of the time. */
-    private static final Path MEMORY = Path.of("/dev/shm");
 
     /** A sequence up to the step at which it has failed. */
     private record Failure(List<Step> steps, String cause) {}
@@ -82,9 +78,7 @@ final class Search {
     }
 
     private static Optional<Failure> failureOf(List<Step> steps) throws IOException {
-        Path home = Files.isWritable(MEMORY)
-                ? Files.createTempDirectory(MEMORY, "mesh-model")
-                : Files.createTempDirectory("mesh-model");
+        Path home = Folders.createInMemory();
         List<Step> begun = new ArrayList<>();
         try {
             World world = new World(home);
