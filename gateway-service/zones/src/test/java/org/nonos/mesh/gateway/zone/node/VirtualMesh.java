@@ -73,7 +73,16 @@ public final class VirtualMesh {
 
     /** A reader that is on no ring. */
     public VirtualNode visitor() {
-        VirtualNode node = new VirtualNode(this, new IdentityKey(new byte[IdentityKey.SEED_BYTES]), LIMITS);
+        return visitor(new byte[IdentityKey.SEED_BYTES]);
+    }
+
+    /** Returns a visitor that shares its key and its disk with no other. */
+    public VirtualNode distinctVisitor() {
+        return visitor(bytes(IdentityKey.SEED_BYTES));
+    }
+
+    private VirtualNode visitor(byte[] keySeed) {
+        VirtualNode node = new VirtualNode(this, new IdentityKey(keySeed), LIMITS);
         node.restart();
         return node;
     }

@@ -1,0 +1,38 @@
+package org.nonos.mesh.gateway.service.follow;
+
+import java.util.List;
+import java.util.Optional;
+import org.nonos.mesh.gateway.follow.CapsuleHost;
+import org.nonos.mesh.gateway.follow.FollowTable;
+import org.nonos.mesh.gateway.follow.ZoneLabels;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.kit.health.Finding;
+import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.zone.ZoneHead;
+
+/** Wires the list of follows and its findings as {@link FollowConfiguration} does, for a test in another package. */
+public final class FollowListAccess {
+    public final FolderFollows folders;
+    public final FollowList list;
+    private final FollowFindings source;
+
+    public FollowListAccess(ZoneContext context, NodeRoles roles, CapsuleHost host, FollowTable table) {
+        folders = new FolderFollows(
+                context,
+                host,
+                zone -> roles.resolver()
+                        .stored(zone)
+                        .map(ZoneHead::signedAtMillis)
+                        .orElse(0L));
+        list = new FollowList(table, folders, _ -> Optional.empty(), new ZoneLabels(roles)::zoneOf);
+        source = new FollowFindings(list::all, context.wallClock());
+    }
+
+    /** Returns the codes of the findings that stand now. */
+    public List<String> findings() {
+        Findings findings = new Findings();
+        source.refresh(findings);
+        return findings.standing().stream().map(Finding::code).toList();
+    }
+}

@@ -1,0 +1,221 @@
+package org.nonos.mesh.tests.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.follow.FolderReports;
+import org.nonos.mesh.ctl.follow.FolderRollout;
+import org.nonos.mesh.ctl.follow.FolderTerms;
+import org.nonos.mesh.ctl.get.FollowOutcome;
+import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.gateway.follow.FollowTable;
+import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.tests.model.Folders;
+import org.nonos.mesh.zone.rollout.RolloutStatus;
+
+/** A real folder that a {@link FolderRollout} writes, with a hook that checks what it is given. */
+final class FolderFollower extends Follower implements FolderRollout.Listener {
+    private static final String JOB = "0000f01d";
+    private static final FolderReports REPORTS = new FolderReports(JOB, Optional.of(Publisher.NAME.text()));
+
+    /** The folder's listing and the rollout's state take less than this. */
+    private static final long MAX_RECORD_BYTES = 8_000;
+
+    private final Path home;
+    private final Path root;
+    private Options options = Options.DEFAULT;
+    private Optional<FollowedFolder> folder = Optional.empty();
+    private FolderRollout rollout;
+    private Optional<Published> hooked = Optional.empty();
+    private Optional<Path> edited = Optional.empty();
+    private boolean hookFails;
+    private boolean hookEdits;
+
+    @FunctionalInterface
+    private interface Task<T> {
+        T run() throws IOException, InterruptedException;
+    }
+
+    /** @param home gets the folder, and whatever the command stores beside it */
+    FolderFollower(Path home, Machine machine, Publisher publisher, Tally tally, RandomGenerator random) {
+        super(Role.FOLDER, machine, publisher, tally, random);
+        this.home = home;
+        this.root = home.resolve("app");
+        unchecked(() -> Files.createDirectories(home));
+        open();
+    }
+
+    @Override
+    void command(Options next) {
+        oracle.asked(next);
+        options = next;
+        startCommand();
+    }
+
+    @Override
+    void open() {
+        openTable(new FollowTable.Settings(List.of(), false, false));
+        startCommand();
+    }
+
+    private void startCommand() {
+        close();
+        Network network = machine.network;
+        FolderTerms terms = new FolderTerms(
+                options.delay(),
+                options.required(),
+                options.dropRequirement(),
+                false,
+                (_, _) -> false,
+                Optional.of(this::hook));
+        rollout = unchecked(() -> {
+            folder = Optional.of(new FollowedFolder(root, () -> Instant.ofEpochMilli(network.nowMillis()), _ -> {}));
+            folder.get().recover();
+            return new FolderRollout(new FolderRollout.Parts(
+                    folder.get(), new FolderSource(this), terms, this, () -> Clocks.at(network.nowMillis()), random));
+        });
+    }
+
+    void close() {
+        folder.ifPresent(it -> unchecked(() -> {
+            it.close();
+            return it;
+        }));
+        folder = Optional.empty();
+    }
+
+    private void hook(Map<String, String> variables) throws IOException {
+        Published release = oracle.running().orElseThrow();
+        assertThat(variables).containsEntry("MESH_CAPSULE_ID", release.id().hex());
+        assertThat(oracle.meets(release))
+                .as("the hook's %s meets the requirement", release)
+                .isTrue();
+        assertThat(Folders.read(root).equals(Published.filesOf(release.content())))
+                .as("the hook gets exactly the files of %s", release)
+                .isTrue();
+        machine.step();
+        boolean fails = hookFails || hookEdits;
+        if (hookEdits) {
+            hookEdits = false;
+            editFile();
+        }
+        if (fails) {
+            throw new CtlFailure(ExitCode.FAILED, "the hook has failed");
+        }
+        tally.count(Tally.Outcome.HOOK_RAN);
+        hooked = Optional.of(release);
+    }
+
+    void letHookFail(boolean fails) {
+        hookFails = fails;
+    }
+
+    void letHookEdit() {
+        hookEdits = true;
+    }
+
+    void editFile() {
+        if (edited.isEmpty()) {
+            edited = Optional.of(root.resolve(random.nextBoolean() ? "main" : "licence"));
+            unchecked(() -> Files.writeString(edited.orElseThrow(), "edited here"));
+        }
+    }
+
+    /** The command's error tells the operator to do this. */
+    void deleteEditedFile() {
+        hookEdits = false;
+        edited.ifPresent(file -> unchecked(() -> Files.deleteIfExists(file)));
+        edited = Optional.empty();
+    }
+
+    @Override
+    void lookUp(boolean recheck) {
+        try {
+            unchecked(() -> rollout.lookUp(recheck));
+        } catch (CtlFailure _) {
+            // The rollout's status has the failure.
+        }
+    }
+
+    @Override
+    long advance() {
+        boolean wasToEdit = hookEdits;
+        long idleMillis = unchecked(rollout::work);
+        changed();
+        if (wasToEdit && !hookEdits) {
+            // The hook is tried again within a minute, which is sooner than the operator can repair the folder.
+            machine.network.runUntil(() -> false, idleMillis);
+            return 0;
+        }
+        return idleMillis;
+    }
+
+    @Override
+    RolloutStatus status() {
+        return rollout.status();
+    }
+
+    @Override
+    public void checked(ReadJson read, FollowOutcome outcome) {
+        runs(publisher.release(Bytes32.parseHex(read.contentId()).asOptional().orElseThrow()));
+    }
+
+    @Override
+    public void note(String sentence) {
+        // Notes are only for the user's terminal.
+    }
+
+    @Override
+    public void changed() {
+        view.folders.put(JOB, REPORTS.of(rollout));
+    }
+
+    @Override
+    void checkUse(List<String> findings) {
+        checkBrowser();
+        if (!hooked.equals(oracle.running())) {
+            assertThat(findings)
+                    .as("a finding says why the hook has not had %s", oracle.running())
+                    .contains(FAILED);
+        }
+        long bytes = unchecked(() -> {
+            try (Stream<Path> paths = Files.walk(home)) {
+                return paths.filter(Files::isRegularFile)
+                        .mapToLong(it -> it.toFile().length())
+                        .sum();
+            }
+        });
+        assertThat(bytes)
+                .as("the bytes of the installed, the staged and the replaced files")
+                .isLessThanOrEqualTo(3L * Published.MAX_BYTES + MAX_RECORD_BYTES);
+    }
+
+    @Override
+    boolean rejects(Published release) {
+        return edited.isPresent() || release.bareZip();
+    }
+
+    private static <T> T unchecked(Task<T> task) {
+        try {
+            return task.run();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package org.nonos.mesh.tests.rollout;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.zone.EntryJson;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.NodeRefusalAccess;
+import org.nonos.mesh.ctl.follow.FollowSource;
+import org.nonos.mesh.ctl.get.Part;
+import org.nonos.mesh.ctl.get.Staging;
+import org.nonos.mesh.ctl.get.VersionSource;
+import org.nonos.mesh.ctl.publish.FolderCapsule;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.protocol.capsule.CapsuleDescription;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.tests.model.Folders;
+import org.nonos.mesh.zone.rollout.RolloutFailure;
+import org.nonos.mesh.zone.rollout.Sighting;
+
+/** Gives a followed folder what the command gets through REST, from the zones and the state core of the follower's machine. */
+record FolderSource(Follower follower) implements FollowSource {
+    @Override
+    public ReadJson read(boolean expectsNoNews) {
+        Sighting seen;
+        try {
+            seen = follower.readLabel(follower.spec(Options.DEFAULT), expectsNoNews)
+                    .sighting();
+        } catch (ZoneFailure e) {
+            throw e.reason() == ZoneFailure.Reason.EXPIRED
+                    ? NodeRefusalAccess.of(410, ErrorCodes.LINK_EXPIRED, e.sentence())
+                    : NodeRefusalAccess.of(503, ErrorCodes.LINK_UNREACHABLE, e.sentence());
+        }
+        Bytes32 capsule = seen.capsule()
+                .orElseThrow(() -> NodeRefusalAccess.of(404, ErrorCodes.UNKNOWN_NAME, "The zone has no such label."));
+        return new ReadJson(
+                "read",
+                "capsule",
+                capsule.hex(),
+                "",
+                "zone:" + seen.zone().hex(),
+                seen.version().toString(),
+                seen.expiresAtMillis(),
+                seen.confirmed(),
+                "",
+                0,
+                0,
+                0,
+                Map.of(),
+                null);
+    }
+
+    @Override
+    public VersionSource files(ReadJson read) {
+        throw new AssertionError("the label names only capsules");
+    }
+
+    @Override
+    public CapsuleJson find(String capsuleId, List<String> required) {
+        try {
+            CapsuleDescription found = follower.host.find(idOf(capsuleId), required, false);
+            return new CapsuleJson(
+                    capsuleId,
+                    found.name(),
+                    found.version(),
+                    "publisher",
+                    found.length(),
+                    1,
+                    1,
+                    1,
+                    1,
+                    "",
+                    false,
+                    0,
+                    found.publishedCycle(),
+                    List.of(),
+                    0,
+                    false);
+        } catch (RolloutFailure e) {
+            throw asCommandSees(e);
+        }
+    }
+
+    @Override
+    public CapsuleFiles files(CapsuleJson capsule, List<String> required) {
+        boolean tree = capsule.name().endsWith(FolderCapsule.ENDING);
+        return new CapsuleFiles(tree, () -> !tree, new VersionSource() {
+            @Override
+            public Optional<List<EntryJson>> entries() {
+                return Optional.empty();
+            }
+
+            @Override
+            public void download(Part part, Staging staging) throws IOException {
+                staging.discard();
+                String content = fetch(idOf(capsule.capsuleId()));
+                Map<String, String> files =
+                        new TreeMap<>(tree ? Published.filesOf(content) : Map.of(capsule.name(), content));
+                for (Map.Entry<String, String> file : files.entrySet()) {
+                    follower.machine.step();
+                    Folders.write(staging.content().resolve(file.getKey()), file.getValue());
+                }
+            }
+        });
+    }
+
+    private String fetch(Bytes32 capsule) {
+        try {
+            follower.host.download(capsule, false);
+            return follower.machine.read(capsule);
+        } catch (RolloutFailure e) {
+            throw asCommandSees(e);
+        }
+    }
+
+    private static Bytes32 idOf(String hex) {
+        return Bytes32.parseHex(hex).asOptional().orElseThrow();
+    }
+
+    private static CtlFailure asCommandSees(RolloutFailure failure) {
+        int status = switch (failure.kind()) {
+            case REFUSED -> 422;
+            case BLOCKED -> 507;
+            case TRANSIENT -> 404;
+        };
+        return NodeRefusalAccess.of(status, failure.code(), failure.sentence());
+    }
+}
