@@ -40,9 +40,9 @@ record RolloutFault(String effect, String complaint, Mutation mutation) {
                         new Mutation(
                                 STATE + "holding/Retention", ".filter(ownership::isOrphan)", ".filter(_ -> false)")),
                 new RolloutFault(
-                        "a download runs into the traffic limit",
-                        "traffic limit",
-                        new Mutation(STATE + "fetch/Transfer", "trafficLeftBytes = leftBytes;", "")),
+                        "a bare ZIP file replaces a folder",
+                        "the hook gets exactly",
+                        new Mutation(COMMAND + "follow/ReleaseInstaller", "checkBareFile(capsule, content);", "")),
                 new RolloutFault(
                         "each release restarts the delay",
                         "nothing has kept",
@@ -64,9 +64,9 @@ record RolloutFault(String effect, String complaint, Mutation mutation) {
     private static List<RolloutFault> others() {
         return List.of(
                 new RolloutFault(
-                        "a bare ZIP file replaces a folder",
-                        "the hook gets exactly",
-                        new Mutation(COMMAND + "follow/ReleaseInstaller", "checkBareFile(capsule, content);", "")),
+                        "a download runs into the traffic limit",
+                        "traffic limit",
+                        new Mutation(STATE + "fetch/Transfer", "trafficLeftBytes = leftBytes;", "")),
                 new RolloutFault(
                         "a repeated command drops a site's requirement",
                         "meets the requirement",
