@@ -59,7 +59,7 @@ class OldZonesIT {
         }
     }
 
-    private static MeshBuilder fixtureMesh(int nodes, Path work) {
+    static MeshBuilder fixtureMesh(int nodes, Path work) {
         return TestMesh.of(nodes)
                 .settings(
                         "--mesh.realm=many-nodes",
