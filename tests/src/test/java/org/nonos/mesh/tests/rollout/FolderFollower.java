@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,7 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
         Network network = machine.network;
         FolderTerms terms = new FolderTerms(
                 options.delay(),
+                Duration.ZERO,
                 options.required(),
                 options.dropRequirement(),
                 false,

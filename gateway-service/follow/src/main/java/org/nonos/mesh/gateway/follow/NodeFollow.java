@@ -37,7 +37,7 @@ final class NodeFollow implements RolloutHost {
         this.declared = row.declared();
         this.driver = new RolloutDriver(
                 row.state(),
-                new RolloutPolicy(spec.delay(), true, Intervals.MINUTE, parts.metered()),
+                new RolloutPolicy(spec.delay(), true, Intervals.MINUTE, RolloutPolicy.staleMillis(parts.metered())),
                 this,
                 () -> new Clocks(context.nowMillis(), 1_000 * context.steadyMillis()),
                 context.random());

@@ -40,9 +40,14 @@ final class Retries {
     }
 
     /** Makes the next attempt due, and keeps the problem on show until that attempt succeeds. */
+    void makeDue() {
+        dueAtMillis = Long.MIN_VALUE;
+    }
+
+    /** Like {@link #makeDue}, and the later pauses begin short again. */
     void hurry() {
         pauseMillis = 0;
-        dueAtMillis = Long.MIN_VALUE;
+        makeDue();
     }
 
     void reset() {

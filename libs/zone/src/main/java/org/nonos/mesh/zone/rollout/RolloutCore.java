@@ -56,9 +56,8 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
             case RolloutInput.Sighted(Sighting sighting) -> sighted(sighting, clocks);
             case RolloutInput.LookupFailed(RolloutFailure failure) -> lookupFailed(failure);
             case RolloutInput.Recheck() -> {
-                if (ofRunning.last().isEmpty()) {
-                    ofRunning.hurry();
-                }
+                ofRunning.makeDue();
+                ofNext.makeDue();
             }
             case RolloutInput.Retry() -> {
                 ofRunning.hurry();

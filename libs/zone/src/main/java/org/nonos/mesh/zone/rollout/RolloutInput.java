@@ -9,7 +9,7 @@ public sealed interface RolloutInput {
 
     record LookupFailed(RolloutFailure failure) implements RolloutInput {}
 
-    /** The running release is to be judged now, unless a failure is still waiting for its pause to end. */
+    /** The running release is to be judged now, and whatever has failed gets one more attempt. Its later pauses do not get shorter. */
     record Recheck() implements RolloutInput {}
 
     /** The operator asks that whatever has failed be tried again now. */

@@ -1,5 +1,6 @@
 package org.nonos.mesh.zone.rollout;
 
+import java.time.Duration;
 import org.nonos.mesh.zone.follow.FollowDelay;
 
 /**
@@ -8,6 +9,11 @@ import org.nonos.mesh.zone.follow.FollowDelay;
  * @param keepsSuperseded whether a release can still be fetched after the label has moved on. This holds for capsules, but a shared
  *     folder has only its newest version
  * @param recheckMillis how often the running release is judged again
- * @param metered whether the label is read so rarely that it takes longer to become stale
+ * @param staleMillis after this long without a confirmation, the label counts as stale
  */
-public record RolloutPolicy(FollowDelay delay, boolean keepsSuperseded, long recheckMillis, boolean metered) {}
+public record RolloutPolicy(FollowDelay delay, boolean keepsSuperseded, long recheckMillis, long staleMillis) {
+    /** Returns a limit that is longer than two of the longest pauses between lookups. */
+    public static long staleMillis(boolean metered) {
+        return Duration.ofHours(metered ? 12 : 2).toMillis();
+    }
+}

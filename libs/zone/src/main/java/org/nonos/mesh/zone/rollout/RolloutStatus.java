@@ -28,11 +28,6 @@ public record RolloutStatus(
     /** A follow counts as behind if it has not switched for this long after the end of a delay. */
     public static final long MAX_LAG_MILLIS = Duration.ofHours(1).toMillis();
 
-    /** Both limits are longer than two of the longest pauses between lookups. */
-    private static final long STALE_MILLIS = Duration.ofHours(2).toMillis();
-
-    private static final long METERED_STALE_MILLIS = Duration.ofHours(12).toMillis();
-
     /** What this process has found out about the running release. */
     public enum Verdict {
         UNJUDGED,
@@ -112,7 +107,7 @@ public record RolloutStatus(
 
     /** Returns whether the label has expired, is gone, or has not been confirmed for hours. */
     public boolean stale() {
-        return ageMillis() > (policy.metered() ? METERED_STALE_MILLIS : STALE_MILLIS)
+        return ageMillis() > policy.staleMillis()
                 || lookupProblem
                         .filter(it -> it.kind() != RolloutFailure.Kind.TRANSIENT)
                         .isPresent();

@@ -100,7 +100,7 @@ class RolloutCoreTest {
     private void start(long delayMillis, boolean keepsSuperseded) {
         driver = new RolloutDriver(
                 stored,
-                new RolloutPolicy(new FollowDelay(delayMillis, delayMillis), keepsSuperseded, HOUR, false),
+                new RolloutPolicy(new FollowDelay(delayMillis, delayMillis), keepsSuperseded, HOUR, DAY),
                 host,
                 () -> Clocks.at(nowMillis),
                 new Random(1));
@@ -260,6 +260,23 @@ class RolloutCoreTest {
 
         assertThat(taken).containsExactly(1);
         assertThat(nowMillis - driver.status().behindSinceMillis()).isEqualTo(36 * HOUR);
+    }
+
+    @Test
+    void aRecheckTriesAFailedReleaseAgainBeforeItsPauseHasEnded() {
+        start(0);
+        duringFetch = _ -> {
+            throw new RolloutFailure(RolloutFailure.Kind.BLOCKED, "edited", "A file is in the way.");
+        };
+        release(1, HOUR);
+        duringFetch = _ -> {};
+        pass(0);
+        assertThat(taken).isEmpty();
+
+        driver.report(new RolloutInput.Recheck());
+        pass(0);
+
+        assertThat(taken).containsExactly(1);
     }
 
     @Test

@@ -309,7 +309,9 @@ public final class FolderRollout {
                     ? new ReleaseInstaller(parts, required, FolderRollout.this::readOf)
                     : new SharedInstaller(folder, parts.source(), () -> newest, parts.listener());
             // The node, and not the command, knows whether it is metered, so the command allows for the longer pauses.
-            RolloutPolicy policy = new RolloutPolicy(parts.terms().delay(), release, RECHECK_MILLIS, true);
+            long staleMillis = Math.max(
+                    RolloutPolicy.staleMillis(true), 3 * parts.terms().every().toMillis());
+            RolloutPolicy policy = new RolloutPolicy(parts.terms().delay(), release, RECHECK_MILLIS, staleMillis);
             this.driver = new RolloutDriver(state, policy, this, parts.clocks(), parts.random());
         }
 

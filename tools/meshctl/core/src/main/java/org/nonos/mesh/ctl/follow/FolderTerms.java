@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.follow;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -8,6 +9,7 @@ import org.nonos.mesh.zone.follow.FollowDelay;
 /**
  * What the user has asked of a followed folder.
  *
+ * @param every how often the label is read, or zero if the pauses adapt
  * @param required the names of which one must prove each release; if there are none, the folder keeps its earlier requirement
  * @param dropRequirement whether the folder is to forget its earlier requirement
  * @param unpack whether each release is a ZIP file that is unpacked
@@ -15,6 +17,7 @@ import org.nonos.mesh.zone.follow.FollowDelay;
  */
 public record FolderTerms(
         FollowDelay delay,
+        Duration every,
         List<String> required,
         boolean dropRequirement,
         boolean unpack,

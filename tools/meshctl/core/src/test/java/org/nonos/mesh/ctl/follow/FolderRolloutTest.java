@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -173,8 +174,8 @@ class FolderRolloutTest {
             hooked.add(content());
             afterHook.run(variables);
         };
-        FolderTerms terms =
-                new FolderTerms(delay, required, drop, unpack, (path, _) -> path.equals("logs"), Optional.of(hook));
+        FolderTerms terms = new FolderTerms(
+                delay, Duration.ZERO, required, drop, unpack, (path, _) -> path.equals("logs"), Optional.of(hook));
         try (FollowedFolder folder = new FollowedFolder(out(), InstantSource.system(), _ -> {})) {
             folder.recover();
             Source source = new Source();

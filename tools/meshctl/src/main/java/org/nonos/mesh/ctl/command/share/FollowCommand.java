@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -115,7 +116,7 @@ public final class FollowCommand implements Callable<Integer> {
                     ExitCode.USAGE, "--live waits for each version, so it does not go with --once or --every");
         }
         job.check(node);
-        FolderTerms terms = updates.terms(node.json);
+        FolderTerms terms = updates.terms(Objects.requireNonNullElse(every, Duration.ZERO), node.json);
         requirement = terms.required();
         consent = dial.consent(job.supervised);
         if (once || job.keep) {

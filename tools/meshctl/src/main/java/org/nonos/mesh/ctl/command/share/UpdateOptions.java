@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.command.share;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,7 @@ final class UpdateOptions {
     List<String> ignored = new ArrayList<>();
 
     /** @param quiet whether the hook's standard output is discarded */
-    FolderTerms terms(boolean quiet) {
+    FolderTerms terms(Duration every, boolean quiet) {
         if (exec != null && exec.isBlank()) {
             throw new CtlFailure(ExitCode.USAGE, "--exec is empty; give a command, or leave the option out");
         }
@@ -56,6 +57,7 @@ final class UpdateOptions {
             SelectionRules rules = SelectionRules.of(ignored, true);
             return new FolderTerms(
                     delay,
+                    every,
                     required.names(),
                     drop.isGiven(required),
                     unpack,
