@@ -211,6 +211,7 @@ class RolloutIT {
                     .containsPattern("mesh_gateway_follow_proof_required\\{action=\"folder\".*stable.app.*} 1");
             assertThat(browse(commanded, name)).isEqualTo("one");
             assertThat(commanded.mesh("capsule", "stop", name).refused()).contains("Ctrl-C");
+            assertThat(commanded.mesh("seed", first, "--stop").refused()).contains("for a follow");
 
             String second = publishSite(name, "two", true, true);
             awaitState(commanded, name, "current", second, second);

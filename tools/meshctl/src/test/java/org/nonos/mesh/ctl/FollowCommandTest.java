@@ -17,6 +17,8 @@ import org.nonos.mesh.ctl.get.DialConsent;
 import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
+import org.nonos.mesh.ctl.job.Job;
+import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.run.OwnNode;
 
 class FollowCommandTest extends WithFakeZone {
@@ -120,6 +122,24 @@ class FollowCommandTest extends WithFakeZone {
         assertThat(tree(out())).containsExactly("a=2", "d/", "d/gone=1");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(out().resolve("a"))))
                 .isEqualTo("rw-------");
+    }
+
+    @Test
+    void keepReplacesTheFoldersJobOnlyIfItsFirstRoundSucceeds() throws IOException {
+        serveFolder(1, "a=1");
+        done(mesh("follow", LINK, "-o", out().toString(), "--keep"));
+        JobFolder jobs = new JobFolder(data);
+        Job first = jobs.read(jobs.ids().getFirst()).orElseThrow();
+
+        assertFails(mesh("follow", LINK, "-o", out().toString(), "--keep", "--exec", "exit 3"), 1, "earlier options");
+        assertThat(jobs.read(first.id())).contains(first);
+
+        done(mesh("follow", LINK, "-o", out().toString(), "--keep", "--live"));
+        assertThat(jobs.read(first.id())
+                        .filter(it -> !it.hasEnded())
+                        .orElseThrow()
+                        .arguments())
+                .contains("--live");
     }
 
     @Test

@@ -40,8 +40,9 @@ import org.nonos.mesh.zone.rollout.Sighting;
 
 /** Keeps one folder at the version that a {@link RolloutDriver} chooses. One thread uses it, and any thread may ask for its status. */
 public final class FolderRollout {
-    /** Each lookup has the folder checked too, so the core's own timer is only a fallback. */
-    private static final long RECHECK_MILLIS = Duration.ofHours(6).toMillis();
+    private static final long RELEASE_RECHECK_MILLIS = Duration.ofMinutes(1).toMillis();
+    /** Each lookup has the folder checked too, which is often enough for a shared folder. */
+    private static final long SHARED_RECHECK_MILLIS = Duration.ofHours(6).toMillis();
 
     /** Is told what the user should see. */
     public interface Listener {
@@ -311,7 +312,11 @@ public final class FolderRollout {
             // The node, and not the command, knows whether it is metered, so the command allows for the longer pauses.
             long staleMillis = Math.max(
                     RolloutPolicy.staleMillis(true), 3 * parts.terms().every().toMillis());
-            RolloutPolicy policy = new RolloutPolicy(parts.terms().delay(), release, RECHECK_MILLIS, staleMillis);
+            RolloutPolicy policy = new RolloutPolicy(
+                    parts.terms().delay(),
+                    release,
+                    release ? RELEASE_RECHECK_MILLIS : SHARED_RECHECK_MILLIS,
+                    staleMillis);
             this.driver = new RolloutDriver(state, policy, this, parts.clocks(), parts.random());
         }
 

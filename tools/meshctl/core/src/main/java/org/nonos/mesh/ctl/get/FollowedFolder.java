@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.MountPoints;
 
@@ -31,6 +32,7 @@ public final class FollowedFolder implements AutoCloseable {
     public static final Duration RETENTION = ReplacedFiles.RETENTION;
 
     private static final String VERB = "follow";
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
     private static final String CURRENT = "current.json";
     private static final String NEXT = "next.json";
     private static final String ACKNOWLEDGED = "acknowledged";
@@ -71,6 +73,17 @@ public final class FollowedFolder implements AutoCloseable {
         this.marker = staging.marker();
         this.replaced = new ReplacedFiles(staging.resolve("replaced"), clock, ReplacedFiles.MAX_BYTES);
         this.kept = kept;
+    }
+
+    /** Waits until the process that writes a folder has ended, and returns false if it has not done so in time. */
+    public static boolean awaitFree(Path output) throws IOException {
+        Polling polling = new Polling();
+        while (hasState(output) && Staging.isTaken(Destination.absolute(output), VERB)) {
+            if (!polling.pauseWithin(STOP_TIMEOUT)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns whether an update has ever begun to change the folder that is now at this path. */

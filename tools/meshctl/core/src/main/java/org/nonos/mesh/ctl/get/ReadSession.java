@@ -104,6 +104,12 @@ public final class ReadSession implements AutoCloseable {
         return temporary != null ? temporary.connect() : own.connector().get();
     }
 
+    /** Replaces {@link #client} with a new client of the same node, whose address and token may have changed with a restart. */
+    public NodeClient reconnect() {
+        use(newClient());
+        return client();
+    }
+
     /** Chooses a node without a lookup. Returns whether it is the user's own. */
     public boolean connect() throws IOException, InterruptedException {
         // A node that came online for each link would show its peers when its user reads.

@@ -12,6 +12,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -93,9 +94,22 @@ public final class Staging implements AutoCloseable {
         if (FileLocks.tryLock(lock).isEmpty()) {
             lock.close();
             throw new CtlFailure(
-                    ExitCode.FAILED, "another mesh " + verb + " is writing " + target + "; wait for it, or end it");
+                    ExitCode.FAILED,
+                    "another mesh " + verb + " is writing " + target + "; wait for it, or end it"
+                            + (verb.equals("follow")
+                                    ? ". If it is a kept job, add --keep to replace it, or end it with mesh service forget"
+                                    : ""));
         }
         return new Staging(folder, lock, target);
+    }
+
+    /** Returns whether another process has the target's staging folder. */
+    static boolean isTaken(Path target, String verb) throws IOException {
+        try (FileChannel lock = FileChannel.open(locate(target, verb).resolve(LOCK), WRITE, NOFOLLOW_LINKS)) {
+            return FileLocks.tryLock(lock).isEmpty();
+        } catch (NoSuchFileException _) {
+            return false;
+        }
     }
 
     private static boolean isOwn(Path folder) throws IOException {

@@ -33,25 +33,24 @@ public final class FollowText {
                         ? "-"
                         : it.require().stream().map(FollowText::brief).collect(Collectors.joining(" or ")),
                 age(it.confirmedAtMillis()),
-                it.jobId() == null
-                        ? Objects.requireNonNullElse(it.address(), "-")
-                        : PeerText.plain(folders.getOrDefault(it.jobId(), "job " + it.jobId()))));
+                place(it, folders)));
         table.print(out, "");
         for (FollowJson follow : follows) {
+            String name = follow.jobId() == null ? follow.name() : follow.name() + " in " + place(follow, folders);
             if (follow.switchAtMillis() > 0) {
-                out.println(follow.name() + ": The delay ends at " + ZoneText.time(follow.switchAtMillis()) + ".");
+                out.println(name + ": The delay ends at " + ZoneText.time(follow.switchAtMillis()) + ".");
             }
             if (follow.suspended() != null) {
-                out.println(follow.name() + ": The version " + version(follow.suspended())
+                out.println(name + ": The version " + version(follow.suspended())
                         + " is suspended, because it no longer meets the follow's terms.");
             }
             if (follow.expiresSoon()) {
-                out.println(follow.name() + ": The label expires at " + ZoneText.time(follow.expiresAtMillis())
+                out.println(name + ": The label expires at " + ZoneText.time(follow.expiresAtMillis())
                         + " unless the publisher's node comes online to renew it.");
             }
             Stream.concat(Stream.ofNullable(follow.problem()), Stream.ofNullable(follow.lookupProblem()))
                     .distinct()
-                    .forEach(problem -> out.println(follow.name() + ": " + PeerText.plain(problem)));
+                    .forEach(problem -> out.println(name + ": " + PeerText.plain(problem)));
         }
     }
 
@@ -61,6 +60,12 @@ public final class FollowText {
         }
         return Sizes.brief(version.capsuleId())
                 + (version.version().isEmpty() ? "" : " (" + PeerText.plain(version.version()) + ")");
+    }
+
+    private static String place(FollowJson follow, Map<String, String> folders) {
+        return follow.jobId() == null
+                ? Objects.requireNonNullElse(follow.address(), "-")
+                : PeerText.plain(folders.getOrDefault(follow.jobId(), "job " + follow.jobId()));
     }
 
     /** Shortens the hash in a proof's name; {@code --json} has the whole name. */

@@ -1,9 +1,11 @@
 package org.nonos.mesh.ctl.command.capsule;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.follow.FollowJson;
@@ -13,6 +15,8 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
+import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
@@ -78,9 +82,15 @@ final class FolderJobs {
             throw new CtlFailure(
                     ExitCode.FAILED,
                     "a mesh follow command that was started without --keep writes " + PeerText.plain(running.get(jobId))
-                            + "; end it with Ctrl-C, or stop the service that runs it");
+                            + "; end it with Ctrl-C, or stop the service that runs it. If it has just been killed, give this command again in two minutes");
         }
+        Optional<Job> kept = new JobFolder(node.data).read(jobId);
         JobReport.forget(node.own(), jobId);
+        if (kept.isPresent() && !FollowedFolder.awaitFree(Path.of(kept.get().subject()))) {
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER,
+                    "the job is no longer kept, but a process still writes its folder; look for it with ps");
+        }
         node.show(
                 System.out,
                 JsonMapper.shared().createObjectNode(),

@@ -120,10 +120,13 @@ public final class FollowCommand implements Callable<Integer> {
         requirement = terms.required();
         consent = dial.consent(job.supervised);
         if (once || job.keep) {
-            follow(target, terms, Optional.empty(), rounds -> {
-                confirmed = rounds.once(once);
-                requirement = rounds.rollout().required();
-            });
+            job.takeOver(
+                    node,
+                    asJob(target),
+                    () -> follow(target, terms, Optional.empty(), rounds -> {
+                        confirmed = rounds.once(once);
+                        requirement = rounds.rollout().required();
+                    }));
             if (job.keep) {
                 keep(target);
             }
@@ -138,6 +141,7 @@ public final class FollowCommand implements Callable<Integer> {
                 FolderReports reports = new FolderReports(running.id(), target.name());
                 follow(target, terms, Optional.of(report), rounds -> {
                     report.describe(() -> reports.of(rounds.rollout()));
+                    report.report();
                     rounds.repeat(every, live, report);
                 });
             } catch (JobEnded e) {
@@ -223,6 +227,7 @@ public final class FollowCommand implements Callable<Integer> {
                 NodeFollowSource source = new NodeFollowSource(session, target, terms.unpack(), node.showsBars());
                 FollowOutput printed = new FollowOutput(
                         output,
+                        job.supervised,
                         node.json ? Optional.of(source::lastAnswer) : Optional.empty(),
                         () -> report.ifPresent(JobReport::report));
                 FolderRollout rollout = new FolderRollout(new FolderRollout.Parts(

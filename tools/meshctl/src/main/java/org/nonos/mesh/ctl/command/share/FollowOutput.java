@@ -1,18 +1,23 @@
 package org.nonos.mesh.ctl.command.share;
 
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.follow.FolderRollout;
 import org.nonos.mesh.ctl.get.FollowOutcome;
 import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.view.ChangeText;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.ZoneText;
 import org.nonos.mesh.protocol.text.Durations;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.rollout.Backlog;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutState;
@@ -24,14 +29,19 @@ final class FollowOutput implements FolderRollout.Listener {
     private static final int MAX_NAMED_FILES = 10;
 
     private final Path output;
+    private final boolean logged;
     private final Optional<Supplier<ObjectNode>> json;
     private final Runnable onChange;
     private boolean reported;
     private Optional<Release> awaited = Optional.empty();
 
-    /** @param json is present for {@code --json}, and returns the node's last answer */
-    FollowOutput(Path output, Optional<Supplier<ObjectNode>> json, Runnable onChange) {
+    /**
+     * @param logged whether the lines go into the node's log, where each needs its time
+     * @param json is present for {@code --json}, and returns the node's last answer
+     */
+    FollowOutput(Path output, boolean logged, Optional<Supplier<ObjectNode>> json, Runnable onChange) {
         this.output = output;
+        this.logged = logged;
         this.json = json;
         this.onChange = onChange;
     }
@@ -45,7 +55,7 @@ final class FollowOutput implements FolderRollout.Listener {
     public void checked(ReadJson read, FollowOutcome outcome) {
         if (outcome.unwritable().isEmpty() && (outcome.updated() || !reported)) {
             System.out.println(
-                    json.map(it -> toJson(it.get(), read, outcome)).orElseGet(() -> describe(read, outcome)));
+                    json.map(it -> toJson(it.get(), read, outcome)).orElseGet(() -> time() + describe(read, outcome)));
         }
         noteAdopted(outcome.adopted());
         if (outcome.moved() > 0) {
@@ -68,6 +78,18 @@ final class FollowOutput implements FolderRollout.Listener {
     @Override
     public void changed() {
         onChange.run();
+    }
+
+    /** @param capsule is present if the failure concerns one release */
+    void warn(CtlFailure failure, Optional<Bytes32> capsule) {
+        System.err.println(time() + "warning: " + output
+                + capsule.map(it -> " cannot use capsule " + Sizes.brief(it.hex()))
+                        .orElse(" is not up to date") + ", and this command is trying again later: "
+                + failure.getMessage());
+    }
+
+    private String time() {
+        return logged ? Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " : "";
     }
 
     /** Says once for each version that it waits for its delay. */

@@ -23,6 +23,7 @@ import org.nonos.mesh.ctl.follow.FolderRollout;
 import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.job.JobReport;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.FollowPause;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
@@ -106,7 +107,7 @@ final class FollowRounds {
             lastRead = Optional.of(rollout.lookUp(expectsNoNews));
             lookupWarning = "";
         } catch (CtlFailure e) {
-            lookupWarning = handle(e, lookupWarning);
+            lookupWarning = handle(e, Optional.empty(), lookupWarning);
         }
     }
 
@@ -124,7 +125,11 @@ final class FollowRounds {
         if (handled.isEmpty()) {
             workWarning = "";
         } else if (changed) {
-            workWarning = handle(FolderRollout.causeOf(handled.get()), workWarning);
+            Optional<Bytes32> capsule = status.next()
+                    .or(status.state()::running)
+                    .filter(_ -> rollout.followsReleases())
+                    .map(Release::capsule);
+            workWarning = handle(FolderRollout.causeOf(handled.get()), capsule, workWarning);
         }
         return idleMillis;
     }
@@ -185,7 +190,7 @@ final class FollowRounds {
      *
      * @return the warning that is now on the screen
      */
-    private String handle(CtlFailure failure, String shown) {
+    private String handle(CtlFailure failure, Optional<Bytes32> capsule, String shown) {
         // Once the follow has worked, the owner's next version may fix any fault.
         boolean settled = output.hasReported() || (rollout.followsReleases() && folder.hasVersion());
         boolean temporary = ReadSession.mayPass(failure)
@@ -199,13 +204,11 @@ final class FollowRounds {
                 || !(temporary || settled)) {
             throw failure;
         }
-        String warning = "warning: the folder is not up to date, and this command is trying again later: "
-                + failure.getMessage();
         // A node's refusal ends with the id of its trace, which differs each time.
-        String cause = warning.replaceAll("\\b[0-9a-f]{32}\\b", "")
-                + rollout.status().next().map(Release::capsule);
+        String cause =
+                String.valueOf(failure.getMessage()).replaceAll("\\b[0-9a-f]{32}\\b", "") + capsule.map(Bytes32::hex);
         if (!cause.equals(shown)) {
-            System.err.println(warning);
+            output.warn(failure, capsule);
         }
         return cause;
     }

@@ -1,8 +1,11 @@
 package org.nonos.mesh.ctl.command.share;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobEnded;
 import org.nonos.mesh.ctl.job.JobFolder;
@@ -27,6 +30,36 @@ final class KeepOption {
         if (keep && node.own().remote()) {
             throw new CtlFailure(
                     ExitCode.USAGE, "--keep needs a node on this machine; leave out --url and --token-file");
+        }
+    }
+
+    /** The first round of a command, which runs before its job is kept. */
+    @FunctionalInterface
+    interface FirstRound {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /**
+     * Runs the first round of a follow. If the node keeps a job for the same folder, that job is stopped for the round, and goes on if
+     * the round fails. If this process is killed meanwhile, the job stays listed with the reason for its end.
+     */
+    void takeOver(NodeOptions node, Job wanted, FirstRound round) throws IOException, InterruptedException {
+        JobFolder jobs = new JobFolder(node.data);
+        Optional<Job> earlier = jobs.read(wanted.id()).filter(it -> keep && !it.hasEnded());
+        if (earlier.isEmpty()) {
+            round.run();
+            return;
+        }
+        Job stopped = earlier.get()
+                .end("A command that was to replace this job has not finished; give it again with --keep.");
+        jobs.replace(earlier.get(), stopped);
+        try {
+            FollowedFolder.awaitFree(Path.of(wanted.subject()));
+            round.run();
+        } catch (IOException | InterruptedException | CtlFailure e) {
+            jobs.replace(stopped, earlier.get());
+            System.err.println("note: the job " + wanted.id() + " goes on with its earlier options");
+            throw e;
         }
     }
 

@@ -72,10 +72,11 @@ final class NodeFollowSource implements FollowSource {
 
     @Override
     public CapsuleJson find(String capsuleId, List<String> required) {
+        NodeClient client = session.reconnect();
         return Polling.retry(
                 MANIFEST_TIMEOUT,
                 e -> e.exitCode() == ExitCode.NOT_FOUND,
-                () -> session.client().send(CapsuleApi.requiring(CapsuleApi.find(capsuleId), required)));
+                () -> client.send(CapsuleApi.requiring(CapsuleApi.find(capsuleId), required)));
     }
 
     @Override

@@ -145,6 +145,12 @@ public final class SeedCommand implements Callable<Integer> {
                     "this node published the capsule, and may have the only copy; to delete it anyway, run"
                             + " mesh capsule unpin and then mesh capsule remove");
         }
+        List<String> owners = client.send(CapsuleApi.show(id)).owners();
+        if (!owners.contains("operator") && owners.stream().anyMatch(it -> it.startsWith("follow:"))) {
+            throw new CtlFailure(
+                    ExitCode.NOT_FOUND,
+                    "this node does not seed that capsule, but keeps it for a follow; mesh capsule ps lists the follows, and mesh capsule stop ends one");
+        }
         client.send(CapsuleApi.unpin(id));
     }
 

@@ -82,8 +82,8 @@ final class FollowMapper {
             throw CallFailure.conflict(
                     ErrorCodes.CONFLICT,
                     "A mesh follow command writes " + follow.name()
-                            + " to a folder, and the node cannot steer it. To end it, press Ctrl-C"
-                            + " there, or run mesh capsule stop " + follow.name() + " on its machine.");
+                            + " to a folder, and the node cannot steer it. Press Ctrl-C there or, if it is a kept job,"
+                            + " run mesh capsule stop " + follow.name() + " on its machine.");
         }
         return name(typed);
     }
