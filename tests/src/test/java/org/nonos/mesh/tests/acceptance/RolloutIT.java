@@ -139,6 +139,8 @@ class RolloutIT {
                         .refused())
                 .contains("does not own");
         commanded.mesh("seed", "stable.tool", "--follow").done();
+        assertThat(commanded.mesh("name", "remove", "tool").err()).contains("stable.tool", "no further versions");
+        commanded.mesh("name", "add", "tool", linkOf("tool")).done();
         String hook = "echo \"$MESH_CAPSULE_VERSION\" $(ls \"$MESH_OUTPUT\") >> \"$MESH_OUTPUT.log\"";
         followOnce("--exec", hook).done();
         followOnce("--exec", hook).done();

@@ -73,7 +73,10 @@ public final class ProofPolicy {
 
     /** @throws CallFailure unless the held capsule meets the requirement that this node has for everything that it runs */
     public void checkRunnable(CapsuleView capsule) {
-        check(capsule, forRunning, "This node runs only capsules that meet mesh.gateway.required-proofs: ");
+        check(
+                capsule,
+                forRunning,
+                "This node runs only capsules that meet mesh.gateway.required-proofs, except for static sites that have an index.html: ");
     }
 
     /** A capsule that is not held may pass before its binding is checked, because the state layer releases no byte until then. */

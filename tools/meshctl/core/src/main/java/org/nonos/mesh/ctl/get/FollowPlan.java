@@ -26,6 +26,8 @@ import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.file.Databases;
 import org.nonos.mesh.ctl.view.NameNotes;
+import org.nonos.mesh.platform.file.FileTrees;
+import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.platform.name.NameMapping;
 import org.nonos.mesh.platform.name.NameRules;
@@ -147,6 +149,9 @@ final class FollowPlan {
                             || !planned.equals(next.entries().get(name)))
                     && tree.has(name)) {
                 conflicts.add(name);
+            } else if (!planned.equals(FileListing.FOLDER)
+                    && FileTrees.isRealFolder(tree.root().resolve(name))) {
+                conflicts.addAll(foreignBelow(name));
             }
         }
         for (Map.Entry<String, String> earlier : current.entries().entrySet()) {
@@ -157,6 +162,17 @@ final class FollowPlan {
             }
         }
         return conflicts;
+    }
+
+    /** A file can take the place of a folder only if the folder holds nothing of the user's. */
+    private List<String> foreignBelow(String folder) throws IOException {
+        try (Stream<Path> paths = Files.walk(tree.root().resolve(folder))) {
+            return paths.map(it -> SystemPaths.relative(tree.root(), it))
+                    .filter(it -> current.entries()
+                            .getOrDefault(it, FileListing.FOREIGN)
+                            .equals(FileListing.FOREIGN))
+                    .toList();
+        }
     }
 
     private void findMoves(List<EntryJson> listed) throws IOException {

@@ -125,7 +125,7 @@ public final class FollowedFolder implements AutoCloseable {
         current = FileListing.read(staging.resolve(CURRENT));
         if (Files.exists(staging.resolve(NEXT))) {
             reserveRoom();
-            switchTo(FileListing.read(staging.resolve(NEXT)));
+            switchTo(FileListing.read(staging.resolve(NEXT)), kept);
         }
     }
 
@@ -162,10 +162,10 @@ public final class FollowedFolder implements AutoCloseable {
         if (!current.contentId().equals(read.contentId())
                 || states.containsValue(LocalTree.State.MISSING)
                 || !Files.exists(root)) {
-            done = commit(stage(new FollowPlan(tree(), states, FollowPlan.Mode.SHARED), read, source));
+            done = commit(stage(new FollowPlan(tree(), states, FollowPlan.Mode.SHARED), read, source), kept);
             if (missedMoves) {
                 FollowPlan again = new FollowPlan(tree(), tree().survey(), FollowPlan.Mode.SHARED_WITHOUT_MOVES);
-                done = done.plus(commit(stage(again, read, source)));
+                done = done.plus(commit(stage(again, read, source), kept));
             }
             unwritable = done.unwritable();
             attemptedContentId = read.contentId();
@@ -182,13 +182,13 @@ public final class FollowedFolder implements AutoCloseable {
     }
 
     /** The hook has to run again for another version or for other files, but not when a missing file is restored. */
-    FollowOutcome commit(FileListing next) throws IOException {
+    FollowOutcome commit(FileListing next, Consumer<String> onKept) throws IOException {
         requireAttached(isAttached());
         if (!holds(next.contentId()) || !current.entries().equals(next.entries())) {
             Files.deleteIfExists(staging.resolve(ACKNOWLEDGED));
         }
         next.write(staging.resolve(NEXT));
-        return switchTo(next);
+        return switchTo(next, onKept);
     }
 
     private void reserveRoom() throws IOException {
@@ -282,8 +282,8 @@ public final class FollowedFolder implements AutoCloseable {
         current = FileListing.EMPTY;
     }
 
-    private FollowOutcome switchTo(FileListing next) throws IOException {
-        FolderSwitch change = new FolderSwitch(tree(), replaced, kept, () -> {
+    private FollowOutcome switchTo(FileListing next, Consumer<String> onKept) throws IOException {
+        FolderSwitch change = new FolderSwitch(tree(), replaced, onKept, () -> {
             beforeStep.run();
             requireAttached(Files.exists(marker));
         });

@@ -107,7 +107,8 @@ public final class ReleaseFolder {
     public FollowOutcome commit() throws IOException {
         FileListing next = staged.orElseThrow();
         staged = Optional.empty();
-        FollowOutcome outcome = folder.commit(next);
+        // Whatever stays in the way of the release is named by the check that follows.
+        FollowOutcome outcome = folder.commit(next, _ -> {});
         folder.replaced().keepOnlyNewest();
         return outcome;
     }

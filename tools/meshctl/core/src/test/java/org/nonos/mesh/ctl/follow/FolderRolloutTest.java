@@ -232,6 +232,21 @@ class FolderRolloutTest {
     }
 
     @Test
+    void anAddedFileInAFolderThatBecomesAFileStopsTheUpdateBeforeItBegins() throws Exception {
+        release("d/a=1", "e/a=1");
+        succeeds(List.of());
+        write(out(), "d/mine=x");
+        release("d=2", "n/x=2");
+
+        assertThat(fails(List.of())).contains("was not updated", "d/mine");
+        assertThat(content()).isEqualTo("d/a=1 d/mine=x e/a=1");
+
+        Files.delete(out().resolve("d/mine"));
+        succeeds(List.of());
+        assertThat(content()).isEqualTo("d=2 n/x=2");
+    }
+
+    @Test
     void anEditThatKeepsSizeAndTimeIsNoticed() throws Exception {
         release("main=1");
         succeeds(KEY);

@@ -15,6 +15,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDelay;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -76,6 +77,15 @@ public final class FollowOptions {
                 return List.of();
             }
             throw e;
+        }
+    }
+
+    /** Returns none if the node is stopped. */
+    public static List<FollowJson> listIfRunning(NodeOptions node) {
+        try (NodeClient client = node.connect()) {
+            return list(client);
+        } catch (CtlFailure _) {
+            return List.of();
         }
     }
 

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.nonos.mesh.admin.Answer;
-import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.admin.node.DiskJson;
 import org.nonos.mesh.admin.node.FindingJson;
 import org.nonos.mesh.admin.node.HealthJson;
@@ -62,16 +61,7 @@ public final class StatusCommand implements Callable<Integer> {
             System.out.println();
             printCounters(status);
             findings.stream().filter(HealthText::isNote).map(HealthText::line).forEach(System.out::println);
-            JobText.print(jobs(node), follows(node), System.out);
-        }
-    }
-
-    /** Returns none if the node is stopped. */
-    static List<FollowJson> follows(NodeOptions node) {
-        try (NodeClient client = node.connect()) {
-            return FollowOptions.list(client);
-        } catch (CtlFailure e) {
-            return List.of();
+            JobText.print(jobs(node), FollowOptions.listIfRunning(node), System.out);
         }
     }
 

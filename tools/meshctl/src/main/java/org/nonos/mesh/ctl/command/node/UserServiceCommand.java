@@ -11,6 +11,7 @@ import org.nonos.mesh.ctl.autostart.Autostart;
 import org.nonos.mesh.ctl.autostart.ShellLaunch;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.command.capsule.FollowOptions;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.job.JobReport;
@@ -98,7 +99,7 @@ public final class UserServiceCommand {
         node.show(
                 System.out,
                 JsonMapper.shared().<JsonNode>valueToTree(Map.of("items", all.values())),
-                () -> JobText.print(List.copyOf(all.values()), StatusCommand.follows(node), System.out));
+                () -> JobText.print(List.copyOf(all.values()), FollowOptions.listIfRunning(node), System.out));
         if (all.isEmpty()) {
             System.err.println("there are no jobs; to create one, add --keep to mesh share --watch or mesh follow");
         }
@@ -132,7 +133,7 @@ public final class UserServiceCommand {
             throw new CtlFailure(
                     ExitCode.NOT_FOUND,
                     (found.isEmpty() ? "no such job is kept" : "that name matches more than one job")
-                            + "; mesh service jobs lists their ids");
+                            + "; mesh service jobs lists the ids, and a job that is not marked as kept ends with Ctrl-C");
         }
         JobReport.forget(node.own(), found.getFirst());
         System.out.println("forgotten; it stops within seconds");

@@ -100,9 +100,8 @@ final class FollowOutput implements FolderRollout.Listener {
             long millis = newest.dueAtMillis() - state.seen().confirmedAtMillis();
             if (millis > 0 && awaited.filter(newest.release()::isSame).isEmpty()) {
                 awaited = Optional.of(newest.release());
-                System.err.println("waiting "
-                        + Durations.formatRounded(millis) + " before taking version "
-                        + newest.release().version());
+                System.err.println(time() + "waiting " + Durations.formatRounded(millis) + " before taking version "
+                        + newest.release().version() + " into " + output);
             }
         }
     }

@@ -46,19 +46,22 @@ final class KeepOption {
     void takeOver(NodeOptions node, Job wanted, FirstRound round) throws IOException, InterruptedException {
         JobFolder jobs = new JobFolder(node.data);
         Optional<Job> earlier = jobs.read(wanted.id()).filter(it -> keep && !it.hasEnded());
-        if (earlier.isEmpty()) {
-            round.run();
-            return;
-        }
-        Job stopped = earlier.get()
-                .end("A command that was to replace this job has not finished; give it again with --keep.");
-        jobs.replace(earlier.get(), stopped);
+        Optional<Job> stopped = earlier.map(
+                it -> it.end("A command that was to replace this job has not finished; give it again with --keep."));
         try {
-            FollowedFolder.awaitFree(Path.of(wanted.subject()));
+            if (stopped.isPresent()) {
+                jobs.replace(earlier.orElseThrow(), stopped.get());
+                FollowedFolder.awaitFree(Path.of(wanted.subject()));
+            }
             round.run();
         } catch (IOException | InterruptedException | CtlFailure e) {
-            jobs.replace(stopped, earlier.get());
-            System.err.println("note: the job " + wanted.id() + " goes on with its earlier options");
+            if (stopped.isPresent()) {
+                jobs.replace(stopped.get(), earlier.orElseThrow());
+                System.err.println("note: the job " + wanted.id() + " goes on with its earlier options");
+            } else if (keep) {
+                System.err.println(
+                        "note: no job was kept, because the first round has failed; give the command again when that is fixed");
+            }
             throw e;
         }
     }

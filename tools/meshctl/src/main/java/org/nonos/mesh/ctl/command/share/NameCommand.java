@@ -1,13 +1,17 @@
 package org.nonos.mesh.ctl.command.share;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.admin.zone.NameJson;
 import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.command.capsule.FollowOptions;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.Petname;
@@ -46,8 +50,13 @@ public final class NameCommand {
                             description = "Replace the name if it already refers to another link.")
                     boolean force) {
         Call<NameJson> call = ReadApi.addName(name(name), TextInput.pasted(link), force);
-        return node.withNode(_ -> node.ask(
-                call, added -> System.out.println("added; you can now use " + added.name() + " in place of the link")));
+        return node.withNode(_ -> {
+            int status = node.ask(
+                    call,
+                    added -> System.out.println("added; you can now use " + added.name() + " in place of the link"));
+            warnOfFollows(node, name(name), "They now follow the zone of the new link");
+            return status;
+        });
     }
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the names with their links.")
@@ -68,7 +77,24 @@ public final class NameCommand {
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "NAME", description = "The name to remove, as shown by mesh name list.")
                     String name) {
-        return node.withNode(_ -> node.change("removed", ReadApi.removeName(name(name))));
+        return node.withNode(_ -> {
+            int status = node.change("removed", ReadApi.removeName(name(name)));
+            warnOfFollows(node, name(name), "They get no further versions until you add the name again");
+            return status;
+        });
+    }
+
+    /** A follow looks its zone's name up each time, unless it was given a link. */
+    private static void warnOfFollows(NodeOptions node, String name, String consequence) {
+        String follows = FollowOptions.listIfRunning(node).stream()
+                .map(FollowJson::name)
+                .filter(it -> it.endsWith("." + name))
+                .distinct()
+                .collect(Collectors.joining(", "));
+        if (!follows.isEmpty()) {
+            System.err.println("warning: these follows use that name: " + PeerText.plain(follows) + ". " + consequence
+                    + ", unless they have a link of their own; mesh capsule stop ends a follow");
+        }
     }
 
     /** Checked here, so that a link typed in a name's place does not become part of a URL. */
