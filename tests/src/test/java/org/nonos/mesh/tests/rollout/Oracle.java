@@ -178,7 +178,7 @@ final class Oracle {
                 break;
             }
         }
-        return candidates;
+        return List.copyOf(candidates);
     }
 
     private boolean isDue(Waiting entry) {
