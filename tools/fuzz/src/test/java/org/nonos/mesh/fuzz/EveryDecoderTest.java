@@ -107,7 +107,10 @@ class EveryDecoderTest {
                         "Earnings",
                         "StoredNumbers",
                         "TrustTables",
-                        "SlashedSlots");
+                        "SlashedSlots",
+                        // These read rows of the state layer's own store.
+                        "CacheTable",
+                        "ClaimTable");
     }
 
     @Test
