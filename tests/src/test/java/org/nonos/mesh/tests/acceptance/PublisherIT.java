@@ -90,7 +90,9 @@ class PublisherIT {
         peer.mesh("name", "add", "seen", zone("seen").link()).done();
         peer.mesh("capsule", "start", "stable.seen", "--follow", "--delay", "1d")
                 .done();
-        publish("still delayed", "stable.seen").done();
+        String delayed = publish("still delayed", "stable.seen").id();
+        // The label can reach the peer before gossip has brought the capsule's manifest.
+        await().until(() -> TestMesh.capsuleIds(peer).contains(delayed));
 
         SiteVisitor visitor = new SiteVisitor(peer);
         assertThat(visitor.curl(visitor.open("stable.seen"))).isEqualTo("accepted");
