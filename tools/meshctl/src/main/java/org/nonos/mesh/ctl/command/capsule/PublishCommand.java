@@ -3,9 +3,7 @@ package org.nonos.mesh.ctl.command.capsule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.LongConsumer;
@@ -77,18 +75,8 @@ public final class PublishCommand implements Callable<Integer> {
                     + " needs to be running.")
     boolean dryRun;
 
-    @Option(
-            names = "--exclude",
-            paramLabel = "PATTERN",
-            description = "Leave out files that match this pattern, which is written as in .gitignore. May be"
-                    + " repeated. Patterns in .meshignore files also apply.")
-    List<String> excludes = new ArrayList<>();
-
-    @Option(
-            names = "--include-secrets",
-            description = "Include files that usually contain secrets, such as .env and private keys. A node's own"
-                    + " keys and tokens are always refused.")
-    boolean includeSecrets;
+    @Mixin
+    ContentOptions content = new ContentOptions();
 
     @Option(
             names = "--as",
@@ -111,9 +99,7 @@ public final class PublishCommand implements Callable<Integer> {
         CapsuleDescription.textProblem(label, version).ifPresent(problem -> {
             throw new CtlFailure(ExitCode.USAGE, problem + " Choose a different one with --name or --version-label.");
         });
-        if (!excludes.isEmpty() && !isFolder()) {
-            throw new CtlFailure(ExitCode.USAGE, "--exclude applies to a folder, and " + file + " is not a folder");
-        }
+        content.check(file);
         Optional<AttachedProof> attached = attachedProof();
         Optional<LabelName> labelName = Optional.ofNullable(as).map(it -> FollowOptions.name("--as", it));
         if (dryRun) {
@@ -206,7 +192,7 @@ public final class PublishCommand implements Callable<Integer> {
         ProgressBar bar = bar("checking  ");
         Source.Checks checks = new Source.Checks(node.secrets(), room.andThen(bar::expect), bar);
         try {
-            return isFolder() ? Source.ofFolder(file, excludes, includeSecrets, checks) : Source.ofFile(file, checks);
+            return content.open(file, checks, as != null && !dryRun);
         } catch (IOException e) {
             throw new CtlFailure(ExitCode.NOT_FOUND, "cannot read " + FileTrouble.sentence(e));
         } finally {
