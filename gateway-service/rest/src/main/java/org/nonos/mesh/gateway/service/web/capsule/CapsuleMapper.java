@@ -7,11 +7,11 @@ import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.local.state.CapsuleView;
 
 /** Builds {@link CapsuleJson}. */
-final class CapsuleMapper {
+public final class CapsuleMapper {
 
     private CapsuleMapper() {}
 
-    static CapsuleJson of(CapsuleView capsule, ProofPolicy proofs) {
+    public static CapsuleJson of(CapsuleView capsule, ProofPolicy proofs) {
         return new CapsuleJson(
                 Params.hex(capsule.getCapsuleId()),
                 capsule.getName(),

@@ -25,11 +25,12 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
+/** Publishes an upload. The endpoint that uploads a release under a label calls it too. */
 @ApiEndpoint(
         summary = "Publishes the request's body, which is streamed and may have any length, and responds"
                 + " once it is all on disk. `name` and `version` are required. `dataShards` is the number"
                 + " of data shards in a generation, 4 (the default) or 6; two parity shards are added.")
-final class PublishCapsule {
+public final class PublishCapsule {
 
     private final LayerCalls layers;
     private final SecretGuard secrets;
@@ -48,7 +49,7 @@ final class PublishCapsule {
 
     @PostMapping(path = "/capsules", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     @ResponseStatus(HttpStatus.CREATED)
-    Mono<PublishedJson> publish(
+    public Mono<PublishedJson> publish(
             @RequestParam String name,
             @RequestParam String version,
             @RequestParam(defaultValue = "4") int dataShards,
