@@ -1,0 +1,41 @@
+package org.nonos.mesh.ctl.get;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+
+/** Puts the files of a release at a follow's output path, either in place or in a folder of their own. */
+public interface ReleaseFiles {
+    /**
+     * Compares the output path with the release that was installed.
+     *
+     * @param thorough whether to read even the files whose size and time are unchanged
+     * @return false if the release must be installed again, for example because a file is missing
+     * @throws CtlFailure if a file was edited, or was added without being allowed
+     */
+    boolean verify(boolean thorough) throws IOException;
+
+    /**
+     * Downloads a release, and leaves the output path as it is.
+     *
+     * @throws CtlFailure if the output path would not hold exactly this release after {@link #commit}
+     */
+    void stage(ReadJson read, VersionSource source) throws IOException, InterruptedException;
+
+    /** Returns the folder in which the staged release can be tried, or nothing if the installed release has the same files. */
+    Optional<Path> candidate();
+
+    /** Returns whether the staged release is still whole and unedited, after a program has run in its folder. */
+    boolean isCandidateIntact() throws IOException;
+
+    /** Makes the staged release the installed one. */
+    FollowOutcome commit() throws IOException;
+
+    /** Deletes a staged release unless it is this one. */
+    void discardUnless(String contentId) throws IOException;
+
+    /** Returns whether the installed version consists of one file. */
+    boolean isSingleFile();
+}
