@@ -18,6 +18,7 @@ import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.SystemPaths;
+import org.nonos.mesh.platform.file.UnixGroups;
 import org.nonos.mesh.platform.file.UnixModes;
 
 /**
@@ -147,6 +148,7 @@ public final class Target {
             Path part = scratch.file("part");
             write(download, part, progress);
             if (Files.exists(whole)) {
+                UnixGroups.copy(whole, part);
                 UnixModes.set(part, UnixModes.of(whole));
             }
             DurableFiles.rename(part, whole);

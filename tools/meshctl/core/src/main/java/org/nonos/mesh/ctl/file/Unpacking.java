@@ -163,7 +163,7 @@ public final class Unpacking {
     }
 
     /**
-     * Creates the folder and fills it. After a failure, the caller deletes what was written.
+     * Fills an empty folder, and creates it if necessary. After a failure, the caller deletes what was written.
      *
      * @param secret whether only the owner may read what is in it
      * @param progress is told after each file how many bytes have been written
@@ -172,7 +172,9 @@ public final class Unpacking {
      */
     public List<Substitute> writeInto(Path folder, NameRules rules, boolean secret, LongConsumer progress)
             throws IOException {
-        createFolder(folder, secret);
+        if (!Files.isDirectory(folder, NOFOLLOW_LINKS)) {
+            createFolder(folder, secret);
+        }
         List<Substitute> substitutes = new ArrayList<>();
         List<LocalFile> files = createFolders(folder, new NameMapping(rules, substitutes::add), secret);
         // In this order the archive is read once from its beginning to its end.

@@ -42,7 +42,7 @@ public record CapsuleTree(NodeClient client, CapsuleJson capsule, boolean reques
             Unpacking unpacking = Unpacking.plan(BufferedArchive.held(client, capsule), requested);
             staging.requireSpace(unpacking.diskBytes());
             unpacking
-                    .writeInto(staging.content(), staging.rules(), false, progress.apply(unpacking.bytes()))
+                    .writeInto(staging.createContent(), staging.rules(), false, progress.apply(unpacking.bytes()))
                     .forEach(NameNotes::saved);
             whole = true;
         } catch (ZipException e) {

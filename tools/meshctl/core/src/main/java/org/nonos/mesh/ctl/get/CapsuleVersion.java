@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +67,7 @@ public record CapsuleVersion(NodeClient client, CapsuleJson capsule, boolean unp
         staging.requireSpace(capsule.length());
         fetch.run();
         try (Download content = client.download(CapsuleApi.content(capsule.capsuleId()))) {
-            Path parent = Files.createDirectory(staging.content());
+            Path parent = staging.createContent();
             Target.of(Destination.of(parent, capsule.name(), false, false).path())
                     .save(content, _ -> {});
         }

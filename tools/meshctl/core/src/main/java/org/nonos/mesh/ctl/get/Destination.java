@@ -19,6 +19,7 @@ import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.platform.file.DiskProbe;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileTrees;
+import org.nonos.mesh.platform.file.UnixGroups;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.platform.name.NameMapping;
 import org.nonos.mesh.platform.name.NameRules;
@@ -145,7 +146,7 @@ public final class Destination {
 
     private static void requireMergeable(Staging staging, Path from, Path to) throws IOException {
         if (FileTrees.isRealFolder(to)) {
-            if (!Files.isDirectory(from) || staging.isAt(to)) {
+            if (!FileTrees.isRealFolder(from) || staging.isAt(to)) {
                 throw inTheWay(to);
             }
             for (Path child : children(from)) {
@@ -171,24 +172,32 @@ public final class Destination {
             for (Path child : children(from)) {
                 merge(child, to.resolve(child.getFileName()), usual);
             }
-        } else if (force && Files.isDirectory(from)) {
-            DurableFiles.move(from, to, StandardCopyOption.REPLACE_EXISTING);
+        } else if (force && FileTrees.isRealFolder(from)) {
+            moveIn(from, to, StandardCopyOption.REPLACE_EXISTING);
         } else if (force) {
             replace(from, to);
         } else {
-            DurableFiles.move(from, to);
+            moveIn(from, to);
         }
+    }
+
+    /** Moves a download into a folder, whose group it gets if that folder is setgid. */
+    static void moveIn(Path from, Path to, StandardCopyOption... options) throws IOException {
+        UnixGroups.inherit(from, Objects.requireNonNull(to.getParent()));
+        DurableFiles.move(from, to, options);
     }
 
     /** Atomically. Whoever could not read or write the old file cannot do so with the new one. */
     static void replace(Path file, Path old) throws IOException {
+        UnixGroups.inherit(file, Objects.requireNonNull(old.getParent()));
         inheritRestrictions(file, old);
         DurableFiles.rename(file, old);
     }
 
-    /** Takes away the permissions that the old file does not give. */
+    /** Keeps the old file's group where possible, and takes away the permissions that the old file does not give. */
     static void inheritRestrictions(Path file, Path old) throws IOException {
-        if (Files.isRegularFile(old, NOFOLLOW_LINKS)) {
+        if (Files.isRegularFile(old, NOFOLLOW_LINKS) && Files.isRegularFile(file, NOFOLLOW_LINKS)) {
+            UnixGroups.copy(old, file);
             int allowed = UnixModes.of(old);
             // Whoever could read it may execute it.
             UnixModes.set(file, UnixModes.of(file) & (allowed | ((allowed & 0444) >> 2)));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.platform.file.UnixGroups;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.zone.FileAttributes;
 
@@ -29,7 +30,11 @@ final class FileModes {
     static void narrow(Path path, int allowed) throws IOException {
         int mode = UnixModes.of(path);
         try {
+            boolean setgid = UnixGroups.inheritedIn(path).isPresent();
             UnixModes.set(path, mode & allowed);
+            if (setgid) {
+                UnixGroups.makeSetgid(path);
+            }
         } catch (FileSystemException e) {
             // FAT has no modes, and the files are wanted there too.
             System.err.println("warning: cannot restrict who reads " + PeerText.plain(FileTrouble.sentence(e)));

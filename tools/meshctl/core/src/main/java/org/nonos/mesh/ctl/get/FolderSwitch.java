@@ -14,7 +14,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.apache.commons.io.file.PathUtils;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.platform.file.DurableFiles;
 
 /** Moves a downloaded version into a followed folder. Every step can be repeated after a crash. */
 final class FolderSwitch {
@@ -198,7 +197,7 @@ final class FolderSwitch {
     }
 
     private void move(String name, Path from, Path to) throws IOException {
-        DurableFiles.move(from, to);
+        Destination.moveIn(from, to);
         touchedFolders.add(to.getParent());
         countMoved(name, to);
     }

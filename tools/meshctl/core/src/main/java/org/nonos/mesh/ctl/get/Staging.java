@@ -11,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -27,11 +28,13 @@ import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.file.ScratchFolder;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.platform.file.DiskProbe;
+import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileLocks;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.MountPoints;
 import org.nonos.mesh.platform.file.PrivateFiles;
 import org.nonos.mesh.platform.file.SystemPaths;
+import org.nonos.mesh.platform.file.UnixGroups;
 import org.nonos.mesh.platform.name.NameRules;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.ZoneEntry;
@@ -47,6 +50,7 @@ public final class Staging implements AutoCloseable {
     private final FileChannel lock;
     private final Path target;
     private @Nullable NameRules rules;
+    private @Nullable Path groupFolder;
     private boolean kept;
     private long reserveBytes;
     private @Nullable Reclaimer reclaimer;
@@ -145,6 +149,45 @@ public final class Staging implements AutoCloseable {
         return folder.resolve("content");
     }
 
+    /** Gives later downloads this folder's group if it is setgid. The default is the target, or its parent while the target is absent. */
+    void inheritGroupOf(Path other) {
+        groupFolder = other;
+    }
+
+    /** Creates an empty {@link #content}, whose files get the group that they would get at their destination. */
+    Path createContent() throws IOException {
+        Path model = Objects.requireNonNullElse(
+                groupFolder, Files.isDirectory(target) ? target : Objects.requireNonNull(folder.getParent()));
+        if (UnixGroups.inheritedIn(model).equals(UnixGroups.inheritedIn(folder)) || !createContentIn(model)) {
+            UnixGroups.inherit(Files.createDirectory(content()), model);
+        }
+        return content();
+    }
+
+    /** A user who is not a member of a folder's group can get that group only by creating something inside the folder. */
+    private boolean createContentIn(Path model) throws IOException {
+        // The name is always the same, so the next download removes what a crash has left.
+        Path empty = model.resolve(folder.getFileName() + "0");
+        try {
+            Files.deleteIfExists(empty);
+            Files.createDirectory(empty);
+        } catch (FileSystemException notWritable) {
+            return false;
+        }
+        try {
+            DurableFiles.rename(empty, content());
+        } catch (FileSystemException onAnotherDisk) {
+            Files.deleteIfExists(empty);
+            return false;
+        }
+        // Others may write to that folder, and could have put something else under the name.
+        if (FileTrees.isRealFolder(content()) && PathUtils.isEmptyDirectory(content()) && isOwn(content())) {
+            return true;
+        }
+        FileTrees.delete(content());
+        return false;
+    }
+
     /** Of what was downloaded, each folder before what it contains. */
     List<String> names() throws IOException {
         Path content = content();
@@ -172,7 +215,7 @@ public final class Staging implements AutoCloseable {
                 || !Files.exists(content())
                 || !Files.readString(id, ISO_8859_1).equals(contentId)) {
             discard();
-            Files.createDirectory(content());
+            createContent();
             Files.writeString(id, contentId);
         }
     }

@@ -125,6 +125,11 @@ public final class Source implements AutoCloseable {
         return length;
     }
 
+    /** Returns how many members of a folder's archive are not folders. Any other source counts as one file. */
+    public int fileCount() {
+        return folder == null ? 1 : folder.files().size();
+    }
+
     /** What of a folder is left out. */
     public SortedMap<String, Omission> omitted() {
         return folder == null ? Collections.emptySortedMap() : folder.omitted();
