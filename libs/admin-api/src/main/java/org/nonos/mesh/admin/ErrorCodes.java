@@ -316,5 +316,11 @@ public final class ErrorCodes {
     /** 416: the range lies beyond the end. */
     public static final String BAD_RANGE = "bad-range";
 
+    /** 409: the release is empty or has lost most of its files; {@code allowShrink} accepts it. */
+    public static final String RELEASE_SHRUNK = "release-shrunk";
+
+    /** 409: the label has a change that began after this publish; {@code allowOlder} replaces that change. */
+    public static final String RELEASE_SUPERSEDED = "release-superseded";
+
     private ErrorCodes() {}
 }

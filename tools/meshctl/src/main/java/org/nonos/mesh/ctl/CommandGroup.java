@@ -29,6 +29,7 @@ import org.nonos.mesh.ctl.command.proof.ReceiptsCommand;
 import org.nonos.mesh.ctl.command.radio.BroadcastCommand;
 import org.nonos.mesh.ctl.command.radio.RadioCommand;
 import org.nonos.mesh.ctl.command.radio.ReceiveCommand;
+import org.nonos.mesh.ctl.command.rollout.RolloutCommand;
 import org.nonos.mesh.ctl.command.share.DenyCommand;
 import org.nonos.mesh.ctl.command.share.FollowCommand;
 import org.nonos.mesh.ctl.command.share.GetCommand;
@@ -96,6 +97,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
             of(
                     "Capsules and proofs",
                     CapsuleCommand.class,
+                    RolloutCommand.class,
                     ReceiptsCommand.class,
                     ReceiptCommand.class,
                     ProofCommand.class,

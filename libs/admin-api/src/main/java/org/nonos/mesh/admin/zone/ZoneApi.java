@@ -127,6 +127,19 @@ public final class ZoneApi {
                 .timeout(Call.LONG_TIMEOUT);
     }
 
+    /**
+     * Sets a label although the node would refuse its capsule. Nodes of release 0.4.0 know neither override.
+     *
+     * @param allowMissing accepts a capsule that the node does not know, or that nobody offers any more
+     * @param allowShrink accepts a capsule that has lost most of the current one's files
+     */
+    public static Call<ZoneJson> setLabel(
+            String zone, String label, String target, boolean allowMissing, boolean allowShrink) {
+        return setLabel(zone, label, target)
+                .query("allowMissing", allowMissing, false)
+                .query("allowShrink", allowShrink, false);
+    }
+
     /** Removes a label. Afterwards, {@link ZoneJson#undelivered} from {@link #show} says whether others still see it. */
     public static Call<NoContent> removeLabel(String zone, String label) {
         return Call.delete("zones/{zone}/labels/{label}", zone, label).timeout(Call.LONG_TIMEOUT);

@@ -1,0 +1,23 @@
+package org.nonos.mesh.admin.rollout;
+
+/**
+ * Says where a label stands after a publish, an undo or a promotion.
+ *
+ * @param changed is false if the label named this capsule already
+ * @param retain is how many releases the label keeps, or 0 if it keeps all
+ * @param pruned counts the copies that the node has just deleted
+ * @param zoneCreated is true if the zone is new, so that no follower knows it
+ * @param undelivered is true while no other node is known to have the change
+ * @param incomplete is true while the change waits for a mirror, or the capsule is not yet protected from removal
+ * @param lastsUntilMillis is when the label expires without this node, or 0 if no other node has it
+ */
+public record LabelMoveJson(
+        String name,
+        RevisionJson revision,
+        boolean changed,
+        int retain,
+        int pruned,
+        boolean zoneCreated,
+        boolean undelivered,
+        boolean incomplete,
+        long lastsUntilMillis) {}

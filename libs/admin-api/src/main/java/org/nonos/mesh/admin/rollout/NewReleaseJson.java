@@ -1,0 +1,17 @@
+package org.nonos.mesh.admin.rollout;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks for a label to name an uploaded capsule.
+ *
+ * @param capsuleId comes from {@link RolloutApi#upload}, and is required
+ * @param retain is how many releases the label keeps from now on; 0 keeps all, and null changes nothing
+ * @param allowShrink accepts a release that has lost most of its files
+ * @param allowOlder accepts a publish that began before the label's latest change
+ */
+public record NewReleaseJson(
+        @Nullable String capsuleId,
+        @Nullable Integer retain,
+        @Nullable Boolean allowShrink,
+        @Nullable Boolean allowOlder) {}

@@ -1,0 +1,17 @@
+package org.nonos.mesh.admin.rollout;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks for a label to name the capsule of another label.
+ *
+ * @param from is the other label as {@code LABEL.ZONE}, and is required
+ * @param retain is how many releases the label keeps from now on; 0 keeps all, and null changes nothing
+ * @param allowShrink accepts a release that has lost most of its files
+ * @param allowMissing accepts a capsule that the node does not know, or that nobody offers any more
+ */
+public record PromotionJson(
+        @Nullable String from,
+        @Nullable Integer retain,
+        @Nullable Boolean allowShrink,
+        @Nullable Boolean allowMissing) {}

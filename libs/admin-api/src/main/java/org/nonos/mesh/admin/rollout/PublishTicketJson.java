@@ -1,0 +1,11 @@
+package org.nonos.mesh.admin.rollout;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers the beginning of a publish.
+ *
+ * @param ticket orders this publish among the label's changes
+ * @param capsuleName is the name of the label's latest capsule, which the next one should keep
+ */
+public record PublishTicketJson(long ticket, @Nullable String capsuleName) {}

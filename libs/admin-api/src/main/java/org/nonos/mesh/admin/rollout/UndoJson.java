@@ -1,0 +1,18 @@
+package org.nonos.mesh.admin.rollout;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks for a label to go back. Without a target, it goes back to the previous release.
+ *
+ * @param toRevision is a revision of the history; 0 means the previous release
+ * @param to is the whole or short id of a capsule in the history
+ * @param allowMissing accepts a capsule that the node does not know, or that nobody offers any more
+ */
+public record UndoJson(
+        @Nullable Long toRevision,
+        @Nullable String to,
+        @Nullable Boolean allowMissing) {
+    /** This request goes back to the previous release. */
+    public static final UndoJson PREVIOUS = new UndoJson(null, null, null);
+}

@@ -1,0 +1,43 @@
+package org.nonos.mesh.ctl.command.rollout;
+
+import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.rollout.PromotionJson;
+import org.nonos.mesh.admin.rollout.RolloutApi;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.option.ReleaseOptions;
+import org.nonos.mesh.zone.follow.LabelName;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "promote",
+        mixinStandardHelpOptions = true,
+        description = "Points a label at the release that another label names.")
+final class PromoteCommand implements Callable<Integer> {
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Parameters(index = "0", paramLabel = "FROM", description = "The label that names the release, as in canary.shop.")
+    String from = "";
+
+    @Parameters(index = "1", paramLabel = "TO", description = "The label to move, as in stable.shop.")
+    String to = "";
+
+    @Mixin
+    ReleaseOptions.Retain retain = new ReleaseOptions.Retain();
+
+    @Mixin
+    ReleaseOptions.Shrink shrink = new ReleaseOptions.Shrink();
+
+    @Mixin
+    ReleaseOptions.Missing missing = new ReleaseOptions.Missing();
+
+    @Override
+    public Integer call() {
+        LabelName name = RolloutCommand.name(to);
+        PromotionJson promotion =
+                new PromotionJson(RolloutCommand.name(from).text(), retain.count(), shrink.allowed, missing.allowed);
+        return RolloutCommand.move(node, name, RolloutApi.promote(name.text(), promotion));
+    }
+}

@@ -1,0 +1,52 @@
+package org.nonos.mesh.ctl.command.rollout;
+
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.rollout.RolloutApi;
+import org.nonos.mesh.admin.rollout.UndoJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.option.ReleaseOptions;
+import org.nonos.mesh.zone.follow.LabelName;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "undo",
+        mixinStandardHelpOptions = true,
+        description = "Points a label back at its previous release, or at another one of its history. This makes a"
+                + " new revision, so a second undo reverses the first.")
+final class UndoCommand implements Callable<Integer> {
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Parameters(paramLabel = "LABEL.ZONE", description = RolloutCommand.LABEL)
+    String label = "";
+
+    @Option(
+            names = "--to-revision",
+            paramLabel = "N",
+            description = "Go back to this revision of mesh rollout history.")
+    @Nullable
+    Long revision;
+
+    @Option(names = "--to", paramLabel = "ID", description = "Go back to this capsule. Its short id is enough.")
+    @Nullable
+    String capsule;
+
+    @Mixin
+    ReleaseOptions.Missing missing = new ReleaseOptions.Missing();
+
+    @Override
+    public Integer call() {
+        if (revision != null && capsule != null) {
+            throw new CtlFailure(ExitCode.USAGE, "choose either --to-revision or --to");
+        }
+        LabelName name = RolloutCommand.name(label);
+        return RolloutCommand.move(
+                node, name, RolloutApi.undo(name.text(), new UndoJson(revision, capsule, missing.allowed)));
+    }
+}
