@@ -322,5 +322,8 @@ public final class ErrorCodes {
     /** 409: the label has a change that began after this publish; {@code allowOlder} replaces that change. */
     public static final String RELEASE_SUPERSEDED = "release-superseded";
 
+    /** 403: the token can only publish under its label. */
+    public static final String PUBLISH_ONLY_TOKEN = "publish-only-token";
+
     private ErrorCodes() {}
 }
