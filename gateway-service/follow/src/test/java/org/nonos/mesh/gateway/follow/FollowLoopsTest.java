@@ -140,7 +140,7 @@ class FollowLoopsTest {
         watchFor(Intervals.HOUR);
 
         assertThat(waits).isEqualTo(3);
-        assertThat(fullLookups).as("in case the mirror has missed the version").isEqualTo(2);
+        assertThat(fullLookups).as("in case the mirror has missed the version").isEqualTo(3);
     }
 
     @Test

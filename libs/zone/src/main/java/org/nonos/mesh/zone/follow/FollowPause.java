@@ -85,7 +85,7 @@ public final class FollowPause {
 
     /** Whether the next round can do without a full lookup. */
     public boolean expectsNoNews() {
-        return succeeded && !announced;
+        return succeeded && !announced && !isNewsExpected();
     }
 
     /** @param round the last one, unless it has failed */

@@ -1,0 +1,132 @@
+package org.nonos.mesh.ctl.publish;
+
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.nonos.mesh.admin.follow.CandidateJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.view.ProgressBar;
+import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.zone.follow.LabelName;
+
+/** Waits until another node serves a release. It shows the progress, and says what to do if no node fetches the release. */
+public final class CopyWait {
+
+    /** A seed that follows the label has begun its download by this time. */
+    private static final long IDLE_MILLIS = 15_000;
+
+    private final LabelName name;
+    private final String capsuleId;
+    private final long lengthBytes;
+    private final Duration timeout;
+    private final ProgressBar bar;
+    private final PrintStream err;
+    private long uploadedBytes;
+    private long progressAtMillis;
+    private boolean advised;
+
+    public CopyWait(
+            LabelName name, String capsuleId, long lengthBytes, Duration timeout, ProgressBar bar, PrintStream err) {
+        this.name = name;
+        this.capsuleId = capsuleId;
+        this.lengthBytes = lengthBytes;
+        this.timeout = timeout;
+        this.bar = bar;
+        this.err = err;
+    }
+
+    /**
+     * Returns the addresses of the nodes that serve the release.
+     *
+     * @throws CtlFailure if the time is over, or the node refuses the call
+     */
+    public List<String> run(Supplier<CandidateJson> node, LongSupplier elapsedMillis, Runnable pause) {
+        err.println("waiting up to " + timeout.toSeconds() + " s for another node to have the whole release");
+        while (true) {
+            CandidateJson status = ask(node);
+            if (!status.copies().isEmpty()) {
+                say(status.copies().getFirst() + " has the whole release and serves it");
+                return status.copies();
+            }
+            boolean late = elapsedMillis.getAsLong() >= timeout.toMillis();
+            show(status, elapsedMillis.getAsLong(), late);
+            if (late) {
+                throw unmoved(
+                        ExitCode.TRY_LATER,
+                        "no other node served the whole release within " + timeout.toSeconds()
+                                + " s; --timeout allows more time.");
+            }
+            pause.run();
+        }
+    }
+
+    private CandidateJson ask(Supplier<CandidateJson> node) {
+        try {
+            return node.get();
+        } catch (CtlFailure e) {
+            throw unmoved(
+                    e.exitCode(),
+                    "waiting for a copy failed: "
+                            + String.valueOf(e.getMessage()).replaceFirst("\\.?$", "."));
+        }
+    }
+
+    private CtlFailure unmoved(int exitCode, String cause) {
+        return new CtlFailure(
+                exitCode,
+                cause + " The capsule is published, but " + name.text()
+                        + " has not moved. Publish again, or move it without a copy: mesh zone set "
+                        + name.zone().text() + " "
+                        + name.label().text() + " " + capsuleId);
+    }
+
+    private void show(CandidateJson status, long nowMillis, boolean late) {
+        if (status.uploadedBytes() != uploadedBytes) {
+            uploadedBytes = status.uploadedBytes();
+            progressAtMillis = nowMillis;
+        }
+        if (!advised
+                && (!status.labelExists()
+                        || nowMillis - progressAtMillis >= IDLE_MILLIS
+                        || (late && uploadedBytes == 0))) {
+            advised = true;
+            say(advice(status));
+        }
+        bar.update(
+                uploadedBytes,
+                lengthBytes,
+                status.offers() > 0
+                        ? "testing another node's copy"
+                        : Sizes.bytes(uploadedBytes) + " sent; the release has " + Sizes.bytes(lengthBytes));
+    }
+
+    private String advice(CandidateJson status) {
+        String once = "\n  mesh seed " + capsuleId;
+        String always = "\n  mesh seed " + name.text() + " --follow";
+        if (!status.labelExists()) {
+            return name.text() + " is new, so no node follows it yet. Run this now on another node that stays online:"
+                    + once + "\nAfterwards, give that node the zone's link, and let it fetch later releases by itself:"
+                    + always;
+        }
+        return obstacle(status)
+                + "\nRun this on another node that stays online and knows the zone, and it fetches each release:"
+                + always + "\nOr fetch only this release there:" + once;
+    }
+
+    private static String obstacle(CandidateJson status) {
+        if (status.offers() > 0) {
+            return "Another node offers the release, but a test download from it has not succeeded.";
+        }
+        return status.announced()
+                ? "No node is fetching the release. mesh follow and hidden sites offer no copies, and a seed that refuses a release says why in its log."
+                : "The followers have not been told of the release, because no other node has answered; mesh doctor checks the connections.";
+    }
+
+    private void say(String text) {
+        bar.clear();
+        err.println(text);
+    }
+}
