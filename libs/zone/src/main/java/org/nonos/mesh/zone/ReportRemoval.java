@@ -1,0 +1,28 @@
+package org.nonos.mesh.zone;
+
+import java.util.List;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/**
+ * The owner's order to delete the reports of retired followers. {@link WorkingKey#removeReports} signs it.
+ *
+ * @param untilMillis later reports stay, so that a replay of the order cannot remove a follower that has come back
+ */
+public record ReportRemoval(ReportTopic topic, List<Bytes32> slots, long untilMillis, byte[] signature) {
+    public static final int SIGNATURE_BYTES = HybridKey.SIGNATURE_BYTES;
+    static final String DOMAIN = "zone-report-removal";
+
+    static byte[] signedPart(ReportTopic topic, List<Bytes32> slots, long untilMillis) {
+        ByteWriter out = topic.write(new ByteWriter()).u63(untilMillis);
+        slots.forEach(out::bytes32);
+        return out.toArray();
+    }
+
+    /** Returns whether the key that signed this head has also signed the order. */
+    public boolean verifies(ZoneHead head) {
+        return head.zone().equals(topic.zone())
+                && HybridKey.verify(
+                        head.certificate().workingKey(), DOMAIN, signedPart(topic, slots, untilMillis), signature);
+    }
+}
