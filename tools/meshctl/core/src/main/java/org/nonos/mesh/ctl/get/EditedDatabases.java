@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.get;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -33,8 +34,8 @@ record EditedDatabases(LocalTree tree, Set<String> staying) {
                 members.addAll(Databases.members(name));
             }
         }
-        members.removeIf(it -> Files.isDirectory(tree.staging().content().resolve(it))
-                || Files.isDirectory(tree.root().resolve(it)));
+        LocalTree download = new LocalTree(tree.staging().content(), tree.staging(), next, new HashMap<>());
+        members.removeIf(it -> download.hasFolder(it) || tree.hasFolder(it));
         if (members.isEmpty()) {
             return next;
         }
@@ -42,7 +43,7 @@ record EditedDatabases(LocalTree tree, Set<String> staying) {
         FileListing result = next.reverting(members, tree.listing(), next.contentId());
         for (String member : members) {
             Path downloaded = tree.staging().content().resolve(member);
-            if (Files.exists(downloaded)) {
+            if (download.has(member)) {
                 Files.delete(downloaded);
                 FileSync.all(List.of(Objects.requireNonNull(downloaded.getParent())));
             }
@@ -60,7 +61,7 @@ record EditedDatabases(LocalTree tree, Set<String> staying) {
         List<String> journals = Databases.journals(name);
         if (!tree.has(name)
                 || journals.stream().noneMatch(it -> next.entries().containsKey(it) || tree.has(it))
-                || !tree.isInside(name)
+                || Files.isSymbolicLink(tree.root().resolve(name))
                 || !Databases.isDatabase(tree.root().resolve(name))) {
             return false;
         }

@@ -47,6 +47,7 @@ record FileListing(
     /** The content id after an update that had to skip some paths. It matches no version, so the next round tries them again. */
     static final String INCOMPLETE = "incomplete";
 
+    private static final String LINK = "link:";
     private static final int BUFFER_BYTES = 64 * 1024;
 
     /** Release 0.2.0 wrote neither origins nor stamps, and release 0.3.0 did not list what it adopted. */
@@ -56,8 +57,11 @@ record FileListing(
         adopted = Objects.requireNonNullElse(adopted, Set.of());
     }
 
-    /** Size and two checksums. They are to notice the user's edits, not forgeries. */
+    /** Returns a link's target, or a file's size and two checksums. They are meant to notice the user's edits, not forgeries. */
     static String fingerprint(Path path) throws IOException {
+        if (Files.isSymbolicLink(path)) {
+            return LINK + Files.readSymbolicLink(path);
+        }
         if (!Files.isRegularFile(path, NOFOLLOW_LINKS) || !Files.isReadable(path)) {
             return Files.isDirectory(path, NOFOLLOW_LINKS) ? FOLDER : "";
         }
@@ -101,6 +105,11 @@ record FileListing(
         Map<String, String> result = new HashMap<>(values);
         names.forEach(name -> result.compute(name, (_, _) -> earlier.get(name)));
         return result;
+    }
+
+    /** Returns whether two releases have the same files, links, folders and executable bits. */
+    boolean hasSameFiles(FileListing other) {
+        return entries.equals(other.entries) && origins.equals(other.origins);
     }
 
     /** Returns this listing without its stamps, so that a comparison reads every file. */

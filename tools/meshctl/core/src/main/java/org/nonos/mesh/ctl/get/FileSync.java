@@ -26,6 +26,10 @@ final class FileSync {
     }
 
     private static Path force(Path path) {
+        if (Files.isSymbolicLink(path)) {
+            // Opening it would open its target. The link itself becomes durable with its folder.
+            return path;
+        }
         try {
             DurableFiles.sync(path);
         } catch (IOException e) {

@@ -1,5 +1,7 @@
 package org.nonos.mesh.ctl.get;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -14,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.apache.commons.io.file.PathUtils;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.platform.file.FileTrees;
 
 /** Moves a downloaded version into a followed folder. Every step can be repeated after a crash. */
 final class FolderSwitch {
@@ -60,6 +63,7 @@ final class FolderSwitch {
         missedMoves = !moves.failed().isEmpty();
         List<String> staged = staging.names();
         if (Files.exists(tree.root())) {
+            sweepBytecode(next);
             for (String name : tree.listing().paths().reversed()) {
                 attempt(name, () -> removeIfObsolete(name, next.entries().get(name)));
             }
@@ -70,6 +74,8 @@ final class FolderSwitch {
             attempt(name, () -> place(name));
         }
         beforeStep.run();
+        // A running program may have compiled the old sources again during the switch.
+        sweepBytecode(next);
         int unplaced = saveUnplaced(moves);
         FileSync.all(touchedFolders);
         return new FollowOutcome(
@@ -82,6 +88,12 @@ final class FolderSwitch {
                 replaced.finish(tree.listing().version()),
                 moves.byTarget().size() - unplaced,
                 unwritable);
+    }
+
+    private void sweepBytecode(FileListing next) throws IOException {
+        if (tree.staging().holdsRelease()) {
+            touchedFolders.addAll(Bytecode.sweep(tree, next));
+        }
     }
 
     Set<String> postponed() {
@@ -151,9 +163,12 @@ final class FolderSwitch {
             return;
         }
         Path path = tree.root().resolve(name);
-        if (tree.isRemovable(name) && (!Files.isDirectory(path) || PathUtils.isEmptyDirectory(path))) {
-            if (Files.isDirectory(path)) {
+        boolean folder = FileTrees.isRealFolder(path);
+        if (tree.isRemovable(name) && (!folder || PathUtils.isEmptyDirectory(path))) {
+            if (folder) {
                 Files.delete(path);
+                // A link may take its place, and must not be followed when the folders are synced.
+                touchedFolders.remove(path);
             } else {
                 requireWritableFolder(path);
                 replaced.take(name, path);
@@ -185,7 +200,7 @@ final class FolderSwitch {
 
     private void replaceIfOurs(String name, Path from, Path to) throws IOException {
         // A file that is still in the place of a new folder is one that must not be deleted.
-        if (Files.isDirectory(to) || Files.isDirectory(from) || !tree.isOurs(name)) {
+        if (Files.isDirectory(to, NOFOLLOW_LINKS) || Files.isDirectory(from, NOFOLLOW_LINKS) || !tree.isOurs(name)) {
             keep(name);
             return;
         }
@@ -203,13 +218,19 @@ final class FolderSwitch {
     }
 
     private void countMoved(String name, Path path) {
-        if (Files.isDirectory(path)) {
+        if (Files.isDirectory(path, NOFOLLOW_LINKS)) {
             moved.add(path);
         } else if (vacated.remove(name)) {
             changed++;
-        } else {
+        } else if (!isRenewedBytecode(name)) {
             added++;
         }
+    }
+
+    private boolean isRenewedBytecode(String name) {
+        return Bytecode.matches(name)
+                && tree.listing().entries().containsKey(name)
+                && tree.staging().holdsRelease();
     }
 
     private void keep(String name) {

@@ -26,7 +26,6 @@ import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.file.Databases;
 import org.nonos.mesh.ctl.view.NameNotes;
-import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.platform.name.NameMapping;
@@ -102,6 +101,7 @@ final class FollowPlan {
                 .orElseGet(() -> Part.whole(read));
         checkDisk.run();
         staging.prepare(part.id());
+        staging.markRelease(release);
         if (part.entries() > 0) {
             source.download(part, staging);
         }
@@ -149,8 +149,7 @@ final class FollowPlan {
                             || !planned.equals(next.entries().get(name)))
                     && tree.has(name)) {
                 conflicts.add(name);
-            } else if (!planned.equals(FileListing.FOLDER)
-                    && FileTrees.isRealFolder(tree.root().resolve(name))) {
+            } else if (!planned.equals(FileListing.FOLDER) && tree.hasFolder(name)) {
                 conflicts.addAll(foreignBelow(name));
             }
         }
@@ -159,6 +158,11 @@ final class FollowPlan {
             boolean file = !Set.of(FileListing.FOLDER, FileListing.FOREIGN).contains(earlier.getValue());
             if (file && !entries.containsKey(name) && tree.has(name) && !tree.isRemovable(name)) {
                 conflicts.add(name);
+            }
+        }
+        for (String name : List.copyOf(conflicts)) {
+            if (Bytecode.isAt(tree, name)) {
+                conflicts.remove(name);
             }
         }
         return conflicts;
@@ -252,21 +256,22 @@ final class FollowPlan {
         boolean same = present && tree.isInside(name) && tree.equalsStaged(name);
         // As after mesh get, or in a renamed folder. Later on, an equal file is one that the user has added.
         boolean adopts = same && (release || current.equals(FileListing.EMPTY));
-        boolean folder = Files.isDirectory(staged);
+        boolean folder = Files.isDirectory(staged, NOFOLLOW_LINKS);
+        boolean cache = release && Bytecode.isAt(tree, name);
         // A file is deleted before a folder can take its place.
-        boolean foreign = !adopts && present && !(folder ? tree.isRemovable(name) : tree.isOurs(name));
+        boolean foreign = !adopts && !cache && present && !(folder ? tree.isRemovable(name) : tree.isOurs(name));
         String fingerprint = foreign ? FileListing.FOREIGN : FileListing.fingerprint(staged);
         entries.put(name, fingerprint);
-        origins.put(
-                name,
-                folder ? FileListing.FOLDER : release && UnixModes.isExecutable(staged) ? FileListing.EXECUTABLE : "");
+        boolean executable = release && Files.isRegularFile(staged, NOFOLLOW_LINKS) && UnixModes.isExecutable(staged);
+        origins.put(name, folder ? FileListing.FOLDER : executable ? FileListing.EXECUTABLE : "");
         boolean staysAdopted = present
                 && current.adopted().contains(name)
                 && fingerprint.equals(current.entries().get(name));
         if (!release && ((adopts && !folder) || staysAdopted)) {
             adopted.add(name);
         }
-        stamp(name, same ? tree.root().resolve(name) : staged);
+        // A running program may rewrite bytecode at any moment, and its stamp must not vouch for that.
+        stamp(name, same && !cache ? tree.root().resolve(name) : staged);
         if (same && !foreign) {
             staying.add(name);
         }

@@ -96,14 +96,29 @@ record LocalTree(Path root, Staging staging, FileListing listing, Map<String, Ch
         return known.fingerprint();
     }
 
+    /** Returns whether anything is at the path. What lies behind a link is not in the tree. */
     boolean has(String name) {
-        return Files.exists(root.resolve(name), NOFOLLOW_LINKS);
+        return isInside(name) && Files.exists(root.resolve(name), NOFOLLOW_LINKS);
+    }
+
+    boolean hasFolder(String name) {
+        return isInside(name) && FileTrees.isRealFolder(root.resolve(name));
+    }
+
+    /** Returns whether an intact file of a release should be executable and is not. */
+    boolean lostExecutableBit(String name) {
+        return FileListing.EXECUTABLE.equals(listing.origins().get(name))
+                && !UnixModes.isExecutable(root.resolve(name));
     }
 
     /** Whether it is what was downloaded for that path. */
     boolean equalsStaged(String name) throws IOException {
         Path staged = staging.content().resolve(name);
         Path placed = root.resolve(name);
+        if (Files.isSymbolicLink(staged)) {
+            return Files.isSymbolicLink(placed)
+                    && Files.readSymbolicLink(staged).equals(Files.readSymbolicLink(placed));
+        }
         return Files.isDirectory(staged)
                 ? Files.isDirectory(placed, NOFOLLOW_LINKS)
                 : Files.isRegularFile(placed, NOFOLLOW_LINKS)
@@ -123,16 +138,23 @@ record LocalTree(Path root, Staging staging, FileListing listing, Map<String, Ch
         return !listing.adopted().contains(name) && isOurs(name);
     }
 
-    /** Whether only real folders lead to the path. */
-    boolean isInside(String name) throws IOException {
-        for (Path parent = root.getFileSystem().getPath(name).getParent();
-                parent != null;
-                parent = parent.getParent()) {
-            Path folder = root.resolve(parent);
-            if (!FileTrees.isRealFolder(folder) || (parent.getNameCount() == 1 && staging.isAt(folder))) {
+    /** Returns whether only real folders lead to the path. It starts at the top, so that it never looks through a link. */
+    boolean isInside(String name) {
+        int first = name.indexOf('/');
+        for (int end = first; end >= 0; end = name.indexOf('/', end + 1)) {
+            Path folder = root.resolve(name.substring(0, end));
+            if (!FileTrees.isRealFolder(folder) || (end == first && mayBeStaging(folder))) {
                 return false;
             }
         }
         return true;
+    }
+
+    private boolean mayBeStaging(Path folder) {
+        try {
+            return staging.isAt(folder);
+        } catch (IOException gone) {
+            return true;
+        }
     }
 }

@@ -20,13 +20,12 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.SystemPaths;
-import org.nonos.mesh.platform.file.UnixModes;
 
 /**
  * A followed folder that must hold exactly a release. A shared folder keeps the user's edits beside the new version, but a release would
  * then be a mixture. This class therefore refuses an update before it changes anything, and names the files that are in the way.
  */
-public final class ReleaseFolder {
+public final class ReleaseFolder implements ReleaseFiles {
     private static final int MAX_NAMED_FILES = 10;
 
     private final FollowedFolder folder;
@@ -42,15 +41,16 @@ public final class ReleaseFolder {
         this.mayStay = mayStay;
     }
 
-    /**
-     * Compares the folder with the release that was installed.
-     *
-     * @param thorough whether to read even the files whose size and time are unchanged
-     * @return false if the release must be installed again, for example because a file is missing
-     * @throws CtlFailure if a file was edited, or was added without being allowed
-     */
+    @Override
     public boolean verify(boolean thorough) throws IOException {
-        LocalTree known = folder.tree();
+        return verify(folder.tree(), thorough);
+    }
+
+    /**
+     * Compares any tree with its listing. Differences in {@link Bytecode} do not count. Where only the release's files are allowed, a
+     * thorough check deletes all other bytecode, so that the hook that follows cannot run it.
+     */
+    boolean verify(LocalTree known, boolean thorough) throws IOException {
         FileListing listing = known.listing();
         LocalTree tree =
                 thorough ? new LocalTree(known.root(), known.staging(), listing.unstamped(), new HashMap<>()) : known;
@@ -59,14 +59,12 @@ public final class ReleaseFolder {
         for (Map.Entry<String, LocalTree.State> entry : tree.survey().entrySet()) {
             String name = entry.getKey();
             switch (entry.getValue()) {
-                case INTACT ->
-                    whole &= !FileListing.EXECUTABLE.equals(listing.origins().get(name))
-                            || UnixModes.isExecutable(tree.root().resolve(name));
+                case INTACT -> whole &= !tree.lostExecutableBit(name);
                 case SHARED_FOLDER -> {}
-                case MISSING, OUTSIDE -> whole = false;
+                case MISSING, OUTSIDE -> whole &= Bytecode.matches(name);
                 case KEPT -> {
                     // Release 0.4.0 did not record the content of a file that it kept, so only a new download can tell.
-                    if (FileListing.FOREIGN.equals(listing.entries().get(name))) {
+                    if (FileListing.FOREIGN.equals(listing.entries().get(name)) && !Bytecode.matches(name)) {
                         whole = false;
                     } else {
                         edited.add(name);
@@ -74,15 +72,27 @@ public final class ReleaseFolder {
                 }
             }
         }
-        refuse(edited, unexpected(listing.entries()::containsKey), "is not the release");
+        boolean purge = thorough && mayStay.isPresent();
+        refuse(
+                tree,
+                withoutBytecode(tree, edited, purge),
+                withoutBytecode(tree, unexpected(tree, listing.entries()::containsKey), purge),
+                "is not the release");
         return whole;
     }
 
-    /**
-     * Downloads a release beside the folder, which stays as it is.
-     *
-     * @throws CtlFailure if the folder would not be exactly this release after {@link #commit}
-     */
+    /** @param purge whether bytecode is deleted; what cannot be deleted then stays in the result */
+    private static Set<String> withoutBytecode(LocalTree tree, Set<String> names, boolean purge) throws IOException {
+        Set<String> rest = new TreeSet<>();
+        for (String name : names) {
+            if (!Bytecode.isAt(tree, name) || (purge && !Bytecode.delete(tree, name))) {
+                rest.add(name);
+            }
+        }
+        return rest;
+    }
+
+    @Override
     public void stage(ReadJson read, VersionSource source) throws IOException, InterruptedException {
         staged = Optional.empty();
         folder.admit(read);
@@ -91,11 +101,11 @@ public final class ReleaseFolder {
         try {
             FileListing next = folder.stage(plan, read, source);
             Map<String, String> earlier = tree.listing().entries();
-            refuse(
-                    plan.conflicts(next),
-                    unexpected(name -> next.entries().containsKey(name)
-                            || !FileListing.FOREIGN.equals(earlier.getOrDefault(name, FileListing.FOREIGN))),
-                    "was not updated");
+            Set<String> added = unexpected(
+                    tree,
+                    name -> next.entries().containsKey(name)
+                            || !FileListing.FOREIGN.equals(earlier.getOrDefault(name, FileListing.FOREIGN)));
+            refuse(tree, plan.conflicts(next), withoutBytecode(tree, added, false), "was not updated");
             staged = Optional.of(next);
         } catch (CtlFailure e) {
             tree.staging().discard();
@@ -103,22 +113,36 @@ public final class ReleaseFolder {
         }
     }
 
+    @Override
+    public Optional<Path> candidate() {
+        LocalTree tree = folder.tree();
+        return staged.filter(next -> !next.hasSameFiles(tree.listing()))
+                .map(_ -> tree.staging().content());
+    }
+
+    @Override
+    public boolean isCandidateIntact() throws IOException {
+        return new StagedRelease(folder.tree().staging(), staged.orElseThrow()).isIntact();
+    }
+
     /** Moves the staged release into the folder. A release can be fetched again, so only the files of the last one are saved. */
+    @Override
     public FollowOutcome commit() throws IOException {
         FileListing next = staged.orElseThrow();
         staged = Optional.empty();
+        new StagedRelease(folder.tree().staging(), next).removeAdditions();
         // Whatever stays in the way of the release is named by the check that follows.
         FollowOutcome outcome = folder.commit(next, _ -> {});
         folder.replaced().keepOnlyNewest();
         return outcome;
     }
 
-    /** Returns whether the installed version consists of one file. */
+    @Override
     public boolean isSingleFile() {
         return folder.tree().listing().entries().size() == 1;
     }
 
-    /** Deletes a staged release unless it is this one. */
+    @Override
     public void discardUnless(String contentId) throws IOException {
         if (staged.filter(it -> !it.contentId().equals(contentId)).isPresent()) {
             staged = Optional.empty();
@@ -127,37 +151,40 @@ public final class ReleaseFolder {
     }
 
     /** Returns the files and links in the folder that are neither expected nor allowed. */
-    private Set<String> unexpected(Predicate<String> expected) throws IOException {
+    private Set<String> unexpected(LocalTree tree, Predicate<String> expected) throws IOException {
         Set<String> found = new TreeSet<>();
-        if (Files.isDirectory(folder.root()) && mayStay.isPresent()) {
-            collect(folder.root(), expected, mayStay.get(), found);
+        if (Files.isDirectory(tree.root()) && mayStay.isPresent()) {
+            collect(tree, tree.root(), expected, mayStay.get(), found);
         }
         return found;
     }
 
-    private void collect(
-            Path parent, Predicate<String> expected, BiPredicate<String, Boolean> allowed, Set<String> found)
+    private static void collect(
+            LocalTree tree,
+            Path parent,
+            Predicate<String> expected,
+            BiPredicate<String, Boolean> allowed,
+            Set<String> found)
             throws IOException {
         List<Path> children;
         try (Stream<Path> list = Files.list(parent)) {
             children = list.toList();
         }
         for (Path child : children) {
-            String name = SystemPaths.relative(folder.root(), child);
+            String name = SystemPaths.relative(tree.root(), child);
             boolean isFolder = FileTrees.isRealFolder(child);
             boolean skipped = allowed.test(name, isFolder)
                     || (!expected.test(name)
-                            && (name.equals("lost+found")
-                                    || folder.tree().staging().isAt(child)));
+                            && (name.equals("lost+found") || tree.staging().isAt(child)));
             if (!skipped && isFolder && Files.isReadable(child)) {
-                collect(child, expected, allowed, found);
+                collect(tree, child, expected, allowed, found);
             } else if (!skipped && !expected.test(name)) {
                 found.add(name);
             }
         }
     }
 
-    private void refuse(Set<String> edited, Set<String> added, String outcome) {
+    private static void refuse(LocalTree tree, Set<String> edited, Set<String> added, String outcome) {
         List<String> causes = new ArrayList<>();
         if (!edited.isEmpty()) {
             causes.add("These files were changed here or come from another installation: " + names(edited)
@@ -168,7 +195,7 @@ public final class ReleaseFolder {
                     + names(added) + ". Move or delete them, or allow them with --ignore PATTERN.");
         }
         if (!causes.isEmpty()) {
-            throw new CtlFailure(ExitCode.FAILED, folder.root() + " " + outcome + ". " + String.join(" ", causes));
+            throw new CtlFailure(ExitCode.FAILED, tree.root() + " " + outcome + ". " + String.join(" ", causes));
         }
     }
 

@@ -30,7 +30,8 @@ import org.nonos.mesh.platform.file.FileTrees;
 
 /**
  * What following has replaced or deleted, in one folder for each update, named {@code TIME_VERSION_BYTES}. The largest update does
- * not count against the limit, so that small ones do not evict an accident that emptied the folder.
+ * not count against the limit, so that small ones do not evict an accident that emptied the folder. Links are not saved, so no
+ * path in these folders leads through one.
  */
 record ReplacedFiles(Path folder, InstantSource clock, long maxBytes) {
 
@@ -48,6 +49,9 @@ record ReplacedFiles(Path folder, InstantSource clock, long maxBytes) {
 
     /** Leaves the file in its place, so that it can be replaced atomically, unless that needs a copy for which there is no room. */
     void save(String name, Path file) throws IOException {
+        if (Files.isSymbolicLink(file)) {
+            return;
+        }
         Path saved = vacate(name);
         try {
             Files.createLink(saved, file);
@@ -62,7 +66,11 @@ record ReplacedFiles(Path folder, InstantSource clock, long maxBytes) {
 
     /** Moves the file here, which needs no room. */
     void take(String name, Path file) throws IOException {
-        DurableFiles.move(file, vacate(name));
+        if (Files.isSymbolicLink(file)) {
+            DurableFiles.delete(file);
+        } else {
+            DurableFiles.move(file, vacate(name));
+        }
     }
 
     private Path vacate(String name) throws IOException {

@@ -43,6 +43,7 @@ import org.nonos.mesh.zone.ZoneEntry;
 public final class Staging implements AutoCloseable {
 
     private static final String CONTENT_ID = "content-id";
+    private static final String RELEASE = "is-release";
     private static final String LOCK = "lock";
     private static final String MARKER_PREFIX = "id-";
 
@@ -218,6 +219,19 @@ public final class Staging implements AutoCloseable {
             createContent();
             Files.writeString(id, contentId);
         }
+    }
+
+    /** Records whether the download is a release, so that a switch still knows it after a crash. */
+    void markRelease(boolean release) throws IOException {
+        if (release) {
+            Files.write(folder.resolve(RELEASE), new byte[0]);
+        } else {
+            Files.deleteIfExists(folder.resolve(RELEASE));
+        }
+    }
+
+    boolean holdsRelease() {
+        return Files.exists(folder.resolve(RELEASE));
     }
 
     /** @param reserveBytes the room to make beyond that for a download */
