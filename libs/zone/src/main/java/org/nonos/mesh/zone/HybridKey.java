@@ -3,6 +3,7 @@ package org.nonos.mesh.zone;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.KeyPair;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.identity.SignatureAlgorithm;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** An Ed25519 and an ML-DSA-65 key pair. Both sign the same message, which includes both public keys. */
 final class HybridKey {
@@ -27,7 +29,15 @@ final class HybridKey {
     private final Map<SignatureAlgorithm, KeyPair> pairs = new LinkedHashMap<>();
 
     HybridKey(byte[] seed) {
-        ALGORITHMS.forEach(it -> pairs.put(it, it.keyPair(ZoneCipher.derive("zone-key/" + it.standardName, seed))));
+        ALGORITHMS.forEach(it -> pairs.put(it, it.keyPair(seedOf(it, seed))));
+    }
+
+    static byte[] seedOf(SignatureAlgorithm algorithm, byte[] seed) {
+        return ZoneCipher.derive("zone-key/" + algorithm.standardName, seed);
+    }
+
+    static Bytes32 ed25519Part(byte[] publicKey) {
+        return Bytes32.of(Arrays.copyOf(publicKey, SignatureAlgorithm.ED25519.keyBytes));
     }
 
     byte[] publicKey() {

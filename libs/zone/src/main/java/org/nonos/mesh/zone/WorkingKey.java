@@ -1,10 +1,15 @@
 package org.nonos.mesh.zone;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.SignatureAlgorithm;
+import org.nonos.mesh.protocol.identity.Signer;
+import org.nonos.mesh.protocol.onionservice.BlindedKey;
 import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
@@ -118,6 +123,21 @@ public final class WorkingKey {
                 address.id(),
                 given,
                 key.sign(WebConsent.DOMAIN, WebConsent.signedPart(address.id(), mirror, given), random));
+    }
+
+    /** Returns a one-time key that only those who know the factor can relate to this key. */
+    Signer blinded(byte[] factor) {
+        return BlindedKey.of(HybridKey.seedOf(SignatureAlgorithm.ED25519, seed), factor);
+    }
+
+    /** Orders directories and mirrors to delete the reports that were made in these slots up to that time. */
+    public ReportRemoval removeReports(
+            ReportTopic topic, List<Bytes32> slots, long untilMillis, RandomGenerator random) {
+        return new ReportRemoval(
+                topic,
+                slots,
+                untilMillis,
+                key.sign(ReportRemoval.DOMAIN, ReportRemoval.signedPart(topic, slots, untilMillis), random));
     }
 
     private Decoded<Long> revisionAfter(ZoneHead latest) {

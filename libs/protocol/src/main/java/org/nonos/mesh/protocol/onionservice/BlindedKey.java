@@ -22,7 +22,7 @@ import org.nonos.mesh.protocol.wire.Hashes;
  * belong together. Signatures are plain Ed25519 ones.
  *
  * <p>The arithmetic with the secret is not constant in time. It runs a few times a day, on the service's own machine,
- * at moments that nobody outside can choose or see.
+ * at moments that nobody outside can choose or see. A zone's owner also runs it for each label signal.
  */
 public final class BlindedKey implements Signer {
 
@@ -44,7 +44,8 @@ public final class BlindedKey implements Signer {
         return of(seed, factor(serviceKey, period));
     }
 
-    static BlindedKey of(byte[] seed, byte[] factor) {
+    /** Blinds any Ed25519 key with a factor of 32 bytes, which the caller derives by a hash in a domain of its own. */
+    public static BlindedKey of(byte[] seed, byte[] factor) {
         byte[] expanded = sha512(seed);
         BigInteger secret = clamped(Arrays.copyOf(expanded, 32));
         byte[] prefix = Arrays.copyOf(sha512(PREFIX_LABEL, Arrays.copyOfRange(expanded, 32, 64)), 32);
@@ -56,7 +57,8 @@ public final class BlindedKey implements Signer {
         return publicKey(serviceKey, factor(serviceKey, period));
     }
 
-    static Decoded<NodeId> publicKey(Bytes32 serviceKey, byte[] factor) {
+    /** Returns the public key of {@link #of(byte[], byte[])}. */
+    public static Decoded<NodeId> publicKey(Bytes32 serviceKey, byte[] factor) {
         return EdwardsPoints.decode(serviceKey.toArray()).then(point -> {
             // Signatures verify with a point of the prime order only; so a small part beside it is no good key.
             return point.multiply(EdwardsPoints.ORDER).isInfinity()
