@@ -61,6 +61,10 @@ public final class Processes {
     /** Terminates a process and waits for its end. After the timeout it is killed, with all that it has started. */
     public static void stop(ProcessHandle process, Duration timeout) {
         terminate(process);
+        killAfter(process, timeout);
+    }
+
+    private static void killAfter(ProcessHandle process, Duration timeout) {
         if (process.onExit()
                 .completeOnTimeout(process, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join()
@@ -68,6 +72,19 @@ public final class Processes {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         }
+    }
+
+    /** Terminates a running process and all of its descendants, and kills those that are still there after the timeout. */
+    public static void stopTree(ProcessHandle process, Duration timeout) {
+        if (!process.isAlive()) {
+            return;
+        }
+        // The descendants can no longer be found once their parent has ended.
+        List<ProcessHandle> tree =
+                Stream.concat(Stream.of(process), process.descendants()).toList();
+        tree.forEach(Processes::terminate);
+        long endNanos = System.nanoTime() + timeout.toNanos();
+        tree.forEach(it -> killAfter(it, Duration.ofNanos(endNanos - System.nanoTime())));
     }
 
     /** A batch file cannot replace itself by its JVM, so the request goes on to children. */

@@ -81,6 +81,15 @@ public record Backlog(List<Entry> waiting, List<Bytes32> named) {
                 waiting.stream().filter(it -> test.test(it.release())).toList(), named);
     }
 
+    /** Returns the backlog with a release that the label named before all that are waiting. A full backlog skips that release. */
+    Backlog beginningWith(Release release, long dueAtMillis) {
+        List<Entry> next = new ArrayList<>(waiting);
+        if (next.size() < MAX_WAITING) {
+            next.addFirst(new Entry(release, dueAtMillis, OptionalLong.empty()));
+        }
+        return new Backlog(next, named);
+    }
+
     /** Returns what still waits once this release runs. */
     Backlog after(Release release) {
         return new Backlog(waiting.subList(indexOf(release) + 1, waiting.size()), named);

@@ -63,6 +63,12 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
                 ofRunning.hurry();
                 ofNext.reset();
             }
+            case RolloutInput.RolledBack(Release failed, Optional<Release> restored) -> {
+                state = state.rolledBack(failed, restored, clocks.wallMillis());
+                verdict = Verdict.UNJUDGED;
+                work = Optional.empty();
+                ofRunning.reset();
+            }
             case RolloutInput.Result result -> {
                 Optional<Work> ended = work;
                 work = Optional.empty();

@@ -1,5 +1,7 @@
 package org.nonos.mesh.zone.rollout;
 
+import java.util.Optional;
+
 /** What a {@link RolloutCore} takes in. */
 public sealed interface RolloutInput {
     /** The driver is ready for the next piece of work. Work that has had no result is given up. */
@@ -14,6 +16,14 @@ public sealed interface RolloutInput {
 
     /** The operator asks that whatever has failed be tried again now. */
     record Retry() implements RolloutInput {}
+
+    /**
+     * The running release could not be put to use, and the host has put its predecessor back. The failed release waits again, and the
+     * host decides in {@link RolloutHost#prepare} whether it gets another attempt.
+     *
+     * @param restored is empty if the predecessor is no release, such as a folder that was installed by hand
+     */
+    record RolledBack(Release failed, Optional<Release> restored) implements RolloutInput {}
 
     /** The end of a piece of work. The core ignores the result of work that it has given up. */
     sealed interface Result extends RolloutInput {}

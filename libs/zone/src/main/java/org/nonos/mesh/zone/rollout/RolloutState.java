@@ -53,6 +53,13 @@ public record RolloutState(
         return new RolloutState(seen, waiting, Optional.empty(), running.or(() -> previous), sinceMillis);
     }
 
+    /** Returns the state in which the restored release runs again. The failed one waits, unless the label has gone back too. */
+    RolloutState rolledBack(Release failed, Optional<Release> restored, long nowMillis) {
+        Backlog waiting = backlog.beginningWith(failed, nowMillis);
+        return new RolloutState(
+                seen, restored.map(waiting::after).orElse(waiting), restored, Optional.empty(), nowMillis);
+    }
+
     /** Returns the state after a lookup whose head is not older than the last one. */
     RolloutState sighted(Seen head, Optional<Bytes32> capsule, LongSupplier dueAtMillis) {
         Optional<Release> named = capsule.map(
