@@ -15,10 +15,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.follow.FolderReports;
 import org.nonos.mesh.ctl.follow.FolderRollout;
 import org.nonos.mesh.ctl.follow.FolderTerms;
+import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.ctl.get.FollowOutcome;
 import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.gateway.follow.FollowTable;
@@ -82,7 +82,7 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
                 options.dropRequirement(),
                 false,
                 (_, _) -> false,
-                Optional.of(this::hook));
+                new FolderTerms.Hooks(Optional.empty(), Optional.of(run -> hook(run.variables())), false));
         rollout = unchecked(() -> {
             folder = Optional.of(new FollowedFolder(root, () -> Instant.ofEpochMilli(network.nowMillis()), _ -> {}));
             folder.get().recover();
@@ -115,7 +115,7 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
             editFile();
         }
         if (fails) {
-            throw new CtlFailure(ExitCode.FAILED, "the hook has failed");
+            throw new HookFailure("ended with status 1");
         }
         tally.count(Tally.Outcome.HOOK_RAN);
         hooked = Optional.of(release);

@@ -22,4 +22,14 @@ public record FolderTerms(
         boolean dropRequirement,
         boolean unpack,
         BiPredicate<String, Boolean> ignored,
-        Optional<UpdateHook> hook) {}
+        Hooks hooks) {
+
+    /**
+     * Holds the user's commands.
+     *
+     * @param check must succeed in a release's folder before the switch
+     * @param exec runs after the switch
+     * @param retry whether a release that was rolled back gets another attempt
+     */
+    public record Hooks(Optional<UpdateHook> check, Optional<UpdateHook> exec, boolean retry) {}
+}

@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.follow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -10,6 +11,7 @@ import org.nonos.mesh.ctl.get.FollowOutcome;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.zone.rollout.RolloutHost;
 
 /** Does a rollout's work on the files of a folder. The methods have the meaning that they have in {@link RolloutHost}. */
 interface Installer {
@@ -17,7 +19,7 @@ interface Installer {
 
     long inspect(Release release);
 
-    Release.Details prepare(Release release) throws IOException, InterruptedException;
+    Release.Details prepare(Release release, BooleanSupplier wanted) throws IOException, InterruptedException;
 
     void switchTo(Release release) throws IOException, InterruptedException;
 
@@ -30,6 +32,9 @@ interface Installer {
      * @throws CtlFailure if the folder is not what the hook must be given
      */
     boolean admitsHook(Release release) throws IOException;
+
+    /** Puts back what the output path held before the last switch, and returns false if that is not possible. */
+    boolean restorePrevious() throws IOException;
 
     /** Deletes whatever was prepared for another version than this one. */
     void discardUnless(Optional<Bytes32> content) throws IOException;

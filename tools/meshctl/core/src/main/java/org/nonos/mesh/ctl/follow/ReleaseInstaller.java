@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -12,8 +13,10 @@ import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.get.AtomicFolder;
 import org.nonos.mesh.ctl.get.FollowOutcome;
 import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.ctl.get.ReleaseFiles;
 import org.nonos.mesh.ctl.get.ReleaseFolder;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.ctl.view.PeerText;
@@ -30,7 +33,8 @@ final class ReleaseInstaller implements Installer {
     private static final long THOROUGH_MILLIS = Duration.ofDays(1).toMillis();
 
     private final FollowedFolder folder;
-    private final ReleaseFolder files;
+    private final ReleaseFiles files;
+    private final Optional<HookRunner> checker;
     private final FollowSource source;
     private final List<String> required;
     private final boolean unpack;
@@ -42,10 +46,13 @@ final class ReleaseInstaller implements Installer {
     private boolean hasTree;
 
     /** @param reads describes a release as a read of the label */
-    ReleaseInstaller(FolderRollout.Parts parts, List<String> required, Function<Release, ReadJson> reads) {
+    ReleaseInstaller(
+            FolderRollout.Parts parts, List<String> required, HookRunner hooks, Function<Release, ReadJson> reads) {
         this.folder = parts.folder();
-        this.files =
+        ReleaseFolder inPlace =
                 new ReleaseFolder(folder, Optional.of(parts.terms().ignored()).filter(_ -> !required.isEmpty()));
+        this.files = folder.isAtomic() ? new AtomicFolder(folder, inPlace, parts.listener()::note) : inPlace;
+        this.checker = parts.terms().hooks().check().map(_ -> hooks);
         this.source = parts.source();
         this.required = required;
         this.unpack = parts.terms().unpack();
@@ -83,14 +90,30 @@ final class ReleaseInstaller implements Installer {
     }
 
     @Override
-    public Release.Details prepare(Release release) throws IOException, InterruptedException {
+    public Release.Details prepare(Release release, BooleanSupplier wanted) throws IOException, InterruptedException {
         CapsuleJson capsule = source.find(release.capsule().hex(), required);
         FollowSource.CapsuleFiles content = source.files(capsule, required);
         if (!content.tree()) {
             checkBareFile(capsule, content);
         }
         files.stage(reads.apply(release), content.files());
-        return detailsOf(capsule, content.tree());
+        Release.Details details = detailsOf(capsule, content.tree());
+        if (checker.isPresent() && files.candidate().isPresent()) {
+            check(new Release(release.zone(), release.version(), release.capsule(), details), wanted);
+        }
+        return details;
+    }
+
+    private void check(Release release, BooleanSupplier wanted) throws IOException, InterruptedException {
+        try {
+            checker.orElseThrow().check(release, files.candidate().orElseThrow(), () -> !wanted.getAsBoolean());
+            if (!files.isCandidateIntact()) {
+                throw new HookFailure("has changed the release's files, which it must leave as they are");
+            }
+        } catch (HookFailure e) {
+            files.discardUnless("");
+            throw new HookFailure("the release was not installed, because the command of --check " + e.getMessage());
+        }
     }
 
     private void checkBareFile(CapsuleJson capsule, FollowSource.CapsuleFiles content) {
@@ -121,7 +144,9 @@ final class ReleaseInstaller implements Installer {
         Installer.requireComplete(outcome);
         hasTree = release.details().kind().equals(TREE);
         // Somebody may have changed a file between the download and the switch.
-        requireWhole(false);
+        if (!folder.isAtomic()) {
+            requireWhole(false);
+        }
         confirmed = true;
         listener.checked(reads.apply(release), outcome);
     }
@@ -146,6 +171,21 @@ final class ReleaseInstaller implements Installer {
                     ExitCode.TRY_LATER,
                     "files of the release have just been removed from " + folder.root()
                             + "; the next round restores them");
+        }
+    }
+
+    @Override
+    public boolean restorePrevious() throws IOException {
+        return files instanceof AtomicFolder atomic
+                && atomic.restorePrevious(required.isEmpty() ? Optional.empty() : Optional.of(this::isProved));
+    }
+
+    private boolean isProved(String capsuleId) {
+        try {
+            source.find(capsuleId, required);
+            return true;
+        } catch (CtlFailure _) {
+            return false;
         }
     }
 

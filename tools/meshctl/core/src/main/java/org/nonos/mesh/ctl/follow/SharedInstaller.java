@@ -2,6 +2,7 @@ package org.nonos.mesh.ctl.follow;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.get.FollowOutcome;
@@ -25,7 +26,7 @@ record SharedInstaller(
     @Override
     public Optional<Release.Details> judge(Release release) throws IOException, InterruptedException {
         if (newest.get()
-                .filter(it -> FolderRollout.contentOf(it).equals(release.capsule()))
+                .filter(it -> LabelReads.contentOf(it).equals(release.capsule()))
                 .isPresent()) {
             switchTo(release);
         }
@@ -38,7 +39,7 @@ record SharedInstaller(
     }
 
     @Override
-    public Release.Details prepare(Release release) {
+    public Release.Details prepare(Release release, BooleanSupplier wanted) {
         return Release.Details.UNKNOWN;
     }
 
@@ -58,6 +59,11 @@ record SharedInstaller(
     @Override
     public boolean admitsHook(Release release) {
         return folder.installed().isPresent();
+    }
+
+    @Override
+    public boolean restorePrevious() {
+        return false;
     }
 
     @Override

@@ -1,45 +1,29 @@
 package org.nonos.mesh.ctl.follow;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
-import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.platform.process.Processes;
-import org.nonos.mesh.platform.process.UserShell;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
-/** What runs after a folder has got a new version. It may run again after a crash. */
+/** A hook tries a version before a folder gets it, or puts the version to use afterwards. It may run again after a crash. */
 @FunctionalInterface
 public interface UpdateHook {
     /**
-     * @param variables describe the folder and its version
-     * @throws CtlFailure if the hook has failed
-     */
-    void run(Map<String, String> variables) throws IOException, InterruptedException;
-
-    /**
-     * Returns the hook for {@code follow --exec}. The shell gets the user's text unchanged, and all other values are environment variables.
+     * Describes one run of a hook.
      *
-     * @param quiet whether the command's standard output is discarded, so that it does not mix with JSON
+     * @param variables describe the folder and its version
+     * @param folder is the hook's working folder, unless the hook runs where the command was started
+     * @param superseded must be asked about once a second, and turns true when the hook is to be stopped for a newer version
+     * @param processFile is where the hook's process is recorded while it runs
      */
-    static UpdateHook shell(String command, boolean quiet) {
-        return variables -> {
-            ProcessBuilder builder = UserShell.command(command)
-                    .redirectOutput(quiet ? ProcessBuilder.Redirect.DISCARD : ProcessBuilder.Redirect.INHERIT)
-                    .redirectError(ProcessBuilder.Redirect.INHERIT);
-            builder.environment().putAll(variables);
-            Process process = builder.start();
-            try {
-                process.getOutputStream().close();
-                int status = process.waitFor();
-                if (status != 0) {
-                    throw new CtlFailure(
-                            ExitCode.FAILED,
-                            "the folder has the new version, but the command of --exec ended with status " + status
-                                    + "; the next round runs it again");
-                }
-            } finally {
-                Processes.terminate(process);
-            }
-        };
+    record Run(Map<String, String> variables, Optional<Path> folder, BooleanSupplier superseded, Path processFile) {}
+
+    /** @throws HookFailure if the hook has failed or was stopped; the message is a predicate such as "ended with status 3" */
+    void run(Run run) throws IOException, InterruptedException;
+
+    /** Returns a text that changes when the operator changes the hook. */
+    default String fingerprint() {
+        return "";
     }
 }

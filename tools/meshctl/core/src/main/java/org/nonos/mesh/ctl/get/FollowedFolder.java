@@ -25,26 +25,29 @@ import org.nonos.mesh.platform.file.MountPoints;
 /**
  * A folder that is kept at a zone's newest version. What it lacks is downloaded, the new listing is written as a journal, and only
  * then are files renamed into place; after a crash the journal is replayed. Only what matches the previous listing is replaced or deleted.
+ * With {@code --atomic}, this class only holds the lock and the state, and {@link AtomicFolder} installs the releases.
  */
 public final class FollowedFolder implements AutoCloseable {
 
     /** How long replaced and deleted files stay recoverable, if there is room. */
     public static final Duration RETENTION = ReplacedFiles.RETENTION;
 
-    private static final String VERB = "follow";
+    static final String VERB = "follow";
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
-    private static final String CURRENT = "current.json";
+    static final String CURRENT = "current.json";
     private static final String NEXT = "next.json";
-    private static final String ACKNOWLEDGED = "acknowledged";
+    static final String ACKNOWLEDGED = "acknowledged";
 
     /** An update needs this much room for its journals and folders, besides that for a second listing. */
-    private static final long RESERVE_BYTES = 256 * 1024;
+    static final long RESERVE_BYTES = 256 * 1024;
 
     private final Path root;
     private final Path mountPoint;
     private final Path marker;
     private final Runnable beforeStep;
     private final Staging staging;
+    private final ReleaseLink link;
+    private final boolean atomic;
     private final ReplacedFiles replaced;
     private final Consumer<String> kept;
     private final Map<String, LocalTree.Checked> checked = new HashMap<>();
@@ -61,15 +64,30 @@ public final class FollowedFolder implements AutoCloseable {
         this(output, clock, kept, () -> {});
     }
 
+    /** Opens the output path of a follow with {@code --atomic}. A path that such a follow has made stays atomic however it is opened. */
+    public static FollowedFolder atomic(Path output, InstantSource clock) throws IOException {
+        return new FollowedFolder(output, true, clock, _ -> {}, () -> {});
+    }
+
     /** @param beforeStep runs before each change to the folder; tests interrupt an update with it */
     FollowedFolder(Path output, InstantSource clock, Consumer<String> kept, Runnable beforeStep) throws IOException {
+        this(output, false, clock, kept, beforeStep);
+    }
+
+    FollowedFolder(Path output, boolean atomic, InstantSource clock, Consumer<String> kept, Runnable beforeStep)
+            throws IOException {
         this.beforeStep = beforeStep;
-        this.root = Destination.absolute(output);
-        this.mountPoint = MountPoints.of(root);
-        if (Files.exists(root, NOFOLLOW_LINKS) && !Files.isDirectory(root)) {
+        this.root = atomic ? OutputPath.forAtomic(output) : OutputPath.of(output);
+        if (Files.exists(root, NOFOLLOW_LINKS)
+                && !Files.isDirectory(root)
+                && ReleaseLink.targetOf(root).isEmpty()) {
             throw new CtlFailure(ExitCode.FAILED, output + " is not a folder; name another one with -o");
         }
         this.staging = Staging.open(root, VERB);
+        this.link = new ReleaseLink(root, staging);
+        link.recover();
+        this.atomic = atomic || link.target().isPresent();
+        this.mountPoint = findMountPoint();
         this.marker = staging.marker();
         this.replaced = new ReplacedFiles(staging.resolve("replaced"), clock, ReplacedFiles.MAX_BYTES);
         this.kept = kept;
@@ -78,7 +96,7 @@ public final class FollowedFolder implements AutoCloseable {
     /** Waits until the process that writes a folder has ended, and returns false if it has not done so in time. */
     public static boolean awaitFree(Path output) throws IOException {
         Polling polling = new Polling();
-        while (hasState(output) && Staging.isTaken(Destination.absolute(output), VERB)) {
+        while (hasState(output) && Staging.isTaken(OutputPath.of(output), VERB)) {
             if (!polling.pauseWithin(STOP_TIMEOUT)) {
                 return false;
             }
@@ -88,14 +106,15 @@ public final class FollowedFolder implements AutoCloseable {
 
     /** Returns whether an update has ever begun to change the folder that is now at this path. */
     static boolean hasState(Path output) throws IOException {
-        return hasStateFile(output, CURRENT) || hasStateFile(output, NEXT);
+        return hasStateFile(output, CURRENT)
+                || hasStateFile(output, NEXT)
+                || hasStateFile(output, ReleaseLink.PREVIOUS);
     }
 
     static boolean hasStateFile(Path output, String name) throws IOException {
         Path parent = Objects.requireNonNullElse(output.toAbsolutePath().getParent(), output);
         return Files.isDirectory(parent)
-                && Files.exists(
-                        Staging.locate(Destination.absolute(output), VERB).resolve(name));
+                && Files.exists(Staging.locate(OutputPath.of(output), VERB).resolve(name));
     }
 
     FollowedDisk.Place place() {
@@ -105,10 +124,33 @@ public final class FollowedFolder implements AutoCloseable {
     /** Returns whether the path still leads to the folder that was opened. If not, this object must be closed. */
     public boolean isAttached() {
         try {
-            return Files.exists(marker) && MountPoints.of(root).equals(mountPoint);
+            return Files.exists(marker) && findMountPoint().equals(mountPoint);
         } catch (IOException e) {
             return false;
         }
+    }
+
+    private Path findMountPoint() throws IOException {
+        return MountPoints.of(atomic ? Objects.requireNonNull(root.getParent()) : root);
+    }
+
+    /** Returns whether each release gets a folder of its own. */
+    public boolean isAtomic() {
+        return atomic;
+    }
+
+    ReleaseLink link() {
+        return link;
+    }
+
+    /** Runs before each change to the output, and throws if the disk has gone. */
+    void beginStep() {
+        beforeStep.run();
+        requireAttached(Files.exists(marker));
+    }
+
+    void requireAttached() {
+        requireAttached(isAttached());
     }
 
     private void requireAttached(boolean attached) {
@@ -121,8 +163,13 @@ public final class FollowedFolder implements AutoCloseable {
 
     /** Finishes an interrupted switch, which needs no node. Call it before {@link #update}. */
     public void recover() throws IOException {
-        requireAttached(isAttached());
-        current = FileListing.read(staging.resolve(CURRENT));
+        requireAttached();
+        link.recover();
+        FileListing found = FileListing.read(link.currentListing());
+        if (!holds(found.contentId())) {
+            checked.clear();
+        }
+        current = found;
         if (Files.exists(staging.resolve(NEXT))) {
             reserveRoom();
             switchTo(FileListing.read(staging.resolve(NEXT)), kept);
@@ -178,13 +225,14 @@ public final class FollowedFolder implements AutoCloseable {
     /** Downloads a version, and returns the listing that the folder will have after {@link #commit}. */
     FileListing stage(FollowPlan plan, ReadJson read, VersionSource source) throws IOException, InterruptedException {
         reserveRoom();
-        return plan.prepare(read, source, () -> requireAttached(isAttached()));
+        return plan.prepare(read, source, this::requireAttached);
     }
 
-    /** The hook has to run again for another version or for other files, but not when a missing file is restored. */
+    /** The hook has to run again for other files, but not for a new version of the same files, or when a missing file is restored. */
     FollowOutcome commit(FileListing next, Consumer<String> onKept) throws IOException {
-        requireAttached(isAttached());
-        if (!holds(next.contentId()) || !current.entries().equals(next.entries())) {
+        requireAttached();
+        if (!(holds(next.contentId()) || current.hasSameFiles(next))
+                || !current.entries().equals(next.entries())) {
             Files.deleteIfExists(staging.resolve(ACKNOWLEDGED));
         }
         next.write(staging.resolve(NEXT));
@@ -209,7 +257,7 @@ public final class FollowedFolder implements AutoCloseable {
         return current.contentId().equals(contentId);
     }
 
-    /** What the folder holds. */
+    /** Identifies the version that the folder holds. */
     public record Installed(String zoneId, String version, String contentId) {}
 
     /** Returns nothing if the folder has no version, or if the last update had to skip some paths. */
@@ -283,10 +331,7 @@ public final class FollowedFolder implements AutoCloseable {
     }
 
     private FollowOutcome switchTo(FileListing next, Consumer<String> onKept) throws IOException {
-        FolderSwitch change = new FolderSwitch(tree(), replaced, onKept, () -> {
-            beforeStep.run();
-            requireAttached(Files.exists(marker));
-        });
+        FolderSwitch change = new FolderSwitch(tree(), replaced, onKept, this::beginStep);
         FollowOutcome done = change.run(next);
         if (change.postponed().isEmpty()) {
             DurableFiles.rename(staging.resolve(NEXT), staging.resolve(CURRENT));
@@ -307,7 +352,10 @@ public final class FollowedFolder implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        if (!Files.exists(marker) || Files.exists(staging.resolve(CURRENT)) || Files.exists(staging.resolve(NEXT))) {
+        if (!Files.exists(marker)
+                || Files.exists(staging.resolve(CURRENT))
+                || Files.exists(staging.resolve(NEXT))
+                || !link.ownFolders().isEmpty()) {
             staging.keep();
         }
         staging.close();

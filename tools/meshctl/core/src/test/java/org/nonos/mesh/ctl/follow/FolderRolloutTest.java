@@ -3,198 +3,18 @@ package org.nonos.mesh.ctl.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.nonos.mesh.admin.capsule.CapsuleJson;
-import org.nonos.mesh.admin.zone.EntryJson;
-import org.nonos.mesh.admin.zone.ReadJson;
-import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.get.FollowOutcome;
-import org.nonos.mesh.ctl.get.FollowedFolder;
-import org.nonos.mesh.ctl.get.Part;
-import org.nonos.mesh.ctl.get.Staging;
-import org.nonos.mesh.ctl.get.VersionSource;
-import org.nonos.mesh.ctl.publish.FolderCapsule;
-import org.nonos.mesh.platform.file.UnixModes;
-import org.nonos.mesh.protocol.core.Clocks;
-import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.follow.FollowDelay;
-import org.nonos.mesh.zone.rollout.RolloutStatus;
 
 /** Installs releases into a real folder. Each call of {@link #follow} is one run of {@code mesh follow --once}. */
-class FolderRolloutTest {
-    private static final List<String> KEY = List.of("key");
-    private static final long MINUTE = 60_000;
-
-    @TempDir
-    Path work;
-
-    private final Map<String, Published> capsules = new HashMap<>();
-    private final Set<String> proved = new HashSet<>();
-    /** What the folder held at each run of the hook. */
-    private final List<String> hooked = new ArrayList<>();
-
-    private String label = "";
-    private int revision;
-    private long nowMillis = 1_780_000_000_000L;
-    private FollowDelay delay = FollowDelay.NONE;
-    private boolean unpack;
-    private Runnable duringDownload = () -> {};
-    private UpdateHook afterHook = _ -> {};
-
-    private record Published(String name, int number, List<String> files) {}
-
-    /** Each file is given as {@code path=content}, with a star in front if it is executable. */
-    private String publish(String name, String... files) {
-        String id = Hashes.sha256(new byte[] {(byte) capsules.size()}).hex();
-        capsules.put(id, new Published(name, capsules.size(), List.of(files)));
-        proved.add(id);
-        point(id);
-        return id;
-    }
-
-    private String release(String... files) {
-        return publish("app" + FolderCapsule.ENDING, files);
-    }
-
-    private void point(String id) {
-        label = id;
-        revision++;
-    }
-
-    private Path out() {
-        return work.resolve("app");
-    }
-
-    private void write(Path root, String file) throws IOException {
-        String[] parts = file.replaceFirst("^\\*", "").split("=", 2);
-        Path path = root.resolve(parts[0]);
-        Files.createDirectories(path.getParent());
-        Files.writeString(path, parts[1]);
-        assertThat(path.toFile().setExecutable(file.startsWith("*"))).isTrue();
-    }
-
-    private String content() throws IOException {
-        List<String> files = new ArrayList<>();
-        try (Stream<Path> paths = Files.walk(out())) {
-            for (Path path : paths.filter(Files::isRegularFile).sorted().toList()) {
-                files.add((UnixModes.isExecutable(path) ? "*" : "") + out().relativize(path) + "="
-                        + Files.readString(path));
-            }
-        }
-        return String.join(" ", files);
-    }
-
-    private final class Source implements FollowSource, FolderRollout.Listener {
-        @Override
-        public ReadJson read(boolean expectsNoNews) {
-            return new ReadJson(
-                    "r",
-                    "capsule",
-                    label,
-                    "",
-                    "zone:" + "0a".repeat(32),
-                    "1." + revision,
-                    0,
-                    true,
-                    "",
-                    0,
-                    0,
-                    0,
-                    Map.of(),
-                    null);
-        }
-
-        @Override
-        public VersionSource files(ReadJson read) {
-            throw new AssertionError("the label names a capsule");
-        }
-
-        @Override
-        public CapsuleJson find(String id, List<String> required) {
-            if (!required.isEmpty() && !proved.contains(id)) {
-                throw new CtlFailure(ExitCode.UNPROVEN, "no proof");
-            }
-            Published it = capsules.get(id);
-            return new CapsuleJson(
-                    id, it.name(), "", "alice", 1, 1, 1, 1, 1, "", true, 1, it.number(), List.of(), 0, false);
-        }
-
-        @Override
-        public CapsuleFiles files(CapsuleJson capsule, List<String> required) {
-            boolean tree = unpack || capsule.name().endsWith(FolderCapsule.ENDING);
-            return new CapsuleFiles(tree, () -> capsule.name().endsWith(".zip"), new VersionSource() {
-                @Override
-                public Optional<List<EntryJson>> entries() {
-                    return Optional.empty();
-                }
-
-                @Override
-                public void download(Part part, Staging staging) throws IOException {
-                    staging.discard();
-                    for (String file :
-                            tree ? capsules.get(capsule.capsuleId()).files() : List.of(capsule.name() + "=bytes")) {
-                        write(staging.content(), file);
-                    }
-                    duringDownload.run();
-                }
-            });
-        }
-
-        @Override
-        public void checked(ReadJson read, FollowOutcome outcome) {}
-
-        @Override
-        public void note(String sentence) {}
-
-        @Override
-        public void changed() {}
-    }
-
-    private RolloutStatus follow(List<String> required, boolean drop) throws IOException, InterruptedException {
-        UpdateHook hook = variables -> {
-            hooked.add(content());
-            afterHook.run(variables);
-        };
-        FolderTerms terms = new FolderTerms(
-                delay, Duration.ZERO, required, drop, unpack, (path, _) -> path.equals("logs"), Optional.of(hook));
-        try (FollowedFolder folder = new FollowedFolder(out(), InstantSource.system(), _ -> {})) {
-            folder.recover();
-            Source source = new Source();
-            FolderRollout rollout = new FolderRollout(
-                    new FolderRollout.Parts(folder, source, terms, source, () -> Clocks.at(nowMillis), new Random(1)));
-            rollout.lookUp(false);
-            rollout.work();
-            return rollout.status();
-        }
-    }
-
-    private void succeeds(List<String> required) throws IOException, InterruptedException {
-        assertThat(follow(required, false).lastFailure()).isEmpty();
-    }
-
-    private String fails(List<String> required) throws IOException, InterruptedException {
-        return follow(required, false).lastFailure().orElseThrow().sentence();
-    }
-
+class FolderRolloutTest extends WithFakeReleases {
     @Test
     void anOlderInstallationIsNamedAndLeftAlone() throws Exception {
         write(out(), "main=old");
@@ -311,9 +131,9 @@ class FolderRolloutTest {
     void aRevokedReleaseIsReportedAndGetsNoHook() throws Exception {
         String id = release("main=1");
         afterHook = _ -> {
-            throw new CtlFailure(ExitCode.FAILED, "the hook failed");
+            throw new HookFailure("ended with status 3");
         };
-        assertThat(fails(KEY)).contains("hook failed");
+        assertThat(fails(KEY)).contains("status 3");
 
         proved.remove(id);
 
@@ -353,9 +173,9 @@ class FolderRolloutTest {
     void aFailedHookRunsAgainWhenTheNextReleaseIsTakenBackDuringItsDownload() throws Exception {
         String first = release("main=1");
         afterHook = _ -> {
-            throw new CtlFailure(ExitCode.FAILED, "the hook failed");
+            throw new HookFailure("ended with status 3");
         };
-        assertThat(fails(List.of())).contains("hook failed");
+        assertThat(fails(List.of())).contains("status 3");
         afterHook = _ -> {};
         release("main=2");
         duringDownload = () -> {

@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  mesh follow alice -o photos --every 1h",
-            "  mesh follow stable.shop -o /opt/shop --exec 'systemctl restart shop'"
+            "  mesh follow stable.shop -o /opt/shop --atomic --exec 'systemctl restart shop'"
         })
 public final class FollowCommand implements Callable<Integer> {
 
@@ -85,7 +85,7 @@ public final class FollowCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             converter = TypedDuration.class,
             description =
-                    "Check for a new version about this often. By default, versions arrive at once while the zone keeps changing, and otherwise within half an hour.")
+                    "Check for a new version about this often. By default, a release arrives within seconds. A shared folder arrives at once while it keeps changing, and otherwise within half an hour.")
     @Nullable
     Duration every;
 
@@ -142,7 +142,7 @@ public final class FollowCommand implements Callable<Integer> {
                 follow(target, terms, Optional.of(report), rounds -> {
                     report.describe(() -> reports.of(rounds.rollout()));
                     report.report();
-                    rounds.repeat(every, live, report);
+                    rounds.repeat(target, every, live, report);
                 });
             } catch (JobEnded e) {
                 // The user may have kept another link for this folder since this process was started.
@@ -209,15 +209,21 @@ public final class FollowCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns false if the rounds have ended because the folder's disk has changed. */
-    private boolean followOnDisk(
-            ReadTarget target, FolderTerms terms, FollowedDisk disk, Optional<JobReport> report, Rounds rounds)
-            throws InterruptedException {
-        try (FollowedFolder folder = new FollowedFolder(
+    private FollowedFolder openFolder() throws IOException {
+        return updates.atomic
+                ? FollowedFolder.atomic(output, InstantSource.system())
+                : new FollowedFolder(
                         output,
                         InstantSource.system(),
                         path -> System.err.println("warning: keeping " + PeerText.plain(path)
                                 + ", which was changed, added or adopted here; delete it to get the owner's version"));
+    }
+
+    /** Returns false if the rounds have ended because the folder's disk has changed. */
+    private boolean followOnDisk(
+            ReadTarget target, FolderTerms terms, FollowedDisk disk, Optional<JobReport> report, Rounds rounds)
+            throws InterruptedException {
+        try (FollowedFolder folder = openFolder();
                 ReadSession session = new ReadSession(node.own(), target, false, false, consent)) {
             session.chooseDirect(direct.chosen);
             disk.remember(folder);

@@ -20,8 +20,11 @@ import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.follow.FolderRollout;
+import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.get.ReadSession;
+import org.nonos.mesh.ctl.get.ReadTarget;
+import org.nonos.mesh.ctl.get.SignalListener;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.FollowPause;
@@ -42,6 +45,9 @@ final class FollowRounds {
     private Optional<ReadJson> lastRead = Optional.empty();
     private String lookupWarning = "";
     private String workWarning = "";
+    private volatile boolean metered;
+    /** This completes when the node hears that the label may have moved. Each lookup begins with a new one. */
+    private volatile CompletableFuture<Boolean> signal = new CompletableFuture<>();
 
     FollowRounds(FollowedFolder folder, ReadSession session, FolderRollout rollout, FollowOutput output) {
         this.folder = folder;
@@ -79,25 +85,44 @@ final class FollowRounds {
     }
 
     /** Keeps the folder up to date until a failure ends the command. */
-    void repeat(@Nullable Duration every, boolean live, JobReport report) throws IOException, InterruptedException {
+    void repeat(ReadTarget target, @Nullable Duration every, boolean live, JobReport report)
+            throws IOException, InterruptedException {
         FollowPause pause = new FollowPause(
                 every,
                 live,
-                readId -> workDuring(awaitNews(readId), report),
-                new Polling()::elapsedMillis,
-                millis -> workDuring(
-                        new CompletableFuture<Boolean>().completeOnTimeout(true, millis, TimeUnit.MILLISECONDS),
+                readId -> workDuring(
+                        awaitNews(readId)
+                                .applyToEither(
+                                        signal.thenApply(_ -> new FollowPause.News(true, true, metered)), news -> news),
                         report),
+                new Polling()::elapsedMillis,
+                millis -> workDuring(signal.copy().completeOnTimeout(true, millis, TimeUnit.MILLISECONDS), report),
                 new SecureRandom());
+        Optional<SignalListener> listener = Optional.empty();
         try {
             while (true) {
+                signal = new CompletableFuture<>();
                 lookUp(pause.expectsNoNews());
+                if (listener.isEmpty() && rollout.followsReleases()) {
+                    listener = Optional.of(
+                            SignalListener.start(session::newClient, target.text(), () -> wake(pause, every != null)));
+                }
                 work(report, true);
                 pause.await(lastRead.map(
                         it -> new FollowPause.Round(it.readId(), String.valueOf(it.version()), it.confirmed())));
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
+        } finally {
+            listener.ifPresent(SignalListener::close);
+        }
+    }
+
+    /** A follow with a fixed interval keeps to it, unless it may be waiting for a repair. This runs on the listener's thread. */
+    private void wake(FollowPause pause, boolean fixedInterval) {
+        if (!fixedInterval || rollout.status().phase() != RolloutStatus.Phase.CURRENT) {
+            pause.expectNews();
+            signal.complete(true);
         }
     }
 
@@ -174,6 +199,7 @@ final class FollowRounds {
                     () -> {
                         try (client) {
                             NewsJson news = client.send(ReadApi.awaitNews(readId));
+                            metered = news.metered();
                             return new FollowPause.News(news.newer(), news.waited(), news.metered());
                         } catch (CtlFailure _) {
                             return none;
@@ -195,6 +221,8 @@ final class FollowRounds {
         boolean settled = output.hasReported() || (rollout.followsReleases() && folder.hasVersion());
         boolean temporary = ReadSession.mayPass(failure)
                 || failure.exitCode() == ExitCode.UNREACHABLE
+                || failure instanceof HookFailure
+                || (failure.exitCode() == ExitCode.NOT_FOUND && capsule.isPresent())
                 || (failure.exitCode() == ExitCode.UNPROVEN && folder.hasVersion())
                 || NodeRefusal.hasCode(failure, RefusalCode.LINK_EXPIRED);
         boolean refused = failure.exitCode() == ExitCode.DENIED || NodeRefusal.hasCode(failure, RefusalCode.DENIED);

@@ -10,8 +10,10 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.command.capsule.DropRequireOption;
 import org.nonos.mesh.ctl.command.capsule.RequireOption;
 import org.nonos.mesh.ctl.follow.FolderTerms;
+import org.nonos.mesh.ctl.follow.ShellHook;
 import org.nonos.mesh.ctl.follow.UpdateHook;
 import org.nonos.mesh.ctl.option.TypedDelay;
+import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.zone.follow.FollowDelay;
 import org.nonos.mesh.zone.selection.PatternException;
 import org.nonos.mesh.zone.selection.SelectionRules;
@@ -27,12 +29,37 @@ final class UpdateOptions {
     DropRequireOption drop = new DropRequireOption();
 
     @Option(
+            names = "--atomic",
+            description =
+                    "Install each release in a folder of its own, and switch a symbolic link to it in one step. If --exec fails, the previous release comes back. Use this for software.")
+    boolean atomic;
+
+    @Option(
+            names = "--check",
+            paramLabel = "COMMAND",
+            description = "Run this shell command in each new release's folder, and switch only if it succeeds.")
+    @Nullable
+    String check;
+
+    @Option(
             names = "--exec",
             paramLabel = "COMMAND",
             description = "Run this shell command after each complete update. Its environment includes"
                     + " MESH_OUTPUT, MESH_ZONE_VERSION and MESH_CAPSULE_ID.")
     @Nullable
     String exec;
+
+    @Option(
+            names = "--hook-timeout",
+            paramLabel = "DURATION",
+            converter = TypedDuration.class,
+            description =
+                    "Stop a command of --check or --exec after this long, and count it as failed. By default, only a newer release stops it.")
+    @Nullable
+    Duration hookTimeout;
+
+    @Option(names = "--retry", description = "Try a release again that was rolled back because --exec failed.")
+    boolean retry;
 
     @Option(names = "--delay", paramLabel = "DELAY", converter = TypedDelay.class, description = TypedDelay.HELP)
     FollowDelay delay = FollowDelay.NONE;
@@ -50,8 +77,9 @@ final class UpdateOptions {
 
     /** @param quiet whether the hook's standard output is discarded */
     FolderTerms terms(Duration every, boolean quiet) {
-        if (exec != null && exec.isBlank()) {
-            throw new CtlFailure(ExitCode.USAGE, "--exec is empty; give a command, or leave the option out");
+        if (hookTimeout != null && check == null && exec == null) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "--hook-timeout limits --check and --exec; give one of them, or leave it out");
         }
         try {
             SelectionRules rules = SelectionRules.of(ignored, true);
@@ -64,13 +92,20 @@ final class UpdateOptions {
                     (path, folder) -> !rules.matchingOptions(path, folder).stream()
                             .reduce("!", (_, last) -> last)
                             .startsWith("!"),
-                    Optional.ofNullable(exec).map(it -> UpdateHook.shell(it, quiet)));
+                    new FolderTerms.Hooks(hook("--check", check, quiet), hook("--exec", exec, quiet), retry));
         } catch (PatternException e) {
             throw new CtlFailure(ExitCode.USAGE, String.valueOf(e.getMessage()).replace("--exclude", "--ignore"));
         }
     }
 
-    /** Returns these options for a kept job. */
+    private Optional<UpdateHook> hook(String option, @Nullable String command, boolean quiet) {
+        if (command != null && command.isBlank()) {
+            throw new CtlFailure(ExitCode.USAGE, option + " is empty; give a command, or leave the option out");
+        }
+        return Optional.ofNullable(command).map(it -> new ShellHook(it, Optional.ofNullable(hookTimeout), quiet));
+    }
+
+    /** Returns these options for a kept job. {@code --retry} is left out, because it applies only once. */
     List<String> arguments(List<String> requirement) {
         List<String> arguments = new ArrayList<>();
         requirement.forEach(name -> arguments.add("--require=" + name));
@@ -80,6 +115,15 @@ final class UpdateOptions {
         }
         if (delay.maxMillis() > 0) {
             arguments.add("--delay=" + delay.text());
+        }
+        if (atomic) {
+            arguments.add("--atomic");
+        }
+        if (check != null) {
+            arguments.add("--check=" + check);
+        }
+        if (hookTimeout != null) {
+            arguments.add("--hook-timeout=" + hookTimeout.toSeconds() + "s");
         }
         if (unpack) {
             arguments.add("--unpack");

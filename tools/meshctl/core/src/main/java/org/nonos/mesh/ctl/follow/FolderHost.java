@@ -1,0 +1,284 @@
+package org.nonos.mesh.ctl.follow;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.ctl.get.ReadSession;
+import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.zone.rollout.RolloutDriver;
+import org.nonos.mesh.zone.rollout.RolloutEffect;
+import org.nonos.mesh.zone.rollout.RolloutFailure;
+import org.nonos.mesh.zone.rollout.RolloutHost;
+import org.nonos.mesh.zone.rollout.RolloutInput;
+import org.nonos.mesh.zone.rollout.RolloutPolicy;
+import org.nonos.mesh.zone.rollout.RolloutState;
+import org.nonos.mesh.zone.rollout.RolloutStatus;
+import org.nonos.mesh.zone.rollout.Sighting;
+
+/** Does a rollout driver's work with an {@link Installer} and the user's hooks, and translates the failures. */
+final class FolderHost implements RolloutHost {
+    private static final long RELEASE_RECHECK_MILLIS = Duration.ofMinutes(1).toMillis();
+    /** Each lookup has the folder checked too, which is often enough for a shared folder. */
+    private static final long SHARED_RECHECK_MILLIS = Duration.ofHours(6).toMillis();
+
+    /** Carries a checked exception through the driver. */
+    private static final class Aborted extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Aborted(Exception cause) {
+            super(cause);
+        }
+    }
+
+    @FunctionalInterface
+    private interface Task<T> {
+        T run() throws IOException, InterruptedException;
+    }
+
+    @FunctionalInterface
+    private interface Action {
+        void run() throws IOException, InterruptedException;
+    }
+
+    final boolean release;
+    final RolloutDriver driver;
+    private final FolderRollout rollout;
+    private final FolderRollout.Parts parts;
+    private final FollowedFolder folder;
+    private final Installer installer;
+    private final HookRunner hooks;
+    private final RolledBack rolledBack;
+    private RolloutState latest;
+
+    /** @param release whether the folder follows capsules, and not a shared folder */
+    FolderHost(FolderRollout rollout, FolderRollout.Parts parts, boolean release, RolloutState state)
+            throws IOException {
+        this.rollout = rollout;
+        this.parts = parts;
+        this.folder = parts.folder();
+        this.release = release;
+        this.latest = state;
+        this.hooks = new HookRunner(parts, release, this::watchLabel);
+        this.rolledBack = new RolledBack(folder, parts.terms().hooks());
+        this.installer = release
+                ? new ReleaseInstaller(
+                        parts,
+                        rollout.required(),
+                        hooks,
+                        it -> LabelReads.readOf(
+                                it, rollout.newest(), latest.seen().expiresAtMillis()))
+                : new SharedInstaller(folder, parts.source(), rollout::newest, parts.listener());
+        // The node, and not the command, knows whether it is metered, so the command allows for the longer pauses.
+        long staleMillis = Math.max(
+                RolloutPolicy.staleMillis(true), 3 * parts.terms().every().toMillis());
+        RolloutPolicy policy = new RolloutPolicy(
+                parts.terms().delay(), release, release ? RELEASE_RECHECK_MILLIS : SHARED_RECHECK_MILLIS, staleMillis);
+        this.driver = new RolloutDriver(state, policy, this, parts.clocks(), parts.random());
+    }
+
+    /** Does all the work that is due, and returns the milliseconds until more will be. */
+    long work() throws IOException, InterruptedException {
+        try {
+            long idleMillis = 0;
+            while (idleMillis == 0) {
+                idleMillis = driver.advance();
+            }
+            return idleMillis;
+        } catch (Aborted e) {
+            if (e.getCause() instanceof InterruptedException interrupted) {
+                throw interrupted;
+            }
+            throw (IOException) Objects.requireNonNull(e.getCause());
+        }
+    }
+
+    @Override
+    public Sighting lookUp() {
+        return call(rollout::lookUpAgain);
+    }
+
+    private void watchLabel() {
+        try {
+            driver.report(new RolloutInput.Sighted(lookUp()));
+        } catch (RolloutFailure _) {
+            // The hook goes on, and the regular lookup that follows it reports a lasting failure.
+        }
+    }
+
+    @Override
+    public void store(RolloutState state) {
+        latest = state;
+        rollout.store(release, state);
+    }
+
+    @Override
+    public void keep(RolloutEffect.Keep copies) {
+        run(() -> {
+            installer.discardUnless(copies.next());
+            rolledBack.forgetUnlessAmong(latest.releases());
+        });
+        parts.listener().changed();
+    }
+
+    @Override
+    public Optional<Release.Details> judge(Release running) {
+        return call(() -> {
+            folder.recover();
+            return installer.judge(running);
+        });
+    }
+
+    @Override
+    public long inspect(Release waiting) {
+        return call(() -> installer.inspect(waiting));
+    }
+
+    @Override
+    public Release.Details prepare(Release next, BooleanSupplier wanted) {
+        return call(() -> {
+            Optional<String> cause = rolledBack.causeOf(next);
+            if (cause.isPresent()) {
+                throw new HookFailure("the command of --exec " + cause.get() + ", so the previous release was put back"
+                        + (folder.isAcknowledged()
+                                ? " and started again"
+                                : ", but the command has failed for that release too")
+                        + "; publish a repair, or run mesh follow with --retry to try this release again");
+            }
+            return installer.prepare(next, wanted);
+        });
+    }
+
+    @Override
+    public void switchTo(Release next, long sinceMillis) {
+        run(() -> installer.switchTo(next));
+        store(latest);
+    }
+
+    /** A version that is about to be replaced is not worth a run of the hook, unless it is the one to go back to. */
+    @Override
+    public void activate(Release running, long sinceMillis) {
+        RolloutStatus status = driver.status();
+        if (hasSuccessor(Optional.of(running))
+                && status.lastFailure().isEmpty()
+                && (!folder.isAtomic() || hooks.wasSuperseded())) {
+            return;
+        }
+        if (status.state().backlog().waiting().isEmpty()) {
+            installer.confirm(running);
+        }
+        if (parts.terms().hooks().exec().isPresent()
+                && !folder.isAcknowledged()
+                && call(() -> installer.admitsHook(running))) {
+            parts.listener().changed();
+            run(() -> start(running));
+        }
+    }
+
+    private void start(Release running) throws IOException, InterruptedException {
+        try {
+            hooks.exec(Optional.of(running), false, () -> hasSuccessor(Optional.of(running)));
+        } catch (HookFailure e) {
+            if (!installer.restorePrevious()) {
+                throw new HookFailure("the folder has the new version, but the command of --exec " + e.getMessage()
+                        + "; the next round runs it again");
+            }
+            if (!hooks.wasSuperseded()) {
+                rolledBack.remember(running, String.valueOf(e.getMessage()));
+            }
+            parts.listener()
+                    .note("the command of --exec " + e.getMessage() + "; " + folder.root()
+                            + " is back at the previous release, which is now started again");
+            restart(running);
+        }
+    }
+
+    /** Starts the release that has been put back. If that fails too, the core has the hook tried again, as after any failure. */
+    private void restart(Release failed) throws IOException, InterruptedException {
+        Optional<Release> restored = LabelReads.installed(folder, latest);
+        driver.report(new RolloutInput.RolledBack(failed, restored));
+        parts.listener().changed();
+        try {
+            hooks.exec(restored, true, () -> hasSuccessor(restored));
+        } catch (HookFailure e) {
+            parts.listener().note("for the previous release, the command of --exec " + e.getMessage());
+        }
+    }
+
+    /** Returns whether another release is due that has a chance to run. */
+    private boolean hasSuccessor(Optional<Release> present) {
+        RolloutStatus status = driver.status();
+        return status.next()
+                        .filter(it -> present.filter(it::isSame).isEmpty()
+                                && rolledBack.causeOf(it).isEmpty())
+                        .isPresent()
+                && status.lastFailure()
+                        .filter(it -> it.kind() != RolloutFailure.Kind.TRANSIENT)
+                        .isEmpty();
+    }
+
+    @Override
+    public void withdraw() {
+        // The command serves nothing, and the files stay for whatever the user has started from them.
+    }
+
+    @Override
+    public void log(RolloutEffect.Event event) {
+        // The command prints each switch with its outcome, and each failure from the status.
+    }
+
+    private void run(Action action) {
+        call(() -> {
+            action.run();
+            return true;
+        });
+    }
+
+    private <T> T call(Task<T> task) {
+        try {
+            return task.run();
+        } catch (CtlFailure e) {
+            throw failureOf(e, true);
+        } catch (IOException e) {
+            throw diskFailure(e);
+        } catch (UncheckedIOException e) {
+            throw diskFailure(Objects.requireNonNull(e.getCause()));
+        } catch (InterruptedException e) {
+            throw new Aborted(e);
+        }
+    }
+
+    /** An atomic folder is never half changed, so its follow can report a full disk and go on. */
+    private RuntimeException diskFailure(IOException cause) {
+        return folder.isAtomic() && !Thread.currentThread().isInterrupted()
+                ? failureOf(
+                        new CtlFailure(
+                                ExitCode.FAILED,
+                                folder.root() + " could not be updated: "
+                                        + PeerText.plain(FileTrouble.sentence(cause))),
+                        false)
+                : new Aborted(cause);
+    }
+
+    /** @param missingMayPass whether something that was not found is expected to arrive, as the records of a new capsule are */
+    static RolloutFailure failureOf(CtlFailure failure, boolean missingMayPass) {
+        String sentence = String.valueOf(failure.getMessage());
+        if (failure.exitCode() == ExitCode.UNPROVEN) {
+            return new RolloutFailure(RolloutFailure.Kind.REFUSED, ErrorCodes.PROOF_REQUIRED, sentence, failure);
+        }
+        boolean mayPass = ReadSession.mayPass(failure)
+                || failure.exitCode() == ExitCode.UNREACHABLE
+                || (missingMayPass && failure.exitCode() == ExitCode.NOT_FOUND);
+        return mayPass
+                ? new RolloutFailure(RolloutFailure.Kind.TRANSIENT, ErrorCodes.LINK_UNREACHABLE, sentence, failure)
+                : new RolloutFailure(RolloutFailure.Kind.BLOCKED, ErrorCodes.CONFLICT, sentence, failure);
+    }
+}

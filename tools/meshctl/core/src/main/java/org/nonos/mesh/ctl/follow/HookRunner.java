@@ -1,0 +1,108 @@
+package org.nonos.mesh.ctl.follow;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.zone.rollout.Release;
+
+/** Runs a folder's hooks, and keeps reading the label meanwhile, so that a hook which hangs cannot keep a newer version out. */
+final class HookRunner {
+    /** Every hook gets this long, so that releases in quick succession do not cut an ordinary restart short. */
+    private static final long GRACE_MILLIS = Duration.ofSeconds(30).toMillis();
+
+    private static final long LOOKUP_MILLIS = Duration.ofSeconds(15).toMillis();
+
+    private final FolderRollout.Parts parts;
+    private final FollowedFolder folder;
+    private final boolean capsules;
+    private final Runnable lookUp;
+    private final Path processFile;
+    private long lookupAtMillis;
+    private boolean superseded;
+
+    /**
+     * @param capsules whether the folder follows capsules, and not a shared folder
+     * @param lookUp reads the label, and gives the result to the rollout's core
+     */
+    HookRunner(FolderRollout.Parts parts, boolean capsules, Runnable lookUp) throws IOException {
+        this.parts = parts;
+        this.folder = parts.folder();
+        this.capsules = capsules;
+        this.lookUp = lookUp;
+        this.processFile = folder.stateFile("hook-process");
+        ShellHook.stopLeftover(processFile);
+    }
+
+    /** Runs {@code --check} in the folder of a staged release. */
+    void check(Release release, Path candidate, BooleanSupplier hasSuccessor) throws IOException, InterruptedException {
+        run(
+                parts.terms().hooks().check().orElseThrow(),
+                variables(Optional.of(release), candidate, false),
+                Optional.of(candidate),
+                hasSuccessor);
+    }
+
+    /**
+     * Runs {@code --exec} for whatever the output path holds, and records its success.
+     *
+     * @param release is empty for a folder that was installed by hand
+     * @param rollback whether the folder has just been put back
+     */
+    void exec(Optional<Release> release, boolean rollback, BooleanSupplier hasSuccessor)
+            throws IOException, InterruptedException {
+        run(
+                parts.terms().hooks().exec().orElseThrow(),
+                variables(release, folder.root().toRealPath(), rollback),
+                Optional.empty(),
+                hasSuccessor);
+        folder.acknowledge();
+    }
+
+    /** Returns whether the last hook was stopped for a newer version, which says nothing against its release. */
+    boolean wasSuperseded() {
+        return superseded;
+    }
+
+    private void run(
+            UpdateHook hook, Map<String, String> variables, Optional<Path> workingFolder, BooleanSupplier hasSuccessor)
+            throws IOException, InterruptedException {
+        // After a hook that has used its time up, the newer version has less than a minute left.
+        lookupAtMillis = nowMillis() + (superseded && hasSuccessor.getAsBoolean() ? LOOKUP_MILLIS : GRACE_MILLIS);
+        superseded = false;
+        hook.run(new UpdateHook.Run(variables, workingFolder, () -> isSuperseded(hasSuccessor), processFile));
+    }
+
+    /** A shared folder may change all day, and its hook may be a long backup, so only a release's hook is ever superseded. */
+    private boolean isSuperseded(BooleanSupplier hasSuccessor) {
+        if (capsules && nowMillis() >= lookupAtMillis) {
+            lookUp.run();
+            lookupAtMillis = nowMillis() + LOOKUP_MILLIS;
+            superseded = hasSuccessor.getAsBoolean();
+        }
+        return superseded;
+    }
+
+    private long nowMillis() {
+        return parts.clocks().get().steadyMillis();
+    }
+
+    private Map<String, String> variables(Optional<Release> release, Path files, boolean rollback) {
+        Release.Details details = release.map(Release::details).orElse(Release.Details.UNKNOWN);
+        return Map.of(
+                "MESH_OUTPUT", folder.root().toString(),
+                "MESH_RELEASE", files.toString(),
+                "MESH_ROLLBACK", rollback ? "1" : "",
+                "MESH_ZONE_VERSION", release.map(it -> it.version().toString()).orElse(""),
+                "MESH_CAPSULE_ID",
+                        release.filter(_ -> capsules)
+                                .map(it -> it.capsule().hex())
+                                .orElse(""),
+                "MESH_CAPSULE_NAME", PeerText.plain(details.name()),
+                "MESH_CAPSULE_VERSION", PeerText.plain(details.version()));
+    }
+}

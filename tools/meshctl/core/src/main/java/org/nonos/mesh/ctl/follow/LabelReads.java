@@ -1,0 +1,80 @@
+package org.nonos.mesh.ctl.follow;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.JsonEnums;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.zone.ZoneVersion;
+import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.zone.rollout.RolloutState;
+import org.nonos.mesh.zone.rollout.Sighting;
+
+/** Translates between the node's reads of a label and the rollout core's releases. */
+final class LabelReads {
+    private LabelReads() {}
+
+    /** Returns the release that a folder holds, with the details that the state knows of it. */
+    static Optional<Release> installed(FollowedFolder folder, RolloutState state) {
+        return folder.installed()
+                .map(it -> new Release(
+                        idOf(it.zoneId()), versionOf(it.version()), idOf(it.contentId()), Release.Details.UNKNOWN))
+                .map(it -> state.releases().filter(it::isSame).findFirst().orElse(it));
+    }
+
+    static Sighting sightingOf(ReadJson read) {
+        return new Sighting(
+                zoneOf(read),
+                versionOf(read.version()),
+                0,
+                read.expiresAtMillis(),
+                Optional.of(contentOf(read)),
+                read.confirmed());
+    }
+
+    static Bytes32 zoneOf(ReadJson read) {
+        return idOf(String.valueOf(read.zoneId()));
+    }
+
+    /** Returns the id of the capsule, or of the files of a shared folder. */
+    static Bytes32 contentOf(ReadJson read) {
+        return idOf(Objects.requireNonNullElse(read.target(), read.contentId()));
+    }
+
+    /** The API gives ids as texts, of which only those of zones and capsules have a known form. */
+    private static Bytes32 idOf(String text) {
+        return Bytes32.parseHex(text.replaceFirst("^zone:", ""))
+                .asOptional()
+                .orElseGet(() -> Hashes.sha256(text.getBytes(UTF_8)));
+    }
+
+    static ZoneVersion versionOf(@Nullable String text) {
+        String[] numbers = Objects.requireNonNullElse(text, "1.1").split("\\.", 2);
+        return new ZoneVersion(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]));
+    }
+
+    /** Describes a release as a read of the label, which may have moved on since. */
+    static ReadJson readOf(Release release, Optional<ReadJson> newest, long expiresAtMillis) {
+        return new ReadJson(
+                newest.map(ReadJson::readId).orElse(""),
+                JsonEnums.text(ReadJson.Kind.CAPSULE),
+                release.capsule().hex(),
+                "",
+                "zone:" + release.zone().hex(),
+                release.version().toString(),
+                expiresAtMillis,
+                newest.map(ReadJson::confirmed).orElse(false),
+                release.capsule().hex(),
+                1,
+                0,
+                0,
+                Map.of(),
+                null);
+    }
+}

@@ -1,0 +1,114 @@
+package org.nonos.mesh.ctl.follow;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.platform.process.Processes;
+import org.nonos.mesh.platform.process.UserShell;
+import org.nonos.mesh.protocol.text.Durations;
+import org.nonos.mesh.protocol.wire.Hashes;
+
+/**
+ * Runs the command of {@code --check} or {@code --exec}. The shell gets the user's text unchanged, and all other values are environment
+ * variables. A command that ends by itself may leave a daemon behind, but one that is stopped takes its child processes with it.
+ *
+ * @param quiet whether the command's standard output is discarded, so that it does not mix with JSON
+ */
+public record ShellHook(String command, Optional<Duration> timeout, boolean quiet) implements UpdateHook {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+    @Override
+    public void run(Run run) throws IOException, InterruptedException {
+        ProcessBuilder builder = UserShell.command(command)
+                .redirectOutput(quiet ? ProcessBuilder.Redirect.DISCARD : ProcessBuilder.Redirect.INHERIT)
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().putAll(run.variables());
+        run.folder().ifPresent(it -> builder.directory(it.toFile()));
+        Process process = builder.start();
+        Thread onExit = new Thread(() -> Processes.stopTree(process.toHandle(), STOP_TIMEOUT));
+        Optional<String> problem;
+        try {
+            Runtime.getRuntime().addShutdownHook(onExit);
+            record(process.toHandle(), run.processFile());
+            process.getOutputStream().close();
+            problem = awaitEnd(process, run.superseded());
+        } finally {
+            Processes.stopTree(process.toHandle(), STOP_TIMEOUT);
+            unregister(onExit);
+            Files.deleteIfExists(run.processFile());
+        }
+        if (problem.isPresent()) {
+            throw new HookFailure(problem.get());
+        }
+    }
+
+    private Optional<String> awaitEnd(Process process, BooleanSupplier superseded) throws InterruptedException {
+        Polling polling = new Polling();
+        while (!process.waitFor(POLL_INTERVAL)) {
+            if (timeout.filter(polling::hasLasted).isPresent()) {
+                return Optional.of("was stopped after the "
+                        + Durations.format(timeout.get().toMillis()) + " that --hook-timeout allows");
+            }
+            if (superseded.getAsBoolean() && process.isAlive()) {
+                return Optional.of("was stopped, because a newer version has arrived");
+            }
+        }
+        if (process.exitValue() == 0) {
+            return Optional.empty();
+        }
+        // Ctrl-C and systemd signal both processes. This pause lets our own shutdown begin, so that the release is not
+        // blamed.
+        Thread.sleep(POLL_INTERVAL);
+        return Optional.of("ended with status " + process.exitValue());
+    }
+
+    /** While the JVM is exiting, this method does not return, and the next run of the follow repeats the hook. */
+    private static void unregister(Thread onExit) throws InterruptedException {
+        try {
+            Runtime.getRuntime().removeShutdownHook(onExit);
+        } catch (IllegalStateException _) {
+            Thread.sleep(Long.MAX_VALUE);
+        }
+    }
+
+    private static void record(ProcessHandle process, Path file) {
+        try {
+            Files.writeString(file, describe(process));
+        } catch (IOException _) {
+            // A full disk must not keep the previous release from being started again.
+        }
+    }
+
+    /** Process ids are reused, so the start time is a part of the record. */
+    private static String describe(ProcessHandle process) {
+        return process.info().startInstant().map(it -> process.pid() + " " + it).orElse("");
+    }
+
+    /** Stops a hook that has outlived a follow which was killed, so that two hooks never run at once. */
+    static void stopLeftover(Path processFile) throws IOException {
+        String recorded = Files.exists(processFile) ? Files.readString(processFile) : "";
+        if (recorded.matches("\\d{1,18} .+")) {
+            ProcessHandle.of(Long.parseLong(recorded.split(" ")[0]))
+                    .filter(it -> describe(it).equals(recorded))
+                    .ifPresent(it -> Processes.stopTree(it, STOP_TIMEOUT));
+        }
+    }
+
+    @Override
+    public String fingerprint() {
+        return Hashes.sha256((timeout + command).getBytes(UTF_8)).hex();
+    }
+
+    /** The command may contain a password. */
+    @Override
+    public String toString() {
+        return "ShellHook[]";
+    }
+}

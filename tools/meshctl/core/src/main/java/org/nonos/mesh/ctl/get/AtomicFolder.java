@@ -1,0 +1,252 @@
+package org.nonos.mesh.ctl.get;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.view.ChangeText;
+import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.FileTrees;
+import org.nonos.mesh.platform.file.UnixModes;
+
+/**
+ * Installs each release in a new folder, and then points a {@link ReleaseLink} at that folder. Nothing in the installed release can
+ * keep the next one out. A release with the same files as the installed one keeps its folder, so that nothing has to be restarted.
+ */
+public final class AtomicFolder implements ReleaseFiles {
+    /** @param path is the release's new folder, or nothing if the installed folder has the same files */
+    private record Staged(FileListing listing, Optional<Path> path) {}
+
+    private final FollowedFolder folder;
+    private final ReleaseFolder verifier;
+    private final ReleaseLink link;
+    private final Staging staging;
+    private final OldReleases old;
+    private final Consumer<String> notes;
+    private Optional<Staged> staged = Optional.empty();
+
+    /** @param notes is given the sentences that the user should see */
+    public AtomicFolder(FollowedFolder folder, ReleaseFolder verifier, Consumer<String> notes) {
+        this.folder = folder;
+        this.verifier = verifier;
+        this.link = folder.link();
+        this.staging = link.staging();
+        this.old = new OldReleases(link, folder.replaced(), notes);
+        this.notes = notes;
+    }
+
+    @Override
+    public boolean verify(boolean thorough) throws IOException {
+        return link.target().isPresent() && verifier.verify(thorough);
+    }
+
+    @Override
+    public void stage(ReadJson read, VersionSource source) throws IOException, InterruptedException {
+        discardUnless("");
+        folder.admit(read);
+        createReleasesFolder();
+        makeRoom();
+        Path path = link.nextFolder(read.contentId());
+        try {
+            LocalTree empty = new LocalTree(path, staging, FileListing.EMPTY, new HashMap<>());
+            FileListing listing = new FollowPlan(empty, Map.of(), FollowPlan.Mode.RELEASE)
+                    .prepare(read, source, folder::requireAttached);
+            if (listing.hasSameFiles(folder.tree().listing()) && isUnedited()) {
+                staged = Optional.of(new Staged(listing, Optional.empty()));
+                return;
+            }
+            listing.write(link.listingOf(path));
+            folder.keepState();
+            folder.beginStep();
+            staging.endDownload();
+            DurableFiles.commit(staging.content(), path);
+            staged = Optional.of(new Staged(listing, Optional.of(path)));
+        } catch (IOException | UncheckedIOException | CtlFailure e) {
+            staging.discard();
+            throw e;
+        }
+    }
+
+    /** The releases get the group and the restrictions of a folder that the operator has prepared at the output path. */
+    private void createReleasesFolder() throws IOException {
+        Path releases = link.releases();
+        if (!Files.exists(releases, NOFOLLOW_LINKS) && Files.isDirectory(folder.root())) {
+            Files.copy(folder.root(), releases, StandardCopyOption.COPY_ATTRIBUTES);
+        } else if (!Files.exists(releases, NOFOLLOW_LINKS)) {
+            Files.createDirectory(releases);
+        } else if (!FileTrees.isRealFolder(releases)) {
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    "--atomic keeps its releases in " + releases + ", which is not a folder; move it away");
+        }
+        staging.inheritGroupOf(releases);
+    }
+
+    /** On a small disk the previous release is deleted early. The node may need room for the capsule on the same disk. */
+    private void makeRoom() throws IOException {
+        old.prune(link.previous());
+        folder.replaced().prune(folder.replaced().clock().millis());
+        staging.reclaimWith(
+                _ -> {
+                    old.prune(Optional.empty());
+                    return true;
+                },
+                FollowedFolder.RESERVE_BYTES);
+        long installedBytes = folder.tree().listing().stamps().values().stream()
+                .mapToLong(stamp -> Long.parseLong(stamp.substring(0, stamp.indexOf(':'))))
+                .sum();
+        staging.makeRoom(2 * installedBytes);
+    }
+
+    /** Returns whether the installed folder differs from its release by missing files at most. */
+    private boolean isUnedited() throws IOException {
+        try {
+            verify(true);
+            return link.target().filter(FileTrees::isRealFolder).isPresent();
+        } catch (CtlFailure _) {
+            return false;
+        }
+    }
+
+    @Override
+    public Optional<Path> candidate() {
+        return staged.flatMap(Staged::path);
+    }
+
+    @Override
+    public boolean isCandidateIntact() throws IOException {
+        return isIntact(candidate().orElseThrow());
+    }
+
+    private boolean isIntact(Path release) throws IOException {
+        try {
+            return verifier.verify(old.treeOf(release), true);
+        } catch (CtlFailure e) {
+            notes.accept(String.valueOf(e.getMessage()));
+            return false;
+        }
+    }
+
+    @Override
+    public FollowOutcome commit() throws IOException {
+        Staged next = staged.orElseThrow();
+        staged = Optional.empty();
+        folder.requireAttached();
+        FollowOutcome outcome =
+                next.path().isPresent() ? switchTo(next.path().get(), next.listing()) : relabel(next.listing());
+        staging.discard();
+        folder.recover();
+        return outcome;
+    }
+
+    private FollowOutcome switchTo(Path path, FileListing listing) throws IOException {
+        Map<String, String> before = filesOf(folder.tree().listing());
+        Map<String, String> after = filesOf(listing);
+        Optional<Path> live = link.target();
+        List<String> left = live.isPresent() ? OldReleases.localFiles(old.treeOf(live.get())) : List.of();
+        link.switchTo(path, folder::beginStep)
+                .ifPresent(aside -> notes.accept("the earlier " + folder.root() + " was moved to " + aside
+                        + ", and stays there until you delete it"));
+        if (!left.isEmpty()) {
+            notes.accept("the new release lacks what was added or edited in " + live.orElseThrow() + " ("
+                    + ChangeText.files(left.size()) + ", such as " + PeerText.plain(left.getFirst())
+                    + "); keep data and settings outside the release");
+        }
+        folder.beginStep();
+        old.prune(link.previous());
+        int common = (int) after.keySet().stream().filter(before::containsKey).count();
+        int equal = (int)
+                after.entrySet().stream().filter(before.entrySet()::contains).count();
+        return outcome(after.size() - common, common - equal, before.size() - common);
+    }
+
+    private static Map<String, String> filesOf(FileListing listing) {
+        Map<String, String> files = new HashMap<>(listing.entries());
+        files.values().removeIf(FileListing.FOLDER::equals);
+        return files;
+    }
+
+    /** Records the installed folder as this release's, and restores what is missing there. Both have the same files, so no mixture arises. */
+    private FollowOutcome relabel(FileListing listing) throws IOException {
+        LocalTree live = folder.tree();
+        int restored = 0;
+        staging.endDownload();
+        for (String name : listing.paths()) {
+            Path path = live.root().resolve(name);
+            if (!live.has(name) && live.isInside(name)) {
+                DurableFiles.commit(staging.content().resolve(name), path);
+                restored++;
+            } else if (FileListing.EXECUTABLE.equals(listing.origins().get(name))
+                    && !UnixModes.isExecutable(path)
+                    && live.isOurs(name)) {
+                UnixModes.makeExecutable(path);
+            }
+        }
+        new FileListing(
+                        listing.zoneId(),
+                        listing.version(),
+                        listing.contentId(),
+                        listing.entries(),
+                        listing.origins(),
+                        live.listing().stamps(),
+                        Set.of())
+                .write(link.currentListing());
+        return outcome(restored, 0, 0);
+    }
+
+    private static FollowOutcome outcome(int added, int changed, int removed) {
+        return new FollowOutcome(true, added, changed, removed, Set.of(), Set.of(), Optional.empty(), 0, Set.of());
+    }
+
+    /**
+     * Puts back what the output path held before the last switch, and returns false if there is nothing that may come back.
+     *
+     * @param proved is present if a proof is required, and says whether a capsule has one; its folder must then be unedited too
+     */
+    public boolean restorePrevious(Optional<Predicate<String>> proved) throws IOException {
+        Optional<Path> previous = link.previous();
+        if (previous.isEmpty()) {
+            return false;
+        }
+        String capsuleId = old.treeOf(previous.get()).listing().contentId();
+        if (proved.isPresent() && (capsuleId.isEmpty() || !proved.get().test(capsuleId) || !isIntact(previous.get()))) {
+            notes.accept(
+                    previous.get() + " is not put back, because the required proof is not known to cover its files");
+            return false;
+        }
+        link.restore(previous.get());
+        folder.recover();
+        return true;
+    }
+
+    @Override
+    public void discardUnless(String contentId) throws IOException {
+        if (staged.filter(it -> !it.listing().contentId().equals(contentId)).isPresent()) {
+            Optional<Path> path = candidate();
+            staged = Optional.empty();
+            staging.discard();
+            if (path.isPresent()) {
+                old.delete(path.get());
+            }
+        }
+    }
+
+    @Override
+    public boolean isSingleFile() {
+        return verifier.isSingleFile();
+    }
+}

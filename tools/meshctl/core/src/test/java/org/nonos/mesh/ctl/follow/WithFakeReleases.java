@@ -1,0 +1,210 @@
+package org.nonos.mesh.ctl.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.zone.EntryJson;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.get.FollowOutcome;
+import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.ctl.get.FollowedFolderAccess;
+import org.nonos.mesh.ctl.get.Part;
+import org.nonos.mesh.ctl.get.Staging;
+import org.nonos.mesh.ctl.get.VersionSource;
+import org.nonos.mesh.ctl.publish.FolderCapsule;
+import org.nonos.mesh.platform.file.UnixModes;
+import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.zone.follow.FollowDelay;
+import org.nonos.mesh.zone.rollout.RolloutStatus;
+
+/** Publishes releases without a node, and installs them into a real folder. */
+abstract class WithFakeReleases {
+    static final List<String> KEY = List.of("key");
+    static final long MINUTE = 60_000;
+
+    @TempDir
+    Path work;
+
+    private final Map<String, Published> capsules = new HashMap<>();
+    final Set<String> proved = new HashSet<>();
+    /** What the folder held at each run of the hook. */
+    final List<String> hooked = new ArrayList<>();
+
+    private String label = "";
+    private int revision;
+    long nowMillis = 1_780_000_000_000L;
+    FollowDelay delay = FollowDelay.NONE;
+    boolean unpack;
+    boolean atomic;
+    boolean retry;
+    Optional<UpdateHook> check = Optional.empty();
+    Runnable beforeStep = () -> {};
+    final List<String> notes = new ArrayList<>();
+    Runnable duringDownload = () -> {};
+    UpdateHook afterHook = _ -> {};
+
+    private record Published(String name, int number, List<String> files) {}
+
+    /** Each file is given as {@code path=content}, with a star in front if it is executable. */
+    String publish(String name, String... files) {
+        String id = Hashes.sha256(new byte[] {(byte) capsules.size()}).hex();
+        capsules.put(id, new Published(name, capsules.size(), List.of(files)));
+        proved.add(id);
+        point(id);
+        return id;
+    }
+
+    String release(String... files) {
+        return publish("app" + FolderCapsule.ENDING, files);
+    }
+
+    void point(String id) {
+        label = id;
+        revision++;
+    }
+
+    Path out() {
+        return work.resolve("app");
+    }
+
+    void write(Path root, String file) throws IOException {
+        String[] parts = file.replaceFirst("^\\*", "").split("=", 2);
+        Path path = root.resolve(parts[0]);
+        Files.createDirectories(path.getParent());
+        Files.writeString(path, parts[1]);
+        assertThat(path.toFile().setExecutable(file.startsWith("*"))).isTrue();
+    }
+
+    String content() throws IOException {
+        return content(out().toRealPath());
+    }
+
+    static String content(Path root) throws IOException {
+        List<String> files = new ArrayList<>();
+        try (Stream<Path> paths = Files.walk(root)) {
+            for (Path path : paths.filter(Files::isRegularFile).sorted().toList()) {
+                files.add((UnixModes.isExecutable(path) ? "*" : "") + root.relativize(path) + "="
+                        + Files.readString(path, StandardCharsets.ISO_8859_1));
+            }
+        }
+        return String.join(" ", files);
+    }
+
+    private final class Source implements FollowSource, FolderRollout.Listener {
+        @Override
+        public ReadJson read(boolean expectsNoNews) {
+            return new ReadJson(
+                    "r",
+                    "capsule",
+                    label,
+                    "",
+                    "zone:" + "0a".repeat(32),
+                    "1." + revision,
+                    0,
+                    true,
+                    "",
+                    0,
+                    0,
+                    0,
+                    Map.of(),
+                    null);
+        }
+
+        @Override
+        public VersionSource files(ReadJson read) {
+            throw new AssertionError("the label names a capsule");
+        }
+
+        @Override
+        public CapsuleJson find(String id, List<String> required) {
+            if (!required.isEmpty() && !proved.contains(id)) {
+                throw new CtlFailure(ExitCode.UNPROVEN, "no proof");
+            }
+            Published it = capsules.get(id);
+            return new CapsuleJson(
+                    id, it.name(), "", "alice", 1, 1, 1, 1, 1, "", true, 1, it.number(), List.of(), 0, false);
+        }
+
+        @Override
+        public CapsuleFiles files(CapsuleJson capsule, List<String> required) {
+            boolean tree = unpack || capsule.name().endsWith(FolderCapsule.ENDING);
+            return new CapsuleFiles(tree, () -> capsule.name().endsWith(".zip"), new VersionSource() {
+                @Override
+                public Optional<List<EntryJson>> entries() {
+                    return Optional.empty();
+                }
+
+                @Override
+                public void download(Part part, Staging staging) throws IOException {
+                    staging.discard();
+                    for (String file :
+                            tree ? capsules.get(capsule.capsuleId()).files() : List.of(capsule.name() + "=bytes")) {
+                        write(staging.content(), file);
+                    }
+                    duringDownload.run();
+                }
+            });
+        }
+
+        @Override
+        public void checked(ReadJson read, FollowOutcome outcome) {}
+
+        @Override
+        public void note(String sentence) {
+            notes.add(sentence);
+        }
+
+        @Override
+        public void changed() {}
+    }
+
+    RolloutStatus follow(List<String> required, boolean drop) throws IOException, InterruptedException {
+        UpdateHook hook = run -> {
+            hooked.add(content());
+            afterHook.run(run);
+        };
+        FolderTerms terms = new FolderTerms(
+                delay,
+                Duration.ZERO,
+                required,
+                drop,
+                unpack,
+                (path, _) -> path.equals("logs"),
+                new FolderTerms.Hooks(check, Optional.of(hook), retry));
+        try (FollowedFolder folder = FollowedFolderAccess.open(out(), atomic, beforeStep)) {
+            folder.recover();
+            Source source = new Source();
+            FolderRollout rollout = new FolderRollout(
+                    new FolderRollout.Parts(folder, source, terms, source, () -> Clocks.at(nowMillis), new Random(1)));
+            rollout.lookUp(false);
+            rollout.work();
+            return rollout.status();
+        }
+    }
+
+    void succeeds(List<String> required) throws IOException, InterruptedException {
+        assertThat(follow(required, false).lastFailure()).isEmpty();
+    }
+
+    String fails(List<String> required) throws IOException, InterruptedException {
+        return follow(required, false).lastFailure().orElseThrow().sentence();
+    }
+}
