@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.ChunkVerifier;
@@ -26,18 +28,26 @@ import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.capsule.ShardTree;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.wire.ByteReader;
+import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.HeadSettings;
+import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.NamedKey;
 import org.nonos.mesh.zone.PackSink;
 import org.nonos.mesh.zone.Petname;
+import org.nonos.mesh.zone.ReportKey;
+import org.nonos.mesh.zone.ReportRemoval;
 import org.nonos.mesh.zone.RootKey;
+import org.nonos.mesh.zone.SealedReport;
 import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.WebAddress;
 import org.nonos.mesh.zone.WebConsent;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneHead;
+import org.nonos.mesh.zone.ZoneVersion;
 
 /** Messages of the stream service {@code zone}, chunk proofs, and tickets. */
 final class MirrorTargets {
@@ -49,6 +59,25 @@ final class MirrorTargets {
     private static final byte[] PROOF =
             new PackChunk.Proof(CONTENT.length, MANIFEST.encode(), HASHES.subList(1, 3), List.of()).encode();
     private static final Ticket TICKET = Ticket.generate(Samples.OTHER, new Random(1));
+
+    private static final FollowerReport REPORT = new FollowerReport(
+            "web-1",
+            "seed",
+            FollowerReport.State.FAILED,
+            Optional.of(Samples.hash(2)),
+            Optional.empty(),
+            "1.0",
+            ZoneVersion.FIRST,
+            "The disk is full.");
+    private static final ReportKey REPORT_KEY =
+            new ReportKey(RootKey.generate(new Random(4)).address(), new Label("stable"));
+    private static final SealedReport SEALED = REPORT_KEY.seal(
+            REPORT,
+            new IdentityKey(Samples.hash(1).toArray()),
+            "follow",
+            Samples.TIME,
+            Samples.TIME + 1,
+            new Random(5));
 
     private MirrorTargets() {}
 
@@ -70,6 +99,8 @@ final class MirrorTargets {
                 requests(head, holders),
                 replies(head, holders),
                 sealedKeys(random),
+                sealedReports(),
+                reportFields(),
                 Target.<byte[]>of("zone-framing", 512, MirrorTargets::unframe, "BytePipe.readMessage")
                         .within(new Bound(2 * RequestCodec.MAX_BYTES, 4))
                         .seededWith(new byte[] {0, 0, 0, 1, 7}),
@@ -108,6 +139,48 @@ final class MirrorTargets {
                 .seededWith(sealed);
     }
 
+    private static Target<?> sealedReports() {
+        byte[] genuine = written(SEALED::write);
+        return Target.<ReportKey.Opened>of(
+                        "zone-sealed-report",
+                        genuine.length + 8,
+                        MirrorTargets::openReport,
+                        "ReportKey.open",
+                        "SealedReport.read")
+                .holding(Oracle.nothingBut(List.of(genuine)))
+                .within(ZoneTargets.HYBRID)
+                .seededWith(genuine);
+    }
+
+    private static Decoded<ReportKey.Opened> openReport(byte[] bytes) {
+        return whole(bytes, SealedReport::read)
+                .then(it -> REPORT_KEY
+                        .open(it)
+                        .map(Decoded::ok)
+                        .orElseGet(() -> Decoded.refused("false-report", "the report does not open")));
+    }
+
+    /** Any holder of the link can seal whatever fields she likes. */
+    private static Target<?> reportFields() {
+        return Target.<FollowerReport>of(
+                        "zone-report", 768, bytes -> whole(bytes, FollowerReport::read), "FollowerReport.read")
+                .holding(Oracle.settles(it -> written(it::write)))
+                .within(Bound.TEXT)
+                .seededWith(written(REPORT::write));
+    }
+
+    private static <T> Decoded<T> whole(byte[] bytes, Function<ByteReader, T> reader) {
+        ByteReader in = new ByteReader(bytes);
+        T value = reader.apply(in);
+        return in.finish(() -> value);
+    }
+
+    private static byte[] written(Consumer<ByteWriter> writer) {
+        ByteWriter out = new ByteWriter();
+        writer.accept(out);
+        return out.toArray();
+    }
+
     private static Target<?> requests(ZoneHead head, List<Holder> holders) {
         return Target.of("zone-request", RequestCodec.MAX_BYTES, RequestCodec::decode, "RequestCodec.decode")
                 .holding(Oracle.canonical(RequestCodec::encode))
@@ -130,6 +203,15 @@ final class MirrorTargets {
                                         List.of(new byte[PackChunk.PROOF_BYTES])),
                                 new ZoneRequest.PutKey(TICKET.secret(), head.zone(), new byte[NamedKey.SEALED_BYTES]),
                                 new ZoneRequest.GetKey(TICKET.secret(), head.hash()),
+                                new ZoneRequest.PutReport(SEALED),
+                                new ZoneRequest.GetReports(REPORT_KEY.topic(), 7),
+                                new ZoneRequest.RemoveReports(
+                                        head,
+                                        new ReportRemoval(
+                                                REPORT_KEY.topic(),
+                                                List.of(Samples.hash(3)),
+                                                Samples.TIME,
+                                                new byte[ReportRemoval.SIGNATURE_BYTES])),
                                 new ZoneRequest.CheckWeb(TICKET.secret()),
                                 new ZoneRequest.SetWeb(
                                         new WebConsent(head.zone(), true, new byte[WebConsent.SIGNATURE_BYTES])),
@@ -149,6 +231,7 @@ final class MirrorTargets {
                                 new ZoneReply.Stored(List.of(0, 7)),
                                 new ZoneReply.Chunk(chunk(PROOF)),
                                 new ZoneReply.Quota(9, 1),
+                                new ZoneReply.Reports(List.of(SEALED), 7, true),
                                 new ZoneReply.Key(head, CONTENT),
                                 new ZoneReply.Web(new WebAddress("https://files.example.org/")),
                                 ZoneReply.Refusal.FULL,

@@ -23,7 +23,10 @@ public enum SignatureDomain {
     CHEQUE("cheque"),
     POST_QUANTUM_KEY("post-quantum-key"),
     SWARM_OFFER("swarm-offer"),
-    ATTACHED_PROOF("attached-proof");
+    ATTACHED_PROOF("attached-proof"),
+    REPORT("report"),
+    REPORT_ENVELOPE("report-envelope"),
+    REPORT_SLOT("report-slot");
 
     private final String label;
 

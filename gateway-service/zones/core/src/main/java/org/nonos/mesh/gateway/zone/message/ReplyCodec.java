@@ -8,10 +8,11 @@ import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.NamedKey;
+import org.nonos.mesh.zone.SealedReport;
 import org.nonos.mesh.zone.WebAddress;
 import org.nonos.mesh.zone.ZoneHead;
 
-/** The bytes of replies. Decoding verifies signatures; chunks are for {@link ChunkVerifier}. */
+/** The bytes of replies. Decoding verifies heads and holder records, but neither chunks nor reports. */
 public final class ReplyCodec {
     private static final int DONE = 128;
     private static final int HEAD = 129;
@@ -20,6 +21,7 @@ public final class ReplyCodec {
     private static final int QUOTA = 134;
     private static final int KEY = 135;
     private static final int WEB = 137;
+    private static final int REPORTS = 139;
     private static final int REFUSED = 255;
 
     /** By their number on the wire. */
@@ -53,6 +55,10 @@ public final class ReplyCodec {
             case ZoneReply.Quota it -> out.u8(QUOTA).u63(it.quotaBytes()).u63(it.usedBytes());
             case ZoneReply.Key it -> out.u8(KEY).bytes(it.head().encode()).var(it.sealed());
             case ZoneReply.Web it -> out.u8(WEB).text(it.address().url());
+            case ZoneReply.Reports it -> {
+                Fields.writeList(out.u8(REPORTS), it.reports(), report -> report.write(out));
+                out.u63(it.cursor()).u8(it.overflow() ? 1 : 0);
+            }
             case ZoneReply.Refusal it -> out.u8(REFUSED).u8(REFUSALS.indexOf(it));
         }
         return out.toArray();
@@ -83,6 +89,11 @@ public final class ReplyCodec {
                         in, RequestCodec.MAX_PACKS, () -> Fields.readCount(in, PackChunk.MAX_PER_PACK)));
             case QUOTA -> new ZoneReply.Quota(in.u63(), in.u63());
             case WEB -> web(in);
+            case REPORTS ->
+                new ZoneReply.Reports(
+                        Fields.readList(in, ZoneReply.Reports.PAGE_SIZE, () -> SealedReport.read(in)),
+                        in.u63(),
+                        below(in, 2) == 1);
             case REFUSED -> REFUSALS.get(below(in, REFUSALS.size()));
             default -> {
                 in.fail(RequestCodec.UNKNOWN_TYPE, "no such reply");

@@ -9,13 +9,16 @@ import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.NamedKey;
+import org.nonos.mesh.zone.ReportRemoval;
+import org.nonos.mesh.zone.ReportTopic;
+import org.nonos.mesh.zone.SealedReport;
 import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.WebConsent;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneId;
 import org.nonos.mesh.zone.ZoneVersion;
 
-/** The bytes of requests. Decoding verifies every signature. */
+/** The bytes of requests. Decoding verifies the signatures of heads, holder records and manifests. */
 public final class RequestCodec {
     /** Of a message in either direction. */
     public static final int MAX_BYTES = PackChunk.BYTES + 64;
@@ -39,6 +42,9 @@ public final class RequestCodec {
     private static final int PUT_DRAFT = 12;
     private static final int PROVE_DRAFT = 13;
     private static final int ABANDON = 14;
+    private static final int PUT_REPORT = 15;
+    private static final int GET_REPORTS = 16;
+    private static final int REMOVE_REPORTS = 17;
 
     /** By their number on the wire. */
     private static final List<ZoneRequest.Mode> MODES =
@@ -48,7 +54,11 @@ public final class RequestCodec {
 
     /** Whether decoding or answering takes milliseconds. */
     public static boolean carriesHead(byte[] message) {
-        return message.length > 0 && (message[0] == PUT_HEAD || message[0] == KEEP || message[0] == SET_WEB);
+        return message.length > 0
+                && (message[0] == PUT_HEAD
+                        || message[0] == KEEP
+                        || message[0] == SET_WEB
+                        || message[0] == REMOVE_REPORTS);
     }
 
     /** The ticket secret in a KEEP, without verifying anything. */
@@ -114,6 +124,14 @@ public final class RequestCodec {
                         .bytes(it.zone().toArray())
                         .u32(it.known().epoch())
                         .u32(it.known().revision());
+            case ZoneRequest.PutReport it -> it.report().write(out.u8(PUT_REPORT));
+            case ZoneRequest.GetReports it ->
+                it.topic().write(out.u8(GET_REPORTS)).u63(it.cursor());
+            case ZoneRequest.RemoveReports(ZoneHead head, ReportRemoval it) -> {
+                it.topic().write(out.u8(REMOVE_REPORTS).bytes(head.encode()));
+                Fields.writeList(out, it.slots(), out::bytes32);
+                out.u63(it.untilMillis()).bytes(it.signature());
+            }
             case ZoneRequest.GetKey it -> out.u8(GET_KEY).var(it.ticket()).bytes32(it.after());
         }
         return out.toArray();
@@ -157,6 +175,9 @@ public final class RequestCodec {
                         new ZoneRequest.PutKey(in.var(Ticket.SECRET_BYTES), zone, in.bytes(NamedKey.SEALED_BYTES))));
             case AWAIT_HEAD -> zone(in).then(zone -> awaitHead(zone, in.u32(), in.u32()));
             case GET_KEY -> Decoded.ok(new ZoneRequest.GetKey(in.var(Ticket.SECRET_BYTES), in.bytes32()));
+            case PUT_REPORT -> Decoded.ok(new ZoneRequest.PutReport(SealedReport.read(in)));
+            case GET_REPORTS -> Decoded.ok(new ZoneRequest.GetReports(ReportTopic.read(in), in.u63()));
+            case REMOVE_REPORTS -> head(in).then(head -> Decoded.ok(new ZoneRequest.RemoveReports(head, removal(in))));
             default -> Decoded.refused(UNKNOWN_TYPE, "no such request");
         };
         return request.then(it -> in.finish(() -> it));
@@ -196,6 +217,14 @@ public final class RequestCodec {
 
     private static ByteWriter write(ByteWriter out, DraftId draft) {
         return out.bytes(draft.zone().toArray()).var(draft.ticket());
+    }
+
+    private static ReportRemoval removal(ByteReader in) {
+        return new ReportRemoval(
+                ReportTopic.read(in),
+                Fields.readList(in, ZoneRequest.RemoveReports.MAX_SLOTS, in::bytes32),
+                in.u63(),
+                in.bytes(ReportRemoval.SIGNATURE_BYTES));
     }
 
     private static Decoded<DraftId> draft(ByteReader in) {

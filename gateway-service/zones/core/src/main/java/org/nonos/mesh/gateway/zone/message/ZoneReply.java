@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.zone.message;
 import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.zone.SealedReport;
 import org.nonos.mesh.zone.WebAddress;
 import org.nonos.mesh.zone.ZoneHead;
 
@@ -32,6 +33,15 @@ public sealed interface ZoneReply {
     record Key(ZoneHead head, byte[] sealed) implements ZoneReply {}
 
     record Web(WebAddress address) implements ZoneReply {}
+
+    /**
+     * One page of reports, which the reader must verify. More may follow a full page.
+     *
+     * @param overflow whether the node has had no room for the report of a follower that may still be running
+     */
+    record Reports(List<SealedReport> reports, long cursor, boolean overflow) implements ZoneReply {
+        public static final int PAGE_SIZE = 60;
+    }
 
     /** The stream stays open. */
     enum Refusal implements ZoneReply {

@@ -4,6 +4,9 @@ import java.util.List;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ReportRemoval;
+import org.nonos.mesh.zone.ReportTopic;
+import org.nonos.mesh.zone.SealedReport;
 import org.nonos.mesh.zone.WebConsent;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneId;
@@ -64,6 +67,17 @@ public sealed interface ZoneRequest {
 
     /** Is answered as soon as the node shows a head of a higher version, and refused after 25 s without one. */
     record AwaitHead(ZoneId zone, ZoneVersion known) implements ZoneRequest {}
+
+    /** Leaves a follower's report. The node that stores it verifies it. */
+    record PutReport(SealedReport report) implements ZoneRequest {}
+
+    /** @param cursor is 0 at first, and then that of the last reply, so that only newer reports are sent */
+    record GetReports(ReportTopic topic, long cursor) implements ZoneRequest {}
+
+    /** @param head shows the key that has signed the removal */
+    record RemoveReports(ZoneHead head, ReportRemoval removal) implements ZoneRequest {
+        public static final int MAX_SLOTS = 1_024;
+    }
 
     /** How the packs reach the mirror. */
     enum Mode {

@@ -16,6 +16,7 @@ import org.nonos.mesh.gateway.zone.message.ChunkVerifier;
 import org.nonos.mesh.gateway.zone.message.RequestCodec;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.gateway.zone.report.ReportStore;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneHead;
@@ -31,16 +32,23 @@ public final class MirrorResponder {
     private final MirrorStore store;
     private final MirrorUpkeep upkeep;
     private final WebMirror web;
+    private final ReportStore reports;
     private final EarlyChunks early;
     private final ChunkVerifier verifier = new ChunkVerifier();
 
     public MirrorResponder(
-            ZoneContext context, HeadDirectory directory, MirrorStore store, MirrorUpkeep upkeep, WebMirror web) {
+            ZoneContext context,
+            HeadDirectory directory,
+            MirrorStore store,
+            MirrorUpkeep upkeep,
+            WebMirror web,
+            ReportStore reports) {
         this.context = context;
         this.directory = directory;
         this.store = store;
         this.upkeep = upkeep;
         this.web = web;
+        this.reports = reports;
         this.early = new EarlyChunks(context, store);
         directory.reportTo(store::follow);
     }
@@ -66,6 +74,10 @@ public final class MirrorResponder {
 
                 case ZoneRequest.CheckWeb it -> web.offerFor(Grant.idOfTicket(it.ticket()));
                 case ZoneRequest.SetWeb it -> web.accept(it.consent());
+                case ZoneRequest.PutReport it -> reports.put(it.report());
+                case ZoneRequest.GetReports it -> reports.get(it);
+                case ZoneRequest.RemoveReports it ->
+                    hasReplacedKey(it.head()) ? ZoneReply.Refusal.OUTDATED : reports.remove(it);
                 case ZoneRequest.CheckTicket it ->
                     store.grants()
                             .ofTicket(it.ticket())
@@ -89,11 +101,7 @@ public final class MirrorResponder {
         return RequestCodec.claimedTicket(message)
                 .flatMap(store.grants()::ofTicket)
                 .map(Grant::id)
-                .or(() -> RequestCodec.claimedZone(message)
-                        .map(ZoneId::hash)
-                        .filter(zone -> store.find(zone)
-                                .filter(it -> !it.grant().equals(Grant.OPEN_ID))
-                                .isPresent()));
+                .or(() -> RequestCodec.claimedZone(message).map(ZoneId::hash).filter(store::isInvited));
     }
 
     private ZoneReply head(Bytes32 zone, Bytes32 known) {
@@ -113,6 +121,11 @@ public final class MirrorResponder {
                         held.equals(Optional.of(head.packs())),
                         listed.map(HeadDirectory.Listing::holders).orElse(List.of())))
                 .orElse(ZoneReply.Refusal.NOT_HELD);
+    }
+
+    private boolean hasReplacedKey(ZoneHead shown) {
+        return head(shown.zone().hash(), Bytes32.ZERO) instanceof ZoneReply.Head it
+                && it.head().orElseThrow().version().epoch() > shown.version().epoch();
     }
 
     private ZoneReply await(ZoneRequest.AwaitHead request) {

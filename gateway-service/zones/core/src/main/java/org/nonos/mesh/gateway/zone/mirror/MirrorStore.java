@@ -107,6 +107,11 @@ public final class MirrorStore {
         return table.get(zone);
     }
 
+    /** Returns whether the zone is stored under a ticket, or seeded. */
+    public boolean isInvited(Bytes32 zone) {
+        return find(zone).filter(it -> !it.grant().equals(Grant.OPEN_ID)).isPresent();
+    }
+
     /** Deleted ones too. */
     public Set<Bytes32> zones() {
         return table.keys();

@@ -36,6 +36,9 @@ import org.nonos.mesh.gateway.zone.remote.HeadBudget;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.gateway.zone.remote.ZoneServer;
+import org.nonos.mesh.gateway.zone.report.ReportReader;
+import org.nonos.mesh.gateway.zone.report.ReportSender;
+import org.nonos.mesh.gateway.zone.report.ReportStore;
 import org.nonos.mesh.gateway.zone.store.DenyList;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Petname;
@@ -61,7 +64,10 @@ public record NodeRoles(
         PetnameTable names,
         ZoneResolver resolver,
         DirectLookup lookup,
-        ReadTable reads) {
+        ReadTable reads,
+        ReportStore reportStore,
+        ReportSender reportSender,
+        ReportReader reportReader) {
 
     public static NodeRoles open(
             ZoneContext context, ZoneNetwork network, HiddenServices services, ZoneStorage storage, ZoneLimits limits) {
@@ -77,7 +83,9 @@ public record NodeRoles(
         MirrorUpkeep mirrorUpkeep = new MirrorUpkeep(context, network, mirror, auditor, limits.repair());
 
         WebMirror webMirror = new WebMirror(context, storage.keys(), storage.records(), mirror);
-        MirrorResponder responder = new MirrorResponder(context, directory, mirror, mirrorUpkeep, webMirror);
+        ReportStore reportStore = openReports(context, network, storage, mirror, denied);
+        MirrorResponder responder =
+                new MirrorResponder(context, directory, mirror, mirrorUpkeep, webMirror, reportStore);
 
         OwnerParts parts = openOwner(context, network, services, storage, limits);
         OwnerStore owned = parts.store();
@@ -118,13 +126,28 @@ public record NodeRoles(
                         resolver,
                         tickets.direct(),
                         new FollowedZones(context, network, resolver, denied)),
-                new ReadTable(context, network, storage.ownPacks(), storage.cache(), denied));
+                new ReadTable(context, network, storage.ownPacks(), storage.cache(), denied),
+                reportStore,
+                new ReportSender(context, network, storage.keys(), resolver::stored, limits.metered()),
+                new ReportReader(context, network, storage.keys()));
         if (directory.size() == 0 && mirror.zones().isEmpty() && owned.zones().isEmpty()) {
             context.clock().assume();
         }
         // A crash may have come between listing and deleting.
         denied.all().forEach(roles::delete);
         return roles;
+    }
+
+    /** A node keeps reports if it mirrors their zone or offers to be a directory. */
+    private static ReportStore openReports(
+            ZoneContext context, ZoneNetwork network, ZoneStorage storage, MirrorStore mirror, DenyList denied) {
+        return new ReportStore(context, storage.records(), ReportStore.Limits.DEFAULT, zone -> {
+            boolean responsible =
+                    mirror.zones().contains(zone) || network.ring().networks().containsKey(context.self());
+            return responsible && !denied.contains(zone)
+                    ? Optional.of(mirror.isInvited(zone) ? ReportStore.Room.RESERVED : ReportStore.Room.COMMON)
+                    : Optional.empty();
+        });
     }
 
     private static OwnerParts openOwner(
@@ -160,6 +183,8 @@ public record NodeRoles(
         mirrorUpkeep.tick();
         directory.tick();
         webMirror.tick();
+        reportStore.tick();
+        reportSender.tick();
     }
 
     /** Deletes what the node stores for others or has read of these zones, and refuses them from now on. */
@@ -178,6 +203,7 @@ public record NodeRoles(
     private void delete(Bytes32 zone) {
         mirror.remove(zone);
         directory.remove(zone);
+        reportStore.removeZone(zone);
         resolver.purge(zone);
     }
 

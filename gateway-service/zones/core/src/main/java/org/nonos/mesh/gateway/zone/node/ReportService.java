@@ -1,0 +1,112 @@
+package org.nonos.mesh.gateway.zone.node;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.owner.OwnedZone;
+import org.nonos.mesh.gateway.zone.reader.FoundZone;
+import org.nonos.mesh.gateway.zone.report.ReportReader;
+import org.nonos.mesh.gateway.zone.report.ReportSender;
+import org.nonos.mesh.gateway.zone.report.ReportedLabel;
+import org.nonos.mesh.gateway.zone.report.RolloutSummary;
+import org.nonos.mesh.gateway.zone.store.RowFormat;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.FollowerReport;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.LabelTarget;
+import org.nonos.mesh.zone.Resolution;
+import org.nonos.mesh.zone.WorkingKey;
+import org.nonos.mesh.zone.ZoneContent;
+import org.nonos.mesh.zone.ZoneHead;
+import org.nonos.mesh.zone.ZoneLink;
+import org.nonos.mesh.zone.rollout.RolloutFailure;
+
+/** Sends the reports of commands, and tells users how a rollout stands. The calls block, and fail with a {@link ZoneFailure}. */
+public record ReportService(NodeRoles roles) {
+    /** Reads {@code LABEL.ZONE}, where the zone is a name or an address. It asks no other node. */
+    public ReportedLabel labelOf(String typed) {
+        if (roles.resolver().start(typed) instanceof Resolution.Pending(ZoneLink zone, List<Label> labels)
+                && labels.size() == 1) {
+            roles.denied().requireAllowed(zone.address().id().hash());
+            return new ReportedLabel(zone, labels.getFirst());
+        }
+        throw new ZoneFailure(
+                ZoneFailure.Reason.BAD_LINK,
+                "Reports are about one label of a zone; write LABEL.ZONE, as in stable.shop.");
+    }
+
+    /** Returns once another node has the report. {@link ReportSender#submit} explains the parameters. */
+    public void send(String follow, ReportedLabel target, FollowerReport report, OptionalLong nextInMillis) {
+        Optional<String> problem = roles.reportSender().submit(follow, target, report, nextInMillis);
+        if (problem.isPresent()) {
+            throw new ZoneFailure(ZoneFailure.Reason.UNREACHABLE, problem.get());
+        }
+    }
+
+    public void signOff(String follow) {
+        roles.reportSender().retire(follow::equals);
+    }
+
+    public RolloutSummary status(ReportedLabel target) {
+        ZoneHead head = ownZone(target).map(OwnedZone::head).orElseGet(() -> lookUp(target.link()));
+        ZoneContent content = ZoneFailure.require(head.open(target.link().address()), ZoneFailure.Reason.MALFORMED);
+        if (!(content.labels().get(target.label()) instanceof LabelTarget.Capsule(Bytes32 capsule))) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.UNKNOWN_NAME, RolloutFailure.noCapsule().sentence());
+        }
+        return roles.reportReader().read(target, head.mirrors(), capsule, head.version());
+    }
+
+    /**
+     * Removes retired servers from the status, and returns them.
+     *
+     * @param names each must stand for exactly one server
+     * @param silent whether all silent servers are removed too
+     */
+    public List<RolloutSummary.Server> forget(ReportedLabel target, List<String> names, boolean silent) {
+        List<RolloutSummary.Server> all = status(target).servers();
+        List<RolloutSummary.Server> chosen = Stream.concat(
+                        names.stream().map(it -> named(all, it)),
+                        all.stream().filter(it -> silent && it.standing() == RolloutSummary.Standing.SILENT))
+                .distinct()
+                .toList();
+        roles.reportReader().forget(chosen);
+        ownZone(target)
+                .ifPresent(it -> roles.reportReader()
+                        .removeAtStores(chosen, it.published(), RowFormat.stored(WorkingKey.decode(it.keyBytes()))));
+        return chosen;
+    }
+
+    private static RolloutSummary.Server named(List<RolloutSummary.Server> all, String name) {
+        List<RolloutSummary.Server> found =
+                all.stream().filter(it -> it.isCalled(name)).toList();
+        if (found.isEmpty()) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.NOT_FOUND,
+                    "No server reports under that name or id; mesh rollout status lists them.");
+        }
+        if (found.size() > 1) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT,
+                    "Several servers report under that name; give the id that mesh rollout status shows.");
+        }
+        return found.getFirst();
+    }
+
+    private Optional<OwnedZone> ownZone(ReportedLabel target) {
+        return roles.owned().find(target.link().address().id().hash());
+    }
+
+    /** A head that nobody confirms may name an earlier capsule, whose rollout would then look complete. */
+    private ZoneHead lookUp(ZoneLink link) {
+        FoundZone found = roles.resolver()
+                .find(link, false, ReportReader.isolationOf(link.address().id()));
+        if (!found.confirmed()) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.UNREACHABLE, RolloutFailure.unconfirmed().sentence());
+        }
+        return found.head();
+    }
+}

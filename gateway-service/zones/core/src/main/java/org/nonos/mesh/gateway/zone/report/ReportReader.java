@@ -1,0 +1,132 @@
+package org.nonos.mesh.gateway.zone.report;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.message.Fields;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.gateway.zone.remote.Destination;
+import org.nonos.mesh.gateway.zone.remote.Isolation;
+import org.nonos.mesh.gateway.zone.remote.ZoneConnection;
+import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
+import org.nonos.mesh.gateway.zone.store.RowFormat;
+import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ReportKey;
+import org.nonos.mesh.zone.ReportTopic;
+import org.nonos.mesh.zone.SealedReport;
+import org.nonos.mesh.zone.WorkingKey;
+import org.nonos.mesh.zone.ZoneHead;
+import org.nonos.mesh.zone.ZoneId;
+import org.nonos.mesh.zone.ZoneVersion;
+
+/** Collects the reports about a label when its user asks, and sends nothing in between. Its calls block. */
+public final class ReportReader {
+    private static final int MAX_TOPICS = 16;
+    private static final int MAX_FORGOTTEN = 8_192;
+
+    private final ZoneContext context;
+    private final ZoneNetwork network;
+    private final Map<ReportTopic, KnownReports> known = new BoundedMap<>(MAX_TOPICS);
+
+    /** The one row of this table has the time of the last report of each forgotten slot. */
+    private final RowTable<Map<Bytes32, Long>> forgotten;
+
+    public ReportReader(ZoneContext context, ZoneNetwork network, RowTable.Source tables) {
+        this.context = context;
+        this.network = network;
+        this.forgotten = tables.open(
+                "forgotten-servers",
+                new RowFormat<Map<Bytes32, Long>>(
+                        (row, out) -> Fields.writeList(
+                                out,
+                                row.entrySet(),
+                                it -> out.bytes32(it.getKey()).u63(it.getValue())),
+                        in -> Fields.readList(in, MAX_FORGOTTEN, () -> Map.entry(in.bytes32(), in.u63())).stream()
+                                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))));
+    }
+
+    /** Returns the circuits of whoever asks about a zone's rollouts. */
+    public static Isolation isolationOf(ZoneId zone) {
+        return Isolation.of("rollout-status", zone.hash()).withVanguards();
+    }
+
+    /** @param since the version of the zone from which refusals of the capsule count */
+    public RolloutSummary read(ReportedLabel target, List<NodeId> mirrors, Bytes32 capsule, ZoneVersion since) {
+        KnownReports reports = knownOf(target.key());
+        RolloutSummary.Coverage coverage =
+                reports.finish(new ReportRound(context, node -> readFrom(node, target.zone(), reports))
+                        .run(network.ring(), target.zone(), mirrors, reports::wereUnreachable));
+        Map<Bytes32, Long> hidden = forgotten.get(Bytes32.ZERO).orElse(Map.of());
+        long now = context.nowMillis();
+        List<RolloutSummary.Server> servers = reports.all().stream()
+                .filter(it -> !it.header().hasLeft() && !it.header().isObsolete(now))
+                .filter(it ->
+                        it.header().atMillis() > hidden.getOrDefault(it.header().slot(), 0L))
+                .map(it -> RolloutSummary.Server.of(it, capsule, since, now))
+                .sorted(Comparator.comparing(RolloutSummary.Server::standing)
+                        .thenComparing(it -> it.report().name())
+                        .thenComparing(RolloutSummary.Server::id))
+                .toList();
+        return new RolloutSummary(capsule, servers, coverage);
+    }
+
+    /** A full table is read afresh, because the stores may have deleted many of its reports since. */
+    private synchronized KnownReports knownOf(ReportKey key) {
+        return known.compute(key.topic(), (_, old) -> old == null || old.isFull() ? new KnownReports(key) : old);
+    }
+
+    private Optional<ZoneReply> readFrom(NodeId store, ZoneId zone, KnownReports reports) {
+        try (ZoneConnection connection = network.open(new Destination.Directory(store), isolationOf(zone))) {
+            return Optional.of(reports.readFrom(store, connection));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Leaves these servers out on this node until they report again. Beyond the limit, the oldest entries are dropped. */
+    public synchronized void forget(List<RolloutSummary.Server> servers) {
+        Map<Bytes32, Long> all = new HashMap<>(forgotten.get(Bytes32.ZERO).orElse(Map.of()));
+        servers.forEach(it -> all.put(it.header().slot(), it.header().atMillis()));
+        forgotten.put(
+                Bytes32.ZERO,
+                all.entrySet().stream()
+                        .sorted(Map.Entry.<Bytes32, Long>comparingByValue().reversed())
+                        .limit(MAX_FORGOTTEN)
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+    }
+
+    /** Has the stores free the room of these servers. A store that misses the order keeps their reports until they are obsolete. */
+    public void removeAtStores(List<RolloutSummary.Server> servers, ZoneHead head, WorkingKey key) {
+        int batch = ZoneRequest.RemoveReports.MAX_SLOTS;
+        for (int from = 0; from < servers.size(); from += batch) {
+            List<SealedReport.Header> headers = servers.stream()
+                    .skip(from)
+                    .limit(batch)
+                    .map(RolloutSummary.Server::header)
+                    .toList();
+            ZoneRequest request = new ZoneRequest.RemoveReports(
+                    head,
+                    key.removeReports(
+                            headers.getFirst().topic(),
+                            headers.stream().map(SealedReport.Header::slot).toList(),
+                            headers.stream()
+                                    .mapToLong(SealedReport.Header::atMillis)
+                                    .max()
+                                    .orElseThrow(),
+                            context.random()));
+            new ReportRound(
+                            context,
+                            node -> network.ask(new Destination.Directory(node), isolationOf(head.zone()), request))
+                    .run(network.ring(), head.zone(), head.mirrors(), _ -> true);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package org.nonos.mesh.gateway.zone.report;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.Mailbox;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.remote.ZoneRing;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.zone.ZoneId;
+
+/**
+ * Asks all nodes that store a zone's reports at once. These are its mirrors and its directories. A directory of an earlier release is
+ * replaced by the next one on the ring, so that followers and readers arrive at the same nodes.
+ */
+final class ReportRound {
+    private static final int MAX_DIRECTORIES = 32;
+    private static final long TIMEOUT_MILLIS = 20 * Intervals.SECOND;
+    private static final long STRAGGLER_MILLIS = 2 * Intervals.SECOND;
+
+    /** Talks to one node, and returns its last reply. It goes on by itself if the round stops waiting. */
+    @FunctionalInterface
+    interface Exchange {
+        Optional<ZoneReply> with(NodeId node);
+    }
+
+    private record Outcome(NodeId node, Optional<ZoneReply> reply) {}
+
+    private final ZoneContext context;
+    private final Exchange exchange;
+    private final Mailbox<Outcome> outcomes;
+    private final Map<NodeId, Optional<ZoneReply>> replies = new LinkedHashMap<>();
+    private final Set<NodeId> awaited = new HashSet<>();
+
+    ReportRound(ZoneContext context, Exchange exchange) {
+        this.context = context;
+        this.exchange = exchange;
+        this.outcomes = context.executor().newMailbox();
+    }
+
+    /**
+     * Returns the reply of each node that was asked, except for those that do not know reports.
+     *
+     * @param enough is given the nodes that have yet to answer, and says whether they get only two more seconds
+     */
+    Map<NodeId, Optional<ZoneReply>> run(
+            ZoneRing ring, ZoneId zone, List<NodeId> mirrors, Predicate<Set<NodeId>> enough) {
+        List<NodeId> candidates = ring.nearestDirectories(zone, MAX_DIRECTORIES);
+        int wanted = ring.directories(zone).size();
+        Set<NodeId> tooOld = new HashSet<>();
+        long endMillis = context.steadyMillis() + TIMEOUT_MILLIS;
+        mirrors.forEach(this::ask);
+        while (true) {
+            candidates.stream().filter(it -> !tooOld.contains(it)).limit(wanted).forEach(this::ask);
+            if (enough.test(awaited)) {
+                endMillis = Math.min(endMillis, context.steadyMillis() + STRAGGLER_MILLIS);
+            }
+            Optional<Outcome> next =
+                    awaited.isEmpty() ? Optional.empty() : outcomes.take(endMillis - context.steadyMillis());
+            if (next.isEmpty()) {
+                replies.keySet().removeAll(tooOld);
+                return replies;
+            }
+            awaited.remove(next.get().node());
+            replies.put(next.get().node(), next.get().reply());
+            if (next.get().reply().orElse(null) == ZoneReply.Refusal.NOT_UNDERSTOOD) {
+                tooOld.add(next.get().node());
+                endMillis = Math.max(endMillis, context.steadyMillis() + STRAGGLER_MILLIS);
+            }
+        }
+    }
+
+    /** Returns the other nodes that have answered DONE so far. */
+    List<NodeId> confirmed() {
+        return replies.entrySet().stream()
+                .filter(it ->
+                        !it.getKey().equals(context.self()) && it.getValue().orElse(null) instanceof ZoneReply.Done)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private void ask(NodeId node) {
+        if (!replies.containsKey(node)) {
+            replies.put(node, Optional.empty());
+            awaited.add(node);
+            context.executor().execute(() -> outcomes.put(new Outcome(node, exchange.with(node))));
+        }
+    }
+}

@@ -1,0 +1,274 @@
+package org.nonos.mesh.gateway.zone.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.message.RequestCodec;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.gateway.zone.report.ReportStore;
+import org.nonos.mesh.gateway.zone.report.ReportedLabel;
+import org.nonos.mesh.gateway.zone.report.RolloutSummary;
+import org.nonos.mesh.gateway.zone.report.RolloutSummary.Outcome;
+import org.nonos.mesh.gateway.zone.report.RolloutSummary.Standing;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.zone.FollowerReport;
+import org.nonos.mesh.zone.FollowerReport.State;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.ReportKey;
+import org.nonos.mesh.zone.ReportRemoval;
+import org.nonos.mesh.zone.RootKey;
+import org.nonos.mesh.zone.SealedReport;
+import org.nonos.mesh.zone.ZoneAddress;
+
+/** The reader follows the owner's label and reports on it. */
+@Tag("slow")
+class ReportsTest extends WithMesh {
+    private static final Bytes32 GOOD = Hashes.domain("good");
+    private static final Bytes32 BAD = Hashes.domain("bad");
+
+    private ReportedLabel label;
+
+    @BeforeEach
+    void publish() {
+        point(GOOD);
+        label = service().labelOf("stable.shop");
+    }
+
+    private void point(Bytes32 capsule) {
+        owner.setLabel("shop", "stable", capsule.hex());
+    }
+
+    private ReportService service() {
+        return new ReportService(owner.roles);
+    }
+
+    private RolloutSummary status() {
+        return service().status(label);
+    }
+
+    private List<Standing> standings() {
+        return status().servers().stream().map(RolloutSummary.Server::standing).toList();
+    }
+
+    private FollowerReport report(String name, State state, Bytes32 wanted) {
+        return new FollowerReport(
+                name,
+                "seed",
+                state,
+                Optional.of(wanted),
+                Optional.of(GOOD),
+                "1.0",
+                owner.owned("shop").head().version(),
+                "");
+    }
+
+    private Optional<String> send(String name, State state, Bytes32 wanted) {
+        return reader.roles.reportSender().submit(name, label, report(name, state, wanted), OptionalLong.empty());
+    }
+
+    private Optional<String> current(String name) {
+        return send(name, State.CURRENT, GOOD);
+    }
+
+    private SealedReport sealed(ZoneAddress zone, String topic, String name) {
+        return new ReportKey(zone, new Label(topic))
+                .seal(
+                        report(name, State.CURRENT, GOOD),
+                        reader.context.signer(),
+                        name,
+                        mesh.nowMillis(),
+                        mesh.nowMillis() + Intervals.HOUR,
+                        mesh.random);
+    }
+
+    private SealedReport sealed(String name) {
+        return sealed(label.link().address(), "stable", name);
+    }
+
+    @Test
+    void aRolloutIsCompleteOnlyWhenEnoughServersRunThePresentCapsule() {
+        assertThat(status().outcome(0)).isEqualTo(Outcome.PENDING);
+        assertThat(current("a")).isEmpty();
+        assertThat(status().outcome(1)).isEqualTo(Outcome.COMPLETE);
+        assertThat(status().outcome(2)).isEqualTo(Outcome.PENDING);
+        assertThat(new ReportService(mirror.roles).status(label).servers())
+                .extracting(RolloutSummary.Server::node)
+                .containsExactly(reader.id);
+
+        point(BAD);
+        assertThat(standings()).containsExactly(Standing.BEHIND);
+        assertThat(status().outcome(1)).isEqualTo(Outcome.PENDING);
+    }
+
+    @Test
+    void aRefusalFailsOnlyItsOwnAttempt() {
+        point(BAD);
+        send("a", State.FAILED, BAD);
+        assertThat(status().outcome(1)).isEqualTo(Outcome.FAILED);
+        point(GOOD);
+        assertThat(status().outcome(1)).isEqualTo(Outcome.PENDING);
+        point(BAD);
+        assertThat(status().outcome(1)).isEqualTo(Outcome.PENDING);
+        send("a", State.FAILED, BAD);
+        assertThat(status().outcome(1)).isEqualTo(Outcome.FAILED);
+    }
+
+    @Test
+    void aSilentServerOutlastsRestartsUntilItIsForgottenAndMayComeBack() {
+        owner.online = false;
+        current("retired");
+        mesh.advance(16 * Intervals.MINUTE);
+        List.of(owner, mirror, reader).forEach(VirtualNode::restart);
+        current("alive");
+        assertThat(standings()).containsExactly(Standing.SILENT, Standing.CURRENT);
+        assertThat(status().outcome(1)).isEqualTo(Outcome.PENDING);
+        assertFails(ZoneFailure.Reason.CONFLICT, () -> service().forget(label, List.of(reader.id.shortName()), false));
+
+        mirror.online = false;
+        assertThat(service().forget(label, List.of(), true)).hasSize(1);
+        List.of(owner, mirror).forEach(VirtualNode::restart);
+        assertThat(standings()).containsExactly(Standing.CURRENT);
+        current("retired");
+        assertThat(standings()).hasSize(2);
+    }
+
+    @Test
+    void aFollowThatEndsIsSignedOffEvenAfterARestartAndThenSendsNothing() {
+        current("a");
+        assertThat(standings()).hasSize(1);
+        reader.roles.reportSender().retire("a"::equals);
+        reader.restart();
+        mesh.advance(Intervals.SECOND);
+        assertThat(standings()).isEmpty();
+
+        reader.sent.clear();
+        mesh.advance(3, Intervals.HOUR);
+        assertThat(reader.sent).noneMatch(it -> it.kind() == ZoneRequest.PutReport.class);
+    }
+
+    @Test
+    void heartbeatsGoToOneNodeOverCircuitsOfTheirOwn() {
+        current("a");
+        reader.sent.clear();
+        for (int minute = 0; minute < 30; minute++) {
+            mesh.time.passMillis(Intervals.MINUTE);
+            current("a");
+        }
+
+        assertThat(standings()).containsExactly(Standing.CURRENT);
+        assertThat(reader.sent)
+                .hasSizeBetween(6, 10)
+                .allMatch(it -> it.isolation().scope().startsWith("report/")
+                        && it.isolation().vanguards().startsWith("report/"));
+    }
+
+    @Test
+    void aReportThatReachesNobodySaysSoAndIsRepeated() {
+        owner.online = false;
+        mirror.online = false;
+        assertThat(current("a").orElseThrow()).contains("No other node");
+        owner.online = true;
+        mesh.advance(2 * Intervals.SECOND);
+        assertThat(current("a")).isEmpty();
+    }
+
+    @Test
+    void neitherAStoreNorAReaderTakesAReplay() {
+        SealedReport old = sealed("a");
+        mesh.advance(Intervals.SECOND);
+        send("a", State.FAILED, GOOD);
+        assertThat(mirror.roles.reportStore().put(old)).isEqualTo(ZoneReply.Refusal.OUTDATED);
+        assertThat(standings()).containsExactly(Standing.FAILED);
+
+        mesh.nodes.values().forEach(it -> it.tamper = _ -> new ZoneReply.Reports(List.of(old), 1, false));
+        assertThat(standings()).containsExactly(Standing.FAILED);
+    }
+
+    @Test
+    void aStoreRefusesAForgedReportAndARemovalThatIsNotTheOwners() {
+        SealedReport report = sealed("a");
+        byte[] forged = RequestCodec.encode(new ZoneRequest.PutReport(report));
+        forged[forged.length / 2] ^= 1;
+        ReportRemoval removal = RootKey.generate(mesh.random)
+                .newWorkingKey(1, mesh.random)
+                .removeReports(report.header().topic(), List.of(report.header().slot()), Long.MAX_VALUE, mesh.random);
+
+        assertThat(Stream.of(
+                                RequestCodec.decode(forged).asOptional().orElseThrow(),
+                                new ZoneRequest.RemoveReports(
+                                        owner.owned("shop").head(), removal))
+                        .map(mirror.roles.responder()::answer))
+                .containsOnly(ZoneReply.Refusal.INVALID);
+    }
+
+    @Test
+    void directoriesOfAnEarlierReleaseAreReplacedByTheNextOnTheRing() {
+        IntStream.range(0, 6).forEach(_ -> mesh.add());
+        mesh.ring(0)
+                .directories(label.link().address().id())
+                .forEach(it -> mesh.nodes.get(it).tamper = _ -> ZoneReply.Refusal.NOT_UNDERSTOOD);
+
+        assertThat(current("a")).isEmpty();
+        assertThat(status().outcome(1)).isEqualTo(Outcome.COMPLETE);
+        assertThat(status().coverage().storesRead()).isEqualTo(3);
+    }
+
+    @Test
+    void aThousandServersFitAndAnOverflowIsNoSuccess() {
+        ReportStore store = mirror.roles.reportStore();
+        IntStream.range(0, 1_024).forEach(it -> store.put(sealed("web-" + it)));
+        mirror.tamper = reply -> {
+            mirror.online = false;
+            return reply;
+        };
+        assertThat(status().outcome(1)).as("after the first page").isEqualTo(Outcome.PENDING);
+        mirror.tamper = UnaryOperator.identity();
+        mirror.online = true;
+        assertThat(status().outcome(1_024)).isEqualTo(Outcome.COMPLETE);
+
+        assertThat(store.put(sealed("late"))).isEqualTo(ZoneReply.Refusal.FULL);
+        owner.sent.clear();
+        assertThat(status().outcome(1)).isEqualTo(Outcome.OVERFLOW);
+        assertThat(owner.sent).as("one request for each store").hasSize(3);
+
+        service().forget(label, List.of("web-7"), false);
+        assertThat(store.put(sealed("late"))).isEqualTo(new ZoneReply.Done());
+    }
+
+    @Test
+    void strangersDisplaceNobodyAndCannotUseTheRoomOfInvitedZones() {
+        ReportStore store = new ReportStore(
+                mirror.context,
+                mirror.storage.records(),
+                new ReportStore.Limits(2, 2, 3),
+                zone -> Optional.of(
+                        zone.equals(owner.owned("shop").hash()) ? ReportStore.Room.RESERVED : ReportStore.Room.COMMON));
+        ZoneAddress first = RootKey.generate(mesh.random).address();
+        ZoneAddress second = RootKey.generate(mesh.random).address();
+        ZoneReply done = new ZoneReply.Done();
+        SealedReport refused = sealed(second, "b", "x");
+
+        assertThat(Stream.of("a", "b", "c").map(it -> store.put(sealed(first, it, "x"))))
+                .containsExactly(done, done, ZoneReply.Refusal.FULL);
+        assertThat(Stream.of(sealed(second, "a", "x"), refused, sealed("x")).map(store::put))
+                .containsExactly(done, ZoneReply.Refusal.FULL, done);
+        assertThat(store.get(new ZoneRequest.GetReports(refused.header().topic(), 0)))
+                .isEqualTo(new ZoneReply.Reports(List.of(), 0, true));
+
+        mesh.time.passMillis(SealedReport.RETENTION_MILLIS + 1);
+        store.tick();
+        assertThat(store.put(sealed(second, "b", "x"))).isEqualTo(done);
+    }
+}
