@@ -51,8 +51,8 @@ mirror:
 follows:
   # This Secret holds each zone's link under the zone's name, such as "shop". Only the gateway's container sees it.
   existingSecret: ""
-  # An entry needs a name and an action, as in {name: stable.shop, action: start}. Its options are require, delay and live.
-  # The action "start" also takes public, listed, allow and probe.
+  # An entry needs a name and an action, as in {name: stable.shop, action: start}. Its options are require, delay, live and report.
+  # The action "start" also takes public, listed, allow and probe. With report, mesh rollout status lists each pod by its name; a hidden site cannot report.
   entries: []
 
 # Further settings for all six services, as environment variables (docs/reference/node.md says how they are named). A service

@@ -67,7 +67,7 @@ state: 8645
 {{/* Writes one entry as mesh.gateway.follows expects it. The link stays in the mounted Secret. */}}
 {{- define "mesh.follow" -}}
 {{ .action }} {{ .name }} link-file=/run/secrets/follows/{{ splitList "." .name | last }}
-{{- range $flag := list "public" "listed" "live" }}{{ if get $ $flag }} {{ $flag }}{{ end }}{{ end }}
+{{- range $flag := list "public" "listed" "live" "report" }}{{ if get $ $flag }} {{ $flag }}{{ end }}{{ end }}
 {{- with .allow }} allow={{ join "+" . }}{{ end }}
 {{- range .require }} require={{ . }}{{ end }}
 {{- with .delay }} delay={{ . }}{{ end }}
@@ -85,6 +85,8 @@ state: 8645
 {{- fail (printf "%s repeats an earlier name; a node follows each label once" $where) -}}
 {{- else if and (eq .action "seed") (or .public .allow .probe) -}}
 {{- fail (printf "%s only seeds; public, allow and probe need the action start" $where) -}}
+{{- else if and .report (eq .action "start") (not (or .public .listed)) -}}
+{{- fail (printf "%s is a hidden site, and a report would name its node; leave report out, or add listed or public" $where) -}}
 {{- else if and .public $public -}}
 {{- fail (printf "%s cannot be public, because %s already has the node's own address" $where $public) -}}
 {{- else if .public -}}

@@ -11,9 +11,16 @@ import org.nonos.mesh.zone.follow.LabelName;
  * What the operator has asked of one follow. Nothing in it comes from the publisher.
  *
  * @param link the zone's link; it is empty if the node knows the zone by its name
+ * @param reportAs is present if the follow reports; an empty text stands for the machine's host name
  */
 public record FollowSpec(
-        LabelName name, Optional<ZoneLink> link, Terms terms, FollowDelay delay, String probePath, boolean live) {
+        LabelName name,
+        Optional<ZoneLink> link,
+        Terms terms,
+        FollowDelay delay,
+        String probePath,
+        boolean live,
+        Optional<String> reportAs) {
 
     /**
      * The conditions under which a version runs. When they change, the running version is checked again.
@@ -38,7 +45,8 @@ public record FollowSpec(
                 new Terms(terms.serves(), terms.atNode(), terms.listed(), terms.allowed(), required),
                 delay,
                 probePath,
-                live);
+                live,
+                reportAs);
     }
 
     public String action() {
@@ -55,6 +63,7 @@ public record FollowSpec(
         words.addAll(terms.atNode() ? List.of("public") : List.of());
         words.addAll(terms.listed() ? List.of("listed") : List.of());
         words.addAll(live ? List.of("live") : List.of());
+        reportAs.ifPresent(it -> words.addAll(it.isEmpty() ? List.of("report") : List.of("report", "report-as=" + it)));
         return words;
     }
 }

@@ -14,6 +14,7 @@ import org.nonos.mesh.proof.attached.ProofName;
 import org.nonos.mesh.proof.attached.ProofRequirement;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.follow.FollowDelay;
 import org.nonos.mesh.zone.follow.LabelName;
@@ -29,8 +30,8 @@ public final class FollowSyntax {
             Pattern.compile("(?i)[;\\r\\n]|,(?!\\d|(?:clock|random)\\b|(?:groth16|risc0|sp1):)");
 
     private static final Pattern PATH = Pattern.compile("/(?:[\\w.~!$&'()*+,;=:@/?-]|%\\p{XDigit}{2}){0,255}");
-    private static final Set<String> FLAGS = Set.of("public", "listed", "live");
-    private static final Set<String> SINGLE = Set.of("link", "link-file", "delay", "probe");
+    private static final Set<String> FLAGS = Set.of("public", "listed", "live", "report");
+    private static final Set<String> SINGLE = Set.of("link", "link-file", "delay", "probe", "report-as");
     private static final Set<String> REPEATABLE = Set.of("allow", "require");
     private static final int MAX_WORD_CHARS = 16_384;
 
@@ -95,13 +96,16 @@ public final class FollowSyntax {
         require(
                 PATH.matcher(probe).matches(),
                 "probe must be a path like /health of at most 256 characters, percent-encoded as in a URL");
+        Optional<ZoneLink> link = syntax.link(files);
+        FollowSpec.Terms terms = syntax.terms(words.getFirst().equalsIgnoreCase("start"));
         return new FollowSpec(
                 name,
-                syntax.link(files),
-                syntax.terms(words.getFirst().equalsIgnoreCase("start")),
+                link,
+                terms,
                 syntax.one("delay").map(it -> valueOf(FollowDelay.parse(it))).orElse(FollowDelay.NONE),
                 probe,
-                syntax.has("live"));
+                syntax.has("live"),
+                syntax.reportAs(terms));
     }
 
     private void add(String word) {
@@ -115,7 +119,7 @@ public final class FollowSyntax {
             require(
                     SINGLE.contains(key) || REPEATABLE.contains(key),
                     (key.matches("[a-z_-]{1,16}") ? key : "one word")
-                            + " is not an option; use link=, link-file=, public, listed, allow=, require=, delay=, probe= or live");
+                            + " is not an option; use link=, link-file=, public, listed, allow=, require=, delay=, probe=, live, report or report-as=");
             require(!value.isBlank(), key + " is empty; write " + key + "=VALUE without spaces, or leave it out");
         }
         require(!has(key) || REPEATABLE.contains(key), key + " is given twice");
@@ -147,6 +151,15 @@ public final class FollowSyntax {
                 .toList();
         return new FollowSpec.Terms(
                 serves, has("public"), !serves || has("public") || has("listed"), allowed, required);
+    }
+
+    private Optional<String> reportAs(FollowSpec.Terms terms) {
+        require(has("report") || !has("report-as"), "report-as applies only with report");
+        require(
+                terms.listed() || !has("report"),
+                "a hidden site cannot report, because a report names its node; leave report out, or make the site listed or public");
+        require(all("report-as").stream().allMatch(FollowerReport::isName), FollowerReport.NAME_RULE);
+        return one("report-as").or(() -> one("report"));
     }
 
     private boolean has(String key) {

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param probe the path that a version must answer before it is served
  * @param live whether the node waits at a mirror even while the zone is quiet
  * @param dropRequire whether an existing follow is to stop requiring a proof
+ * @param report whether the node tells the holders of the zone's link how the follow stands; a hidden site cannot
+ * @param reportAs the name in those reports, instead of the machine's host name
  */
 public record NewFollowJson(
         @Nullable String action,
@@ -27,7 +29,24 @@ public record NewFollowJson(
         @Nullable String delay,
         @Nullable String probe,
         @Nullable Boolean live,
-        @Nullable Boolean dropRequire) {
+        @Nullable Boolean dropRequire,
+        @Nullable Boolean report,
+        @Nullable String reportAs) {
+
+    /** Makes a request for a follow that does not report. */
+    public NewFollowJson(
+            @Nullable String action,
+            @Nullable String link,
+            @Nullable Boolean atNode,
+            @Nullable Boolean listed,
+            @Nullable String allow,
+            @Nullable List<String> require,
+            @Nullable String delay,
+            @Nullable String probe,
+            @Nullable Boolean live,
+            @Nullable Boolean dropRequire) {
+        this(action, link, atNode, listed, allow, require, delay, probe, live, dropRequire, null, null);
+    }
 
     /** Makes a request that drops no requirement. */
     public NewFollowJson(

@@ -8,6 +8,7 @@ import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.NoContent;
 import org.nonos.mesh.admin.follow.FolderReportJson;
 import org.nonos.mesh.admin.follow.FollowApi;
+import org.nonos.mesh.admin.follow.ReportApi;
 import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.admin.zone.JobJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -103,6 +104,7 @@ public final class JobReport implements AutoCloseable {
         new JobFolder(node.data()).remove(id);
         send(node, JobApi.remove(id));
         send(node, FollowApi.removeFolder(id));
+        send(node, ReportApi.signOff(id));
     }
 
     public static void send(OwnNode node, Call<NoContent> call) {

@@ -52,10 +52,16 @@ public final class FollowOptions {
     @Mixin
     DropRequireOption drop = new DropRequireOption();
 
+    @Mixin
+    ReportOption report = new ReportOption();
+
     /** @throws CtlFailure if an option that needs {@code --follow} is given without it */
     public boolean isGiven() {
         if (!follow && (live || delay != null || drop.drop)) {
             throw new CtlFailure(ExitCode.USAGE, "--delay, --live and --drop-require apply only with --follow");
+        }
+        if (report.isGiven() && !follow) {
+            throw new CtlFailure(ExitCode.USAGE, "--report applies only with --follow");
         }
         return follow;
     }
@@ -112,11 +118,18 @@ public final class FollowOptions {
                         delayText(),
                         null,
                         live,
-                        dropRequire(required)));
+                        dropRequire(required),
+                        reports(),
+                        report.name));
     }
 
     Answer<FollowJson> start(
             NodeClient client, CapsuleToRun capsule, boolean atNode, boolean listed, @Nullable String probe) {
+        if (report.isGiven() && !atNode && !listed) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "a hidden site cannot report, because a report names its node; leave --report out, or add --listed or --public");
+        }
         return begin(
                 client,
                 capsule.capsule,
@@ -130,12 +143,18 @@ public final class FollowOptions {
                         delayText(),
                         probe,
                         live,
-                        dropRequire(capsule.required)));
+                        dropRequire(capsule.required),
+                        reports(),
+                        report.name));
     }
 
     /** A node of release 0.4.0 refuses the field, so it is sent only when it is true. */
     private @Nullable Boolean dropRequire(RequireOption required) {
         return drop.isGiven(required) ? Boolean.TRUE : null;
+    }
+
+    private @Nullable Boolean reports() {
+        return report.isGiven() ? Boolean.TRUE : null;
     }
 
     private @Nullable String delayText() {

@@ -33,6 +33,8 @@ final class FollowMapper {
         addFlag(words, "public", asked.atNode());
         addFlag(words, "listed", asked.listed());
         addFlag(words, "live", asked.live());
+        addFlag(words, "report", asked.report());
+        addValue(words, "report-as", asked.reportAs());
         Objects.requireNonNullElse(asked.require(), List.<String>of()).forEach(it -> words.add("require=" + it));
         try {
             FollowSpec spec = FollowSyntax.entry(words);

@@ -1,0 +1,26 @@
+package org.nonos.mesh.gateway.service.web.follow;
+
+import org.nonos.mesh.admin.follow.RolloutStatusJson;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.ReportService;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "Collects the reports of the servers that follow LABEL.ZONE. The state is `complete` if at least `expect` servers report, and all of them run the label's capsule.",
+        adminOnly = true)
+record ShowRolloutStatus(ReportService reports) {
+    @GetMapping("/rollouts/{name}/status")
+    Mono<RolloutStatusJson> showRolloutStatus(@PathVariable String name, @RequestParam(defaultValue = "1") int expect) {
+        return ZoneCalls.call(() -> {
+            ReportMapper.require(
+                    expect >= 1, "expect must be at least 1, because a rollout without reports is never complete.");
+            String label = FollowMapper.name(name).text();
+            return ReportMapper.status(label, reports.status(reports.labelOf(label)), expect);
+        });
+    }
+}

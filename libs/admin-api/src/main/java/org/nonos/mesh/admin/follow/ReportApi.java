@@ -1,0 +1,44 @@
+package org.nonos.mesh.admin.follow;
+
+import java.time.Duration;
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.NoContent;
+
+/** These calls read and make the reports of followers. A label's name is {@code LABEL.ZONE}, as in {@code stable.shop}. */
+public final class ReportApi {
+    /** The node asks other nodes before it answers. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private ReportApi() {}
+
+    /** Collects the reports about a label, and compares them with the capsule that it names now. */
+    public static Call<RolloutStatusJson> status(String name) {
+        return status(name, 1);
+    }
+
+    /** Does the same, but the rollout is complete only if at least {@code expect} servers report. */
+    public static Call<RolloutStatusJson> status(String name, int expect) {
+        return Call.get(RolloutStatusJson.class, "rollouts/{name}/status", name)
+                .query("expect", expect, 1)
+                .timeout(TIMEOUT);
+    }
+
+    /** Removes retired servers from the status. A server that reports again comes back. */
+    public static Call<ForgottenServersJson> forget(String name, ForgetServersJson servers) {
+        return Call.post(ForgottenServersJson.class, "rollouts/{name}/forget", name)
+                .json(servers)
+                .timeout(TIMEOUT);
+    }
+
+    /** Has the node sign and send a folder's report. The call succeeds once another node has the report. */
+    public static Call<NoContent> send(String jobId, NewReportJson report) {
+        return Call.put(NoContent.class, "follows/folders/{jobId}/report", jobId)
+                .json(report)
+                .timeout(TIMEOUT);
+    }
+
+    /** Has the node tell the publisher that a folder no longer follows. Nothing is sent for a folder that has never reported. */
+    public static Call<NoContent> signOff(String jobId) {
+        return Call.delete("follows/folders/{jobId}/report", jobId);
+    }
+}

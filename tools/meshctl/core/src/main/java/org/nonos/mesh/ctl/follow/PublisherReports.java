@@ -1,0 +1,167 @@
+package org.nonos.mesh.ctl.follow;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.JsonEnums;
+import org.nonos.mesh.admin.follow.FollowJson;
+import org.nonos.mesh.admin.follow.NewReportJson;
+import org.nonos.mesh.admin.follow.ReportApi;
+import org.nonos.mesh.admin.zone.JobApi;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.run.OwnNode;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.FollowerReport;
+import org.nonos.mesh.zone.rollout.ReportComposer;
+import org.nonos.mesh.zone.rollout.RolloutStatus;
+
+/**
+ * Hands a folder's reports for the publisher to its node. It watches the rollout from a thread of its own, so a slow network never holds
+ * up an update, and a hanging hook does not stop the reports.
+ */
+public final class PublisherReports implements AutoCloseable {
+    private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration RETRY = Duration.ofSeconds(5);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(3);
+
+    /**
+     * @param target the label as the user has typed it
+     * @param silentAfter says how long after this run the folder counts as silent
+     * @param mustArrive whether the run fails if its last report reaches nobody
+     */
+    public record Settings(String jobId, String target, String name, Duration silentAfter, boolean mustArrive) {
+        @Override
+        public String toString() {
+            return "Settings[" + jobId + "]";
+        }
+    }
+
+    private final OwnNode node;
+    private final Settings settings;
+    private final FolderRollout rollout;
+    private final ReportComposer composer = new ReportComposer();
+    private final Thread watcher = Thread.ofVirtual().unstarted(this::watch);
+    private final Thread hook = new Thread(this::endBriefly);
+    private volatile boolean ended;
+
+    /** Only the watcher uses this until it has ended. */
+    private CompletableFuture<Boolean> sending = CompletableFuture.completedFuture(true);
+
+    private boolean warned;
+
+    private PublisherReports(OwnNode node, Settings settings, FolderRollout rollout) {
+        this.node = node;
+        this.settings = settings;
+        this.rollout = rollout;
+    }
+
+    public static PublisherReports start(OwnNode node, Settings settings, FolderRollout rollout) {
+        PublisherReports reports = new PublisherReports(node, settings, rollout);
+        reports.watcher.start();
+        Runtime.getRuntime().addShutdownHook(reports.hook);
+        return reports;
+    }
+
+    private void watch() {
+        Optional<FollowerReport> sent = Optional.empty();
+        Polling sinceSent = new Polling();
+        while (!ended) {
+            FollowerReport report = compose();
+            // A run that has yet to check its installed release has no news.
+            boolean known = rollout.status().verdict() != RolloutStatus.Verdict.UNJUDGED
+                    || !report.wanted().equals(report.running())
+                    || !report.reason().isEmpty();
+            if (known
+                    && sending.isDone()
+                    && (!sent.equals(Optional.of(report))
+                            || sinceSent.hasLasted(sending.join() ? JobApi.REPORT_INTERVAL : RETRY))) {
+                sent = Optional.of(report);
+                sinceSent = new Polling();
+                sending = CompletableFuture.supplyAsync(() -> sendOrWarn(report, null), Thread::startVirtualThread);
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    private FollowerReport compose() {
+        return composer.compose(settings.name(), FollowJson.FOLDER, rollout.status());
+    }
+
+    private boolean sendOrWarn(FollowerReport report, @Nullable Long silentAfterSeconds) {
+        try {
+            send(report, silentAfterSeconds);
+            warned = false;
+            return true;
+        } catch (CtlFailure e) {
+            if (!warned) {
+                warned = true;
+                System.err.println("warning: the publisher may not see this folder's state: " + e.getMessage());
+            }
+            return false;
+        }
+    }
+
+    private void send(FollowerReport report, @Nullable Long silentAfterSeconds) {
+        if (!rollout.followsReleases() && report.wanted().isPresent()) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "--report applies only to a label that names capsules; leave it out for a shared folder");
+        }
+        try (NodeClient client = node.connector().get()) {
+            client.send(ReportApi.send(
+                    settings.jobId(),
+                    new NewReportJson(
+                            settings.target(),
+                            report.name(),
+                            JsonEnums.text(report.state()),
+                            report.wanted().map(Bytes32::hex).orElse(null),
+                            report.running().map(Bytes32::hex).orElse(null),
+                            report.version(),
+                            report.attempt().toString(),
+                            report.reason(),
+                            silentAfterSeconds)));
+        }
+    }
+
+    /** Sends the run's last report after all earlier ones, and returns whether it has arrived. */
+    private synchronized boolean end() {
+        ended = true;
+        LockSupport.unpark(watcher);
+        try {
+            watcher.join();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+        sending.join();
+        return sendOrWarn(compose(), settings.silentAfter().toSeconds());
+    }
+
+    private void endBriefly() {
+        try {
+            Thread.startVirtualThread(this::end).join(EXIT_TIMEOUT);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException _) {
+            // The process is exiting, and the hook sends the last report.
+            return;
+        }
+        if (!end() && settings.mustArrive()) {
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER,
+                    "the folder's update has ended, but its report has reached no other node; the same command tries again");
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package org.nonos.mesh.ctl.command.capsule;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.follow.FolderRollout;
+import org.nonos.mesh.ctl.follow.PublisherReports;
+import org.nonos.mesh.ctl.get.ReadTarget;
+import org.nonos.mesh.ctl.job.Job;
+import org.nonos.mesh.ctl.run.OwnNode;
+import org.nonos.mesh.platform.HostName;
+import org.nonos.mesh.zone.FollowerReport;
+import org.nonos.mesh.zone.follow.LabelName;
+import picocli.CommandLine.Option;
+
+/** These options have a follower tell the publisher how it stands. */
+public final class ReportOption {
+    /** A daily cron job stays within this time. */
+    private static final Duration BETWEEN_RUNS = Duration.ofHours(25);
+
+    /** A kept job has this long to take over from its first round. */
+    private static final Duration HANDOVER = Duration.ofMinutes(2);
+
+    @Option(
+            names = "--report",
+            description =
+                    "Report the follow's version, state and problem for mesh rollout status. Everybody who has the zone's link can then see this node's address and host name.")
+    boolean report;
+
+    @Option(
+            names = "--report-as",
+            paramLabel = "NAME",
+            description = "With --report, use this name instead of the host name.")
+    @Nullable
+    String name;
+
+    /** Ends the reports of one run. */
+    @FunctionalInterface
+    public interface Reporting extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    boolean isGiven() {
+        if (name != null && !report) {
+            throw new CtlFailure(ExitCode.USAGE, "--report-as applies only with --report");
+        }
+        if (name != null && !FollowerReport.isName(name)) {
+            throw new CtlFailure(ExitCode.USAGE, "--report-as is refused: " + FollowerReport.NAME_RULE);
+        }
+        return report;
+    }
+
+    /** Refuses a folder that cannot report, before anything is changed. */
+    public void check(OwnNode node, ReadTarget target) {
+        if (isGiven() && target.name().map(it -> !LabelName.parse(it).isOk()).orElse(!target.hasLabels())) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "--report needs a label that names capsules; write LABEL.ZONE, as in stable.shop");
+        }
+        if (report && !node.exists() && node.isStopped()) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "--report needs a node that signs the reports, and none has run in " + node.data()
+                            + "; start one with mesh up");
+        }
+    }
+
+    /** Returns the options for a kept job. */
+    public List<String> arguments() {
+        if (!report) {
+            return List.of();
+        }
+        return name == null ? List.of("--report") : List.of("--report", "--report-as=" + name);
+    }
+
+    /**
+     * Begins a folder's reports if they are asked for.
+     *
+     * @param every says, together with {@code once}, how often the command is run
+     */
+    public Reporting start(
+            OwnNode node, Job job, FolderRollout rollout, boolean once, boolean keep, @Nullable Duration every) {
+        if (!report) {
+            return () -> {};
+        }
+        Duration betweenRuns = every == null ? BETWEEN_RUNS : every.multipliedBy(3);
+        Duration silentAfter = keep ? HANDOVER : once ? betweenRuns : Duration.ZERO;
+        String shown = name != null
+                ? name
+                : HostName.get() + ":" + Path.of(job.subject()).getFileName();
+        return PublisherReports.start(
+                        node,
+                        new PublisherReports.Settings(job.id(), job.input(), shown, silentAfter, once && !keep),
+                        rollout)::close;
+    }
+}

@@ -1,0 +1,135 @@
+package org.nonos.mesh.ctl.command.rollout;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.follow.ReportApi;
+import org.nonos.mesh.admin.follow.RolloutStatusJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.get.ReadSession;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.option.TypedDuration;
+import org.nonos.mesh.ctl.view.RolloutStatusText;
+import org.nonos.mesh.ctl.view.Sizes;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows which servers run a label's capsule, and can wait until all do. */
+@Command(
+        name = "status",
+        mixinStandardHelpOptions = true,
+        description = "Shows which of the servers that follow with --report run a label's release.",
+        footer =
+                "%nThe exit status is 0 if all of them run it, 1 if one has refused it, and 75 while that is open. A rollout without reports never succeeds.")
+public final class RolloutStatusCommand implements Callable<Integer> {
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
+    private static final long MIN_PAUSE_MILLIS = 500;
+    private static final long MAX_PAUSE_MILLIS = 3_000;
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Parameters(paramLabel = "LABEL.ZONE", description = RolloutCommand.LABEL)
+    String typed = "";
+
+    @Option(
+            names = {"-w", "--wait"},
+            description = "Wait until all servers run the release, or one refuses it.")
+    boolean waits;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            converter = TypedDuration.class,
+            description = "With --wait, give up after this time (default: 10min).")
+    @Nullable
+    Duration timeout;
+
+    @Option(
+            names = "--expect",
+            paramLabel = "N",
+            description = "Succeed only if at least this many servers report (default: 1).")
+    int expect = 1;
+
+    @Override
+    public Integer call() {
+        String name = RolloutCommand.name(typed).text();
+        if (expect < 1) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "--expect must be at least 1, because a rollout without reports never succeeds");
+        }
+        if (timeout != null && !waits) {
+            throw new CtlFailure(ExitCode.USAGE, "--timeout applies only with --wait");
+        }
+        if (node.own().remote()) {
+            return run(name);
+        }
+        return node.withNode(running -> {
+            running.awaitPeers();
+            return run(name);
+        });
+    }
+
+    private int run(String name) {
+        Answer<RolloutStatusJson> answer = waits ? await(name) : ask(name);
+        RolloutStatusJson status = answer.value();
+        node.show(System.out, answer, it -> RolloutStatusText.print(it, System.out));
+        if (status.knownState() != RolloutStatusJson.State.COMPLETE) {
+            throw failureOf(status);
+        }
+        if (!node.json) {
+            System.out.println(status.summary());
+        }
+        return ExitCode.OK;
+    }
+
+    private CtlFailure failureOf(RolloutStatusJson status) {
+        if (status.knownState() == RolloutStatusJson.State.FAILED) {
+            return new CtlFailure(
+                    ExitCode.FAILED,
+                    "the rollout has failed. " + status.summary()
+                            + " Publish a repair, or go back with mesh rollout undo " + status.name() + ".");
+        }
+        boolean late = waits && status.knownState() == RolloutStatusJson.State.PENDING;
+        return new CtlFailure(
+                ExitCode.CANNOT_TELL,
+                (late ? "the rollout did not finish within the --timeout. " : "the rollout is not complete. ")
+                        + status.summary());
+    }
+
+    /** Once the node has answered, the wait outlasts its restart. */
+    private Answer<RolloutStatusJson> await(String name) {
+        Duration limit = Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT);
+        Polling polling = new Polling(MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
+        Answer<RolloutStatusJson> answer = polling.repeat(limit, ReadSession::mayPass, () -> ask(name));
+        String shown = "";
+        while (answer.value().knownState() == RolloutStatusJson.State.PENDING && !polling.hasLasted(limit)) {
+            RolloutStatusJson before = answer.value();
+            if (!before.summary().equals(shown)) {
+                shown = before.summary();
+                System.err.println("waiting: " + shown);
+            }
+            polling.pause();
+            answer = polling.repeat(
+                    limit, e -> ReadSession.mayPass(e) || e.exitCode() == ExitCode.UNREACHABLE, () -> ask(name));
+            if (!answer.value().capsuleId().equals(before.capsuleId())) {
+                System.err.println("note: the label has moved, so this command now waits for "
+                        + Sizes.brief(answer.value().capsuleId()));
+            }
+        }
+        return answer;
+    }
+
+    private Answer<RolloutStatusJson> ask(String name) {
+        try (NodeClient client = node.connect()) {
+            return client.exchange(ReportApi.status(name, expect));
+        }
+    }
+}
