@@ -5,6 +5,7 @@ import java.util.function.IntFunction;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.runtime.CapsuleSites;
+import org.nonos.mesh.gateway.service.runtime.PreviousSites;
 import org.nonos.mesh.gateway.service.site.SiteServer;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.gateway.service.zone.FollowedLabels;
@@ -27,13 +28,20 @@ public class BrowserConfiguration {
             IdentityCustody identity,
             LocalChannels channels,
             ObjectProvider<SocksServer> socks,
-            ObjectProvider<FollowedLabels> follows) {
+            ObjectProvider<FollowedLabels> follows,
+            ObjectProvider<PreviousSites> previous) {
         IntFunction<SiteRouter> routers = socksPort -> {
             ZoneSites zones = new ZoneSites(roles, channels.clock());
             SiteNames names = new SiteNames(zones, follows.getIfAvailable(() -> (_, _) -> Optional.empty()));
             AliasTable aliases =
                     new AliasTable(disk.records(), identity.key().deriveSecret("site-alias"), channels.clock());
-            return new SiteRouter(names, aliases, zones, capsules::view, new ServiceProxy(socksPort));
+            return new SiteRouter(
+                    names,
+                    aliases,
+                    zones,
+                    capsules::view,
+                    previous.getIfAvailable(() -> PreviousSites.NONE),
+                    new ServiceProxy(socksPort));
         };
         return new LocalWebServer(server, routers, () -> socks.getObject().port());
     }

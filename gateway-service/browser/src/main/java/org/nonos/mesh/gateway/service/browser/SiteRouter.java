@@ -6,6 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.runtime.PreviousSites;
 import org.nonos.mesh.gateway.service.site.Exchange;
 import org.nonos.mesh.gateway.service.site.Site;
 import org.nonos.mesh.gateway.service.site.SitePolicy;
@@ -16,7 +17,13 @@ import org.nonos.mesh.zone.ZoneLink;
 import org.springframework.http.HttpStatus;
 
 /** Leads a request from its host name to a site. */
-record SiteRouter(SiteNames names, AliasTable aliases, ZoneSites zones, Capsules capsules, ServiceProxy services) {
+record SiteRouter(
+        SiteNames names,
+        AliasTable aliases,
+        ZoneSites zones,
+        Capsules capsules,
+        PreviousSites previous,
+        ServiceProxy services) {
 
     static final String LOCALHOST = ".localhost";
     static final String MESH = ".mesh";
@@ -101,9 +108,16 @@ record SiteRouter(SiteNames names, AliasTable aliases, ZoneSites zones, Capsules
         switch (target) {
             case SiteTarget.Zone(ZoneLink link) -> zones.serve(link, exchange);
             case SiteTarget.Capsule(Bytes32 id) -> new StaticFiles(capsules.view(id), exchange).serve();
-            case SiteTarget.Labelled it -> new StaticFiles(capsules.view(it.capsule()), exchange).serve();
+            case SiteTarget.Labelled it ->
+                new StaticFiles(capsules.view(it.capsule()), () -> previousOf(it), exchange).serve();
             case SiteTarget.Service service -> services.forward(service, exchange);
         }
+    }
+
+    private Optional<Site> previousOf(SiteTarget.Labelled site) {
+        return names.follows()
+                .find(site.zone().address().id().hash(), site.label())
+                .flatMap(follow -> previous.before(follow.name(), site.capsule()));
     }
 
     /** Looks a site up, and returns its URL on this port. */

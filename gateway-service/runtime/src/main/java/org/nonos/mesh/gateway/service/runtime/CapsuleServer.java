@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.nonos.mesh.admin.ErrorCodes;
@@ -16,6 +17,7 @@ import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.site.Exchange;
+import org.nonos.mesh.gateway.service.site.Site;
 import org.nonos.mesh.gateway.service.site.SitePolicy;
 import org.nonos.mesh.gateway.service.site.SiteServer;
 import org.nonos.mesh.gateway.service.site.StaticFiles;
@@ -47,6 +49,11 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
      * is current, and stays with that capsule to its end.
      */
     DisposableServer host(Supplier<Served> current, CapsuleLog log) {
+        return host(current, _ -> Optional.empty(), log);
+    }
+
+    /** @param previous returns the version that a capsule has replaced, whose hashed assets are then served too */
+    DisposableServer host(Supplier<Served> current, Function<Bytes32, Optional<Site>> previous, CapsuleLog log) {
         Semaphore runs = new Semaphore(MAX_RUNS);
         return server.listen(
                 exchange -> {
@@ -58,7 +65,11 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
                     Served served = current.get();
                     Optional<CapsuleSite> site = sites.find(served.id());
                     if (site.isPresent()) {
-                        new StaticFiles(site.get().modifiedAt(served.started()), exchange).serve();
+                        new StaticFiles(
+                                        site.get().modifiedAt(served.started()),
+                                        () -> previous.apply(served.id()),
+                                        exchange)
+                                .serve();
                     } else {
                         run(served.id(), exchange, runs, log);
                     }

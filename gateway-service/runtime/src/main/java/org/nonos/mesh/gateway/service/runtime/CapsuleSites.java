@@ -79,6 +79,11 @@ public final class CapsuleSites {
                         + " mesh capsule run or mesh capsule start."));
     }
 
+    /** Returns nothing for a capsule of another kind. */
+    public Optional<Site> viewIfSite(Bytes32 id) {
+        return find(id).map(Site.class::cast);
+    }
+
     /** Empty for a capsule of another kind. */
     Optional<CapsuleSite> find(Bytes32 id) {
         // The caches outlast the copy that a denial deletes.

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -33,9 +34,9 @@ public final class FollowedSites implements AutoCloseable {
         final ExposedService service;
         volatile Deployment current;
 
-        Serving(Deployment first) {
+        Serving(String name, Deployment first) {
             current = first;
-            listener = server.host(this::served, log);
+            listener = server.host(this::served, capsule -> previous.get().before(name, capsule), log);
             service = new ExposedService(first.serviceId(), first.atNode(), PORT, listener.port(), List.of());
         }
 
@@ -58,9 +59,12 @@ public final class FollowedSites implements AutoCloseable {
 
     private final CapsuleServer server;
     private final ExposeHandler exposed;
+    private final Supplier<PreviousSites> previous;
     private final Map<String, Serving> byName = new ConcurrentHashMap<>();
 
-    FollowedSites(CapsuleServer server, ExposeHandler exposed) {
+    /** @param previous is supplied late, because the follows that provide it depend on this object */
+    FollowedSites(CapsuleServer server, ExposeHandler exposed, Supplier<PreviousSites> previous) {
+        this.previous = previous;
         this.server = server;
         this.exposed = exposed;
     }
@@ -100,7 +104,7 @@ public final class FollowedSites implements AutoCloseable {
                     ErrorCodes.PORT_IN_USE,
                     "Port 80 of this node's address is taken; stop the other service, or serve this one hidden.");
         }
-        Serving serving = new Serving(next);
+        Serving serving = new Serving(name, next);
         withdraw(name);
         exposed.addUnstored(serving.service);
         byName.put(name, serving);

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.runtime;
 
+import com.google.common.base.Suppliers;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -25,6 +26,7 @@ import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.gateway.service.site.SiteServer;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import reactor.core.Disposable;
@@ -126,8 +128,10 @@ public class RuntimeConfiguration {
     }
 
     @Bean
-    FollowedSites gatewayFollowedSites(CapsuleServer server, ExposeHandler exposed) {
-        return new FollowedSites(server, exposed);
+    FollowedSites gatewayFollowedSites(
+            CapsuleServer server, ExposeHandler exposed, ObjectProvider<PreviousSites> previous) {
+        return new FollowedSites(
+                server, exposed, Suppliers.memoize(() -> previous.getIfAvailable(() -> PreviousSites.NONE)));
     }
 
     @Bean

@@ -5,18 +5,27 @@ import java.text.Normalizer;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 
-/** Chooses what answers a request to a site, as static hosts do. */
-public record StaticFiles(Site site, Exchange exchange) {
+/**
+ * Chooses what answers a request to a site, as static hosts do.
+ *
+ * @param previous supplies the version that open pages may still refer to; it is asked only for a hashed asset that the site lacks
+ */
+public record StaticFiles(Site site, Supplier<Optional<Site>> previous, Exchange exchange) {
 
     /** A single-page app opts in by having this file, which answers for all paths that do not exist. */
     private static final String FALLBACK = "200.html";
 
     private static final String NOT_FOUND = "404.html";
+
+    public StaticFiles(Site site, Exchange exchange) {
+        this(site, Optional::empty, exchange);
+    }
 
     public void serve() throws IOException {
         if (!exchange.isGetOrHead()) {
@@ -53,7 +62,12 @@ public record StaticFiles(Site site, Exchange exchange) {
             exchange.redirect(HttpStatus.MOVED_PERMANENTLY, asked.withSlash());
             return true;
         }
-        return false;
+        return HashedAssets.includes(asked.path()) && servePrevious(asked.path());
+    }
+
+    private boolean servePrevious(String path) throws IOException {
+        Optional<StaticFiles> older = previous.get().map(it -> new StaticFiles(it, exchange));
+        return older.isPresent() && older.get().send(older.get().file(path));
     }
 
     private void serveMissing(RequestPath asked) throws IOException {
