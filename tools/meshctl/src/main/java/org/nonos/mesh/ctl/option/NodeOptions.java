@@ -40,6 +40,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** What every command that talks to a node shares. */
 public final class NodeOptions {
 
+    /** This environment variable holds the token for {@code --url}, unless {@code --token-file} is given. */
+    public static final String TOKEN_VARIABLE = "MESH_TOKEN";
+
     /** Jackson is loaded on first use, so that it does not delay the start of a node. */
     private static final class Pretty {
         static final ObjectMapper MAPPER =
@@ -63,8 +66,8 @@ public final class NodeOptions {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "With --url, the file that contains the admin token of a node on another machine or in a"
-                    + " container.")
+            description = "With --url, the file that contains a token of a node on another machine or in a"
+                    + " container. Without this option, the token is taken from " + TOKEN_VARIABLE + " if that is set.")
     @Nullable
     public Path tokenFile;
 
@@ -75,13 +78,29 @@ public final class NodeOptions {
     private @Nullable String givenToken;
 
     public KnownSecrets secrets() {
-        return NodeSecrets.of(data, Optional.ofNullable(tokenFile).map(this::token));
+        return NodeSecrets.of(data, suppliedToken());
     }
 
     public NodeClient connect() {
-        return tokenFile == null
-                ? NodeClient.ofDataFolder(data, url)
-                : new NodeClient(url.isEmpty() ? NodeClient.DEFAULT_URL : url, token(tokenFile));
+        return suppliedToken()
+                .map(token -> new NodeClient(url.isEmpty() ? NodeClient.DEFAULT_URL : url, token))
+                .orElseGet(() -> NodeClient.ofDataFolder(data, url));
+    }
+
+    private Optional<String> suppliedToken() {
+        if (tokenFile != null) {
+            return Optional.of(token(tokenFile));
+        }
+        Optional<String> token = Optional.ofNullable(url.isEmpty() ? null : System.getenv(TOKEN_VARIABLE))
+                .map(TypedText::word);
+        // CI systems turn a missing secret into an empty variable, which must not select the admin token instead.
+        if (token.filter(it -> !it.matches("[!-~]+")).isPresent()) {
+            throw new CtlFailure(
+                    ExitCode.DENIED,
+                    TOKEN_VARIABLE
+                            + " is set but holds no token; set it to what mesh rollout token create has printed");
+        }
+        return token;
     }
 
     public OwnNode own() {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.nonos.mesh.gateway.service.feature.FeatureSettings;
 import org.nonos.mesh.gateway.service.feature.ListeningPort;
+import org.nonos.mesh.gateway.service.web.PublishTokens;
 import org.nonos.mesh.protocol.backup.BackupRules;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -52,6 +53,7 @@ public record AdminProperties(
 
     @Override
     public BackupRules backupRules() {
-        return new BackupRules(Set.of(), Set.of("admin-url"));
+        // A restored backup must not bring back a token that was revoked since.
+        return new BackupRules(Set.of(), Set.of("admin-url", PublishTokens.FILE));
     }
 }

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.admin;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetAddress;
+import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -27,8 +28,10 @@ import org.nonos.mesh.gateway.service.web.EndMarkerFilter;
 import org.nonos.mesh.gateway.service.web.LateDescription;
 import org.nonos.mesh.gateway.service.web.LoginController;
 import org.nonos.mesh.gateway.service.web.ProblemHandler;
+import org.nonos.mesh.gateway.service.web.PublishTokens;
 import org.nonos.mesh.gateway.service.web.ThisNode;
 import org.nonos.mesh.gateway.service.web.TraceFilter;
+import org.nonos.mesh.gateway.service.web.capsule.UploadRoom;
 import org.nonos.mesh.gateway.service.web.health.HealthController;
 import org.nonos.mesh.gateway.service.web.health.HealthMetrics;
 import org.nonos.mesh.gateway.service.web.health.HealthService;
@@ -72,7 +75,22 @@ public class GatewayWebConfiguration {
     }
 
     @Bean
-    AdminGuard gatewayAdminGuard(AdminProperties properties, AdminToken gatewayAdminToken, Refusals gatewayRefusals) {
+    PublishTokens gatewayPublishTokens(
+            IdentityCustody gatewayIdentity, SecureRandom gatewayRandom, LocalChannels channels) {
+        return new PublishTokens(gatewayIdentity.folder().path(), gatewayRandom, channels.clock());
+    }
+
+    @Bean
+    UploadRoom gatewayUploadRoom(LayerCalls layers) {
+        return new UploadRoom(layers);
+    }
+
+    @Bean
+    AdminGuard gatewayAdminGuard(
+            AdminProperties properties,
+            AdminToken gatewayAdminToken,
+            PublishTokens publishTokens,
+            Refusals gatewayRefusals) {
         Set<String> hosts = new HashSet<>(Set.of("127.0.0.1", "localhost", "::1", "0:0:0:0:0:0:0:1"));
         InetAddress bind = properties.adminBind();
         if (!bind.isAnyLocalAddress()) {
@@ -80,7 +98,7 @@ public class GatewayWebConfiguration {
         }
         List<String> more = properties.adminHosts();
         more.forEach(host -> hosts.add(host.toLowerCase(Locale.ROOT)));
-        return new AdminGuard(gatewayAdminToken, hosts, gatewayRefusals::count);
+        return new AdminGuard(gatewayAdminToken, publishTokens, hosts, gatewayRefusals::count);
     }
 
     @Bean

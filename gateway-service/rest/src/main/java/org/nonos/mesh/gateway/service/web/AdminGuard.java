@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -52,12 +53,14 @@ public final class AdminGuard implements WebFilter, Ordered {
             + " img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'; form-action 'self'";
 
     private final AdminToken token;
+    private final PublishTokens publishTokens;
     private final Set<String> hosts;
     private final Consumer<String> refusals;
 
     /** @param hosts names and addresses, lower case, without ports */
-    public AdminGuard(AdminToken token, Set<String> hosts, Consumer<String> refusals) {
+    public AdminGuard(AdminToken token, PublishTokens publishTokens, Set<String> hosts, Consumer<String> refusals) {
         this.token = token;
+        this.publishTokens = publishTokens;
         this.hosts = Set.copyOf(hosts);
         this.refusals = refusals;
     }
@@ -76,12 +79,55 @@ public final class AdminGuard implements WebFilter, Ordered {
         if (isOpen(path)) {
             return chain.filter(exchange);
         }
-        CallFailure refusal = judge(exchange, path);
-        if (refusal != null) {
-            refusals.accept("admin-" + refusal.code());
-            return ProblemHandler.write(exchange, Problem.of(refusal));
+        if (!answersTo(host(request.getHeaders().getFirst(HttpHeaders.HOST)))) {
+            return refuse(exchange, unknownHost());
         }
-        return chain.filter(exchange);
+        if (!needsToken(path)) {
+            return chain.filter(exchange);
+        }
+        Optional<PublishTokens.Valid> publisher = bearer(request).flatMap(publishTokens::find);
+        if (publisher.isPresent()) {
+            return filterPublisher(publisher.get(), exchange, chain);
+        }
+        CallFailure refusal = judge(exchange);
+        return refusal == null ? chain.filter(exchange) : refuse(exchange, refusal);
+    }
+
+    /** An upload can last for hours, so a revocation also ends the requests that have already begun. */
+    private Mono<Void> filterPublisher(
+            PublishTokens.Valid publisher, ServerWebExchange exchange, WebFilterChain chain) {
+        String label = publisher.token().label();
+        exchange.getResponse().getHeaders().set(ACCESS_HEADER, "publish");
+        if (!PublishScope.admit(exchange.getRequest(), label)) {
+            return refuse(
+                    exchange,
+                    new CallFailure(
+                            CallFailure.Kind.FORBIDDEN,
+                            ErrorCodes.PUBLISH_ONLY_TOKEN,
+                            "This token can only publish with --as " + label
+                                    + " and read that label's status. Anything else needs the token in the file admin-token."));
+        }
+        return Mono.firstWithSignal(
+                publisher.whenRevoked().then(Mono.error(AdminGuard::unauthorised)), chain.filter(exchange));
+    }
+
+    private Mono<Void> refuse(ServerWebExchange exchange, CallFailure refusal) {
+        refusals.accept("admin-" + refusal.code());
+        return ProblemHandler.write(exchange, Problem.of(refusal));
+    }
+
+    /** Returns nothing if the header is missing, and an empty text if it has another scheme. */
+    private static Optional<String> bearer(ServerHttpRequest request) {
+        return Optional.ofNullable(request.getHeaders().getFirst(HttpHeaders.AUTHORIZATION))
+                .map(it -> it.startsWith(BEARER) ? it.substring(BEARER.length()).strip() : "");
+    }
+
+    private static CallFailure unknownHost() {
+        return new CallFailure(
+                CallFailure.Kind.FORBIDDEN,
+                ErrorCodes.UNKNOWN_HOST,
+                "This node does not accept requests for that host name; use 127.0.0.1, or list the name"
+                        + " in mesh.gateway.admin-hosts.");
     }
 
     private static boolean isOpen(String path) {
@@ -92,27 +138,11 @@ public final class AdminGuard implements WebFilter, Ordered {
         return !PAGE.matcher(path).matches();
     }
 
-    private @Nullable CallFailure judge(ServerWebExchange exchange, String path) {
+    private @Nullable CallFailure judge(ServerWebExchange exchange) {
         ServerHttpRequest request = exchange.getRequest();
-        String host = host(request.getHeaders().getFirst(HttpHeaders.HOST));
-        if (!answersTo(host)) {
-            return new CallFailure(
-                    CallFailure.Kind.FORBIDDEN,
-                    ErrorCodes.UNKNOWN_HOST,
-                    "This node does not accept requests for that host name; use 127.0.0.1, or list the name"
-                            + " in mesh.gateway.admin-hosts.");
-        }
-        if (!needsToken(path)) {
-            return null;
-        }
-        String bearer = request.getHeaders().getFirst(HttpHeaders.AUTHORIZATION);
+        Optional<String> bearer = bearer(request);
         HttpCookie cookie = request.getCookies().getFirst(cookieName(request));
-        String shown = cookie == null ? "" : cookie.getValue();
-        if (bearer != null) {
-            shown = bearer.startsWith(BEARER)
-                    ? bearer.substring(BEARER.length()).strip()
-                    : "";
-        }
+        String shown = bearer.orElse(cookie == null ? "" : cookie.getValue());
         if (!token.mayRead(shown)) {
             return unauthorised();
         }
@@ -124,7 +154,7 @@ public final class AdminGuard implements WebFilter, Ordered {
                     ErrorCodes.READ_ONLY_TOKEN,
                     "This token is read-only. To make changes, use the token in the file admin-token.");
         }
-        return bearer == null && isForeign(request)
+        return bearer.isEmpty() && isForeign(request)
                 ? new CallFailure(
                         CallFailure.Kind.FORBIDDEN,
                         ErrorCodes.OTHER_ORIGIN,
@@ -144,7 +174,8 @@ public final class AdminGuard implements WebFilter, Ordered {
                 CallFailure.Kind.UNAUTHENTICATED,
                 ErrorCodes.TOKEN_MISSING_OR_WRONG,
                 "This request needs a valid token. Send the content of gateway/admin-token in the node's"
-                        + " data folder as the header Authorization: Bearer TOKEN.");
+                        + " data folder as the header Authorization: Bearer TOKEN. If you sent a publish token,"
+                        + " it is wrong or was revoked; mesh rollout token create makes a new one.");
     }
 
     /** A read with {@code fetch} builds circuits and may pay fares. */

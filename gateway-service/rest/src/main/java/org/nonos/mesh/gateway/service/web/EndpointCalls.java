@@ -29,6 +29,7 @@ final class EndpointCalls extends RequestMappingHandlerAdapter {
         ApiEndpoint annotation = method.getBeanType().getAnnotation(ApiEndpoint.class);
         if (annotation != null
                 && annotation.adminOnly()
+                && !PublishScope.limits(exchange.getRequest())
                 && !exchange.getAttributeOrDefault(AdminGuard.IS_ADMIN, false)) {
             throw new CallFailure(
                     CallFailure.Kind.FORBIDDEN,

@@ -20,7 +20,11 @@ class AdminGuardTest {
         "localhost, 192.0.2.1, false"
     })
     void theWildcardAdmitsAddressesAndNoName(String allowed, String header, boolean admitted, @TempDir Path folder) {
-        AdminGuard guard = new AdminGuard(AdminToken.open(folder, new SecureRandom()), Set.of(allowed), _ -> {});
+        AdminGuard guard = new AdminGuard(
+                AdminToken.open(folder, new SecureRandom()),
+                new PublishTokens(folder, new SecureRandom(), () -> 0),
+                Set.of(allowed),
+                _ -> {});
 
         assertThat(guard.answersTo(AdminGuard.host(header))).isEqualTo(admitted);
     }

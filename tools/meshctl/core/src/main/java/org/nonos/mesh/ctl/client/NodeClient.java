@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpTimeoutException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -53,6 +54,11 @@ public final class NodeClient implements AutoCloseable {
      * @param url empty: what the node wrote into its folder
      */
     public static NodeClient ofDataFolder(Path data, String url) {
+        if (!url.isEmpty() && Files.notExists(data)) {
+            throw new CtlFailure(
+                    ExitCode.CONFIG,
+                    "no node has run in " + data + " yet, so --url needs a token; set MESH_TOKEN, or use --token-file");
+        }
         NodeTraces traces = NodeTraces.read(data);
         return url.isEmpty()
                 ? new NodeClient(traces.address(), traces.token(), data)

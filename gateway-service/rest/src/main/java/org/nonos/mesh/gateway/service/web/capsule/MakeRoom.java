@@ -2,14 +2,12 @@ package org.nonos.mesh.gateway.service.web.capsule;
 
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
-import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.local.state.RoomRequest;
-import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
@@ -17,22 +15,18 @@ import reactor.core.publisher.Mono;
                 + " and the disk. It evicts the capsules that publishing would evict, but reserves no space.")
 final class MakeRoom {
 
-    private final LayerCalls layers;
+    private final UploadRoom room;
 
-    MakeRoom(LayerCalls layers) {
-        this.layers = layers;
+    MakeRoom(UploadRoom room) {
+        this.room = room;
     }
 
     @PostMapping("/storage/room")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    Mono<Void> makeRoom(@RequestParam long bytes) {
+    Mono<Void> makeRoom(@RequestParam long bytes, ServerWebExchange exchange) {
         if (bytes < 0) {
             throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "bytes must be 0 or more.");
         }
-        return layers.state(
-                        StateGrpc.StateStub::makeRoom,
-                        RoomRequest.newBuilder().setLength(bytes).build(),
-                        LayerCalls.LONG)
-                .then();
+        return room.check(exchange.getRequest(), bytes);
     }
 }

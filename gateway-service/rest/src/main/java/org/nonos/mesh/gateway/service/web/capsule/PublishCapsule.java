@@ -10,6 +10,7 @@ import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
+import org.nonos.mesh.gateway.service.web.PublishScope;
 import org.nonos.mesh.gateway.service.web.SlowUploads;
 import org.nonos.mesh.gateway.service.web.receipt.ReceiptMapper;
 import org.nonos.mesh.local.state.PublishHeader;
@@ -17,6 +18,7 @@ import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -32,11 +34,16 @@ import reactor.core.publisher.Mono;
                 + " of data shards in a generation, 4 (the default) or 6; two parity shards are added.")
 public final class PublishCapsule {
 
+    /** A refusal confirms a guess at the passphrase, so a publish token's upload is checked only for the formats of secrets. */
+    private static final SecretGuard FORMATS_ONLY = new SecretGuard(KnownSecrets.NONE);
+
     private final LayerCalls layers;
+    private final UploadRoom room;
     private final SecretGuard secrets;
     private final ProofPolicy proofs;
 
-    PublishCapsule(LayerCalls layers, SecretGuard secrets, ProofPolicy proofs) {
+    PublishCapsule(LayerCalls layers, SecretGuard secrets, ProofPolicy proofs, UploadRoom room) {
+        this.room = room;
         this.proofs = proofs;
         this.layers = layers;
         this.secrets = secrets;
@@ -63,7 +70,8 @@ public final class PublishCapsule {
         if (Coding.ofDataShards(dataShards).isEmpty()) {
             throw CallFailure.badRequest(ErrorCodes.BAD_DATA_SHARDS, "dataShards must be 4 or 6.");
         }
-        secrets.check("The name or version", name + " " + version);
+        SecretGuard guard = PublishScope.limits(request) ? FORMATS_ONLY : secrets;
+        guard.check("The name or version", name + " " + version);
         PublishHeader.Builder header = PublishHeader.newBuilder()
                 .setName(name)
                 .setVersion(version)
@@ -76,7 +84,8 @@ public final class PublishCapsule {
                         layers.channel(Layer.STATE),
                         header.setProof(checked).build(),
                         request.getBody(),
-                        secrets.scanner(name)))
+                        guard.scanner(name)))
+                .as(upload -> room.admit(request, upload))
                 .map(this::toPublished);
     }
 

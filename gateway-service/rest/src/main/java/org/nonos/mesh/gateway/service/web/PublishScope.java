@@ -1,0 +1,34 @@
+package org.nonos.mesh.gateway.service.web;
+
+import java.util.regex.Pattern;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+
+/** Lists all that a publish token may do. An endpoint is closed to such tokens until it is added here. */
+public final class PublishScope {
+
+    private static final String ATTRIBUTE = "mesh.publish-token";
+
+    /** These paths lie below the token's label. None of their answers may contain the zone's link or another label. */
+    private static final Pattern CALLS =
+            Pattern.compile("POST (begin|check|capsules|releases)|PUT candidates/[0-9a-f]{64}|GET status");
+
+    private PublishScope() {}
+
+    /** Returns whether the request was admitted with a publish token, and so does not have the operator's authority. */
+    public static boolean limits(ServerHttpRequest request) {
+        return request.getAttributes().containsKey(ATTRIBUTE);
+    }
+
+    /** Marks the request and returns true if a token for this label may make it. The raw path counts, so no other spelling passes. */
+    static boolean admit(ServerHttpRequest request, String label) {
+        String prefix = ApiEndpoint.ROOT + "/rollouts/" + label + "/";
+        String path = request.getPath().value();
+        boolean allowed = path.startsWith(prefix)
+                && CALLS.matcher(request.getMethod().name() + " " + path.substring(prefix.length()))
+                        .matches();
+        if (allowed) {
+            request.getAttributes().put(ATTRIBUTE, label);
+        }
+        return allowed;
+    }
+}

@@ -1,0 +1,28 @@
+package org.nonos.mesh.admin.token;
+
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.NoContent;
+import org.nonos.mesh.admin.Page;
+
+/** These calls manage the tokens that can publish under one label. All of them need the admin token. */
+public final class PublishTokenApi {
+
+    private PublishTokenApi() {}
+
+    /** Creates a token for a label such as {@code stable.shop}. The zone need not exist yet, and the description may be empty. */
+    public static Call<CreatedTokenJson> create(String label, String description) {
+        return Call.post(CreatedTokenJson.class, "publish-tokens")
+                .query("label", label)
+                .query("description", description, "");
+    }
+
+    /** Lists all tokens, oldest first. */
+    public static Call<Page<PublishTokenJson>> list() {
+        return Call.page(PublishTokenJson.class, "publish-tokens");
+    }
+
+    /** Revokes a token, and ends its running requests. */
+    public static Call<NoContent> revoke(String tokenId) {
+        return Call.delete("publish-tokens/{tokenId}", tokenId);
+    }
+}

@@ -1,0 +1,97 @@
+package org.nonos.mesh.ctl.command.rollout;
+
+import java.util.List;
+import org.nonos.mesh.admin.token.CreatedTokenJson;
+import org.nonos.mesh.admin.token.PublishTokenApi;
+import org.nonos.mesh.admin.token.PublishTokenJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.Table;
+import org.nonos.mesh.ctl.view.ZoneText;
+import org.nonos.mesh.protocol.text.TypedText;
+import org.nonos.mesh.zone.follow.LabelName;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Creates, lists and revokes the tokens with which CI jobs publish. */
+@Command(
+        name = "token",
+        mixinStandardHelpOptions = true,
+        description =
+                "Manages tokens for CI jobs. Each can publish under one label and read that label's status, and can do nothing else.")
+public final class TokenCommand {
+
+    @Command(
+            name = "create",
+            mixinStandardHelpOptions = true,
+            description = "Creates a token and prints it. The node cannot show it again.")
+    int create(
+            @Mixin NodeOptions node,
+            @Parameters(
+                            paramLabel = "LABEL.ZONE",
+                            description = "The token can publish under this label, such as stable.shop.")
+                    String label,
+            @Option(
+                            names = "--description",
+                            paramLabel = "TEXT",
+                            defaultValue = "",
+                            description = "Show this note in the list, for example to say who has the token.")
+                    String description) {
+        String name = LabelName.parse(label)
+                .asOptional()
+                .orElseThrow(() -> new CtlFailure(ExitCode.USAGE, "write the label as LABEL.ZONE, as in stable.shop"))
+                .text();
+        return node.withClient(client -> node.show(
+                System.out, client.exchange(PublishTokenApi.create(name, description)), TokenCommand::printCreated));
+    }
+
+    @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the tokens, without their secrets.")
+    int list(@Mixin NodeOptions node) {
+        return node.withClient(client ->
+                node.show(System.out, client.exchange(PublishTokenApi.list()), page -> printAll(page.items())));
+    }
+
+    @Command(
+            name = "revoke",
+            mixinStandardHelpOptions = true,
+            description = "Revokes a token at once. The releases that it has published stay.")
+    int revoke(
+            @Mixin NodeOptions node,
+            @Parameters(
+                            paramLabel = "ID",
+                            description = "Revoke the token that has this id in mesh rollout token list.")
+                    String typed) {
+        String id = TypedText.word(typed);
+        // A secret that is given by mistake must not reach a URL, which proxies log.
+        if (!id.matches("\\p{XDigit}{12}")) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "a token's id has 12 hexadecimal digits; mesh rollout token list shows the ids");
+        }
+        return node.withClient(client -> node.show(
+                System.out,
+                client.exchange(PublishTokenApi.revoke(id)),
+                _ -> System.out.println("The token " + id + " is revoked.")));
+    }
+
+    private static void printCreated(CreatedTokenJson created) {
+        System.out.println(created.secret());
+        System.err.println("This token can publish under " + created.token().label()
+                + ", and is shown only once. Give it to the job as " + NodeOptions.TOKEN_VARIABLE + ".");
+        System.err.println(
+                "To end it, run: mesh rollout token revoke " + created.token().tokenId());
+    }
+
+    private static void printAll(List<PublishTokenJson> tokens) {
+        if (tokens.isEmpty()) {
+            System.out.println("There are no tokens; mesh rollout token create LABEL.ZONE makes one.");
+            return;
+        }
+        Table table = new Table("ID", "LABEL", "CREATED", "DESCRIPTION");
+        tokens.forEach(
+                it -> table.row(it.tokenId(), it.label(), ZoneText.time(it.createdAtMillis()), it.description()));
+        table.print(System.out, "");
+    }
+}
