@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Provides a publisher, a relay and a follower on loopback, and the steps that both scripts in this folder use.
+# Provides a publisher, a relay and a follower on loopback, and the steps that the scripts in this folder use.
 export nodes=3
 MESH=${MESH:-$(realpath "$(dirname "$0")/../../mesh")}
 # shellcheck source=tests/nodes.sh
