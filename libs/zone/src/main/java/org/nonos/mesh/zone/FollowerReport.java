@@ -61,6 +61,11 @@ public record FollowerReport(
         return NAME.matcher(typed).matches();
     }
 
+    /** Returns this report with a refusal that happened under that version of the zone. */
+    public FollowerReport failed(ZoneVersion under, String why) {
+        return new FollowerReport(name, action, State.FAILED, wanted, running, version, under, why);
+    }
+
     private static String fit(String text, int maxBytes) {
         CharBuffer plain = CharBuffer.wrap(text.replaceAll("\\p{C}", " "));
         UTF_8.newEncoder().encode(plain, ByteBuffer.allocate(maxBytes), true);

@@ -46,8 +46,11 @@ class ReportsTest extends WithMesh {
         label = service().labelOf("stable.shop");
     }
 
+    /** Heads bypass the codecs here, because verifying them is slow. */
     private void point(Bytes32 capsule) {
+        mesh.encodes = false;
         owner.setLabel("shop", "stable", capsule.hex());
+        mesh.encodes = true;
     }
 
     private ReportService service() {

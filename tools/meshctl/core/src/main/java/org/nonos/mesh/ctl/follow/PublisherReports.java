@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.follow;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.FollowerReport;
@@ -24,7 +26,7 @@ import org.nonos.mesh.zone.rollout.RolloutStatus;
  * Hands a folder's reports for the publisher to its node. It watches the rollout from a thread of its own, so a slow network never holds
  * up an update, and a hanging hook does not stop the reports.
  */
-public final class PublisherReports implements AutoCloseable {
+public final class PublisherReports {
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration RETRY = Duration.ofSeconds(5);
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(3);
@@ -41,6 +43,12 @@ public final class PublisherReports implements AutoCloseable {
         }
     }
 
+    /** Updates the folder, once or until a failure ends the command. */
+    @FunctionalInterface
+    public interface Rounds {
+        void run() throws IOException, InterruptedException;
+    }
+
     private final OwnNode node;
     private final Settings settings;
     private final FolderRollout rollout;
@@ -49,22 +57,38 @@ public final class PublisherReports implements AutoCloseable {
     private final Thread hook = new Thread(this::endBriefly);
     private volatile boolean ended;
 
+    /** An error of the disk ends the command without passing through the rollout's status. */
+    private volatile Optional<String> diskFailure = Optional.empty();
+
     /** Only the watcher uses this until it has ended. */
     private CompletableFuture<Boolean> sending = CompletableFuture.completedFuture(true);
 
     private boolean warned;
 
-    private PublisherReports(OwnNode node, Settings settings, FolderRollout rollout) {
+    public PublisherReports(OwnNode node, Settings settings, FolderRollout rollout) {
         this.node = node;
         this.settings = settings;
         this.rollout = rollout;
     }
 
-    public static PublisherReports start(OwnNode node, Settings settings, FolderRollout rollout) {
-        PublisherReports reports = new PublisherReports(node, settings, rollout);
-        reports.watcher.start();
-        Runtime.getRuntime().addShutdownHook(reports.hook);
-        return reports;
+    /** Reports while the rounds run, and once more when they have ended. */
+    public void during(Rounds rounds) throws IOException, InterruptedException {
+        watcher.start();
+        Runtime.getRuntime().addShutdownHook(hook);
+        boolean arrived;
+        try {
+            rounds.run();
+        } catch (IOException e) {
+            diskFailure = Optional.of(FileTrouble.sentence(e));
+            throw e;
+        } finally {
+            arrived = removeHook() && end();
+        }
+        if (!arrived && settings.mustArrive()) {
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER,
+                    "the folder's update has ended, but its report has reached no other node; the same command tries again");
+        }
     }
 
     private void watch() {
@@ -89,7 +113,11 @@ public final class PublisherReports implements AutoCloseable {
     }
 
     private FollowerReport compose() {
-        return composer.compose(settings.name(), FollowJson.FOLDER, rollout.status());
+        RolloutStatus status = rollout.status();
+        FollowerReport report = composer.compose(settings.name(), FollowJson.FOLDER, status);
+        return diskFailure
+                .map(it -> report.failed(status.state().seen().version(), it))
+                .orElse(report);
     }
 
     private boolean sendOrWarn(FollowerReport report, @Nullable Long silentAfterSeconds) {
@@ -150,18 +178,12 @@ public final class PublisherReports implements AutoCloseable {
         }
     }
 
-    @Override
-    public void close() {
+    /** Returns false if the process is exiting, in which case the hook sends the last report. */
+    private boolean removeHook() {
         try {
-            Runtime.getRuntime().removeShutdownHook(hook);
+            return Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException _) {
-            // The process is exiting, and the hook sends the last report.
-            return;
-        }
-        if (!end() && settings.mustArrive()) {
-            throw new CtlFailure(
-                    ExitCode.TRY_LATER,
-                    "the folder's update has ended, but its report has reached no other node; the same command tries again");
+            return false;
         }
     }
 }

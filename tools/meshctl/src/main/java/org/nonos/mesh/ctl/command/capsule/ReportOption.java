@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.command.capsule;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,11 +38,10 @@ public final class ReportOption {
     @Nullable
     String name;
 
-    /** Ends the reports of one run. */
+    /** Runs a folder's rounds, and reports on them if that is asked for. */
     @FunctionalInterface
-    public interface Reporting extends AutoCloseable {
-        @Override
-        void close();
+    public interface Reporting {
+        void during(PublisherReports.Rounds rounds) throws IOException, InterruptedException;
     }
 
     boolean isGiven() {
@@ -77,23 +77,23 @@ public final class ReportOption {
     }
 
     /**
-     * Begins a folder's reports if they are asked for.
+     * Prepares the reports of one run.
      *
      * @param every says, together with {@code once}, how often the command is run
      */
-    public Reporting start(
+    public Reporting of(
             OwnNode node, Job job, FolderRollout rollout, boolean once, boolean keep, @Nullable Duration every) {
         if (!report) {
-            return () -> {};
+            return PublisherReports.Rounds::run;
         }
         Duration betweenRuns = every == null ? BETWEEN_RUNS : every.multipliedBy(3);
         Duration silentAfter = keep ? HANDOVER : once ? betweenRuns : Duration.ZERO;
         String shown = name != null
                 ? name
                 : HostName.get() + ":" + Path.of(job.subject()).getFileName();
-        return PublisherReports.start(
+        return new PublisherReports(
                         node,
                         new PublisherReports.Settings(job.id(), job.input(), shown, silentAfter, once && !keep),
-                        rollout)::close;
+                        rollout)::during;
     }
 }
