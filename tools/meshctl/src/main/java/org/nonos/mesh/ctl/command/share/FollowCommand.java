@@ -16,6 +16,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.RefusalCode;
+import org.nonos.mesh.ctl.command.capsule.ReportOption;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.follow.FolderReports;
@@ -101,6 +102,9 @@ public final class FollowCommand implements Callable<Integer> {
     @Mixin
     UpdateOptions updates = new UpdateOptions();
 
+    @Mixin
+    ReportOption reporting = new ReportOption();
+
     private DialConsent consent = new DialConsent();
     private List<String> requirement = List.of();
     private boolean confirmed;
@@ -116,6 +120,7 @@ public final class FollowCommand implements Callable<Integer> {
                     ExitCode.USAGE, "--live waits for each version, so it does not go with --once or --every");
         }
         job.check(node);
+        reporting.check(node.own(), target);
         FolderTerms terms = updates.terms(Objects.requireNonNullElse(every, Duration.ZERO), node.json);
         requirement = terms.required();
         consent = dial.consent(job.supervised);
@@ -170,6 +175,7 @@ public final class FollowCommand implements Callable<Integer> {
         String folder = output.toAbsolutePath().normalize().toString();
         List<String> arguments = new ArrayList<>(List.of("follow", "-", "--output=" + folder));
         arguments.addAll(direct.arguments());
+        arguments.addAll(reporting.arguments());
         arguments.addAll(updates.arguments(requirement));
         if (every != null) {
             arguments.add("--every=" + every.toSeconds() + "s");
@@ -243,7 +249,10 @@ public final class FollowCommand implements Callable<Integer> {
                         printed,
                         () -> new Clocks(System.currentTimeMillis(), System.nanoTime() / 1_000),
                         new SecureRandom()));
-                rounds.run(new FollowRounds(folder, session, rollout, printed));
+                try (ReportOption.Reporting _ =
+                        reporting.start(node.own(), asJob(target), rollout, once, job.keep, every)) {
+                    rounds.run(new FollowRounds(folder, session, rollout, printed));
+                }
                 return true;
             } catch (IOException | UncheckedIOException | CtlFailure e) {
                 if (folder.isAttached()) {
