@@ -249,10 +249,9 @@ public final class FollowCommand implements Callable<Integer> {
                         printed,
                         () -> new Clocks(System.currentTimeMillis(), System.nanoTime() / 1_000),
                         new SecureRandom()));
-                try (ReportOption.Reporting _ =
-                        reporting.start(node.own(), asJob(target), rollout, once, job.keep, every)) {
-                    rounds.run(new FollowRounds(folder, session, rollout, printed));
-                }
+                reporting
+                        .of(node.own(), asJob(target), rollout, once, job.keep, every)
+                        .during(() -> rounds.run(new FollowRounds(folder, session, rollout, printed)));
                 return true;
             } catch (IOException | UncheckedIOException | CtlFailure e) {
                 if (folder.isAttached()) {
