@@ -33,6 +33,7 @@ import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.catalogue.Tables.ClosedCycle;
 import org.nonos.mesh.state.catalogue.WriteBuffer;
+import org.nonos.mesh.state.fetch.HolderInquiries;
 import org.nonos.mesh.state.fetch.Lookups;
 import org.nonos.mesh.state.fetch.RangeReads;
 import org.nonos.mesh.state.fetch.Transfer;
@@ -95,6 +96,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private final FoundContent foundContent;
     private final Transfers transfers;
     private final RangeReads ranges;
+    private final HolderInquiries inquiries;
     private final Responder responder;
     private final Swarms swarms;
     private final StateQuestions questions;
@@ -157,6 +159,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 random);
         this.transfers = new Transfers(parts, foundContent);
         this.ranges = new RangeReads(parts);
+        this.inquiries = new HolderInquiries(parts);
         this.responder = new Responder(catalogue, new OfferIntake(intake), swarms);
         this.retention = new Retention(self, catalogue, transfers, cycles, random);
         this.questions = new StateQuestions(catalogue, cycles, transfers, exchange, outbox, retention);
@@ -245,6 +248,9 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.OfRange it -> ranges.take(it, nowMillis, out);
             case StateInput.CancelFetch(Bytes32 id, var ask) ->
                 out.add(new Answer<>(ask, transfers.cancel(id, nowMillis, out)));
+            case StateInput.OfferHolder offer -> inquiries.offer(offer, nowMillis, out);
+            case StateInput.AuditHolder audit -> inquiries.audit(audit, nowMillis, out);
+            case StateInput.AskUploaded(Bytes32 id, var ask) -> out.add(new Answer<>(ask, responder.uploadedBytes(id)));
             case StateInput.Deny change -> denials.change(change, nowMillis, out);
             case StateInput.OfRetention it -> retention.take(it, nowMillis, out);
             case StateInput.ReportRunning report -> running.report(report, out);

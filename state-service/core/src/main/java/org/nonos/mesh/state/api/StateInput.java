@@ -149,6 +149,15 @@ public sealed interface StateInput {
 
     record CancelFetch(Bytes32 capsuleId, Ask<Reply<Bytes32>> ask) implements StateInput {}
 
+    /** Hands a holder record to another node anonymously, and answers whether that node has taken it. */
+    record OfferHolder(NodeId node, byte[] encoded, Ask<Reply<Boolean>> ask) implements StateInput {}
+
+    /** Requests random chunks of a capsule from one node, and answers whether all of them were correct. */
+    record AuditHolder(NodeId node, Bytes32 capsuleId, Ask<Reply<Boolean>> ask) implements StateInput {}
+
+    /** Asks how many bytes of a capsule this node has served since its start. */
+    record AskUploaded(Bytes32 capsuleId, Ask<Long> ask) implements StateInput, Question {}
+
     /**
      * Adds to the deny list or removes from it; answered with the number of entries that changed.
      *

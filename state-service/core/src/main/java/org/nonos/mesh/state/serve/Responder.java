@@ -3,10 +3,12 @@ package org.nonos.mesh.state.serve;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.core.Effects;
@@ -46,11 +48,14 @@ import org.nonos.mesh.state.tree.TreeNode;
 /** Answers requests of far nodes, whoever they are. {@link Swarms} keeps the little that is remembered of them. */
 public final class Responder {
 
+    private static final int MAX_COUNTED_CAPSULES = 1_024;
+
     private final Catalogue catalogue;
     private final OfferIntake offers;
     private final Swarms swarms;
     private final SketchAllowance sketches = new SketchAllowance();
     private final Set<Bytes32> servedThisCycle = new HashSet<>();
+    private final Map<Bytes32, Long> uploadedBytes = new BoundedMap<>(MAX_COUNTED_CAPSULES);
 
     public Responder(Catalogue catalogue, OfferIntake offers, Swarms swarms) {
         this.swarms = swarms;
@@ -175,6 +180,7 @@ public final class Responder {
         }
         if (partialPath.isEmpty()) {
             servedThisCycle.add(capsuleId);
+            uploadedBytes.merge(capsuleId, (long) layout.get().shardLength(generation, asked.shard()), Long::sum);
             catalogue.leases().served(capsuleId, nowMillis);
         }
         out.add(new ServeShard(
@@ -235,6 +241,11 @@ public final class Responder {
                         .toList();
             case MANIFESTS -> List.of();
         };
+    }
+
+    /** Returns how much of a held capsule this node has served. The count of the least recently served capsule may be forgotten. */
+    public long uploadedBytes(Bytes32 capsuleId) {
+        return uploadedBytes.getOrDefault(capsuleId, 0L);
     }
 
     /** Capsules of which a shard was served since the last call. */

@@ -16,6 +16,7 @@ import org.nonos.mesh.kit.gateway.FeeViews;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.local.shared.StreamData;
+import org.nonos.mesh.local.state.AuditHolderRequest;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
 import org.nonos.mesh.local.state.CapsulesResponse;
@@ -30,8 +31,10 @@ import org.nonos.mesh.local.state.FetchRequest;
 import org.nonos.mesh.local.state.ImportPart;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.MakeReceiptRequest;
+import org.nonos.mesh.local.state.OfferHolderRequest;
 import org.nonos.mesh.local.state.OwnersResponse;
 import org.nonos.mesh.local.state.PageRequest;
+import org.nonos.mesh.local.state.PeerConfirmation;
 import org.nonos.mesh.local.state.PinRequest;
 import org.nonos.mesh.local.state.ProofRequest;
 import org.nonos.mesh.local.state.PublishPart;
@@ -50,8 +53,11 @@ import org.nonos.mesh.local.state.StorageView;
 import org.nonos.mesh.local.state.TransferRequest;
 import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.local.state.TransfersResponse;
+import org.nonos.mesh.local.state.UploadedView;
 import org.nonos.mesh.proof.receipt.Receipt;
+import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.CapsuleInfo;
@@ -74,6 +80,9 @@ public final class StateRpc extends StateGrpc.StateImplBase {
 
     /** This covers the lookup of a manifest and then that of its proof. */
     private static final long FIND_PROOF_MILLIS = 40_000;
+
+    /** The core gives another node at most 30 seconds. */
+    private static final long INQUIRY_MILLIS = 40_000;
 
     private final StateRuntime runtime;
 
@@ -215,6 +224,45 @@ public final class StateRpc extends StateGrpc.StateImplBase {
                 () -> OwnersResponse.newBuilder()
                         .addAllOwners(core().<List<String>>ask(StateInput.AskOwners::new))
                         .build());
+    }
+
+    @Override
+    public void offerHolder(OfferHolderRequest request, StreamObserver<PeerConfirmation> answer) {
+        reply(answer, () -> {
+            NodeId node = new NodeId(id(request.getNodeId()));
+            if (request.getRecord().size() != Holder.BYTES) {
+                throw Status.INVALID_ARGUMENT
+                        .withDescription("A holder record must have " + Holder.BYTES + " bytes.")
+                        .asRuntimeException();
+            }
+            return confirmation(
+                    ask -> new StateInput.OfferHolder(node, request.getRecord().toByteArray(), ask));
+        });
+    }
+
+    @Override
+    public void auditHolder(AuditHolderRequest request, StreamObserver<PeerConfirmation> answer) {
+        reply(answer, () -> {
+            NodeId node = new NodeId(id(request.getNodeId()));
+            Bytes32 capsule = id(request.getCapsuleId());
+            return confirmation(ask -> new StateInput.AuditHolder(node, capsule, ask));
+        });
+    }
+
+    private PeerConfirmation confirmation(Function<Ask<Reply<Boolean>>, StateInput> inquiry) {
+        return PeerConfirmation.newBuilder()
+                .setConfirmed(core().request(inquiry, INQUIRY_MILLIS))
+                .build();
+    }
+
+    @Override
+    public void uploaded(CapsuleRequest request, StreamObserver<UploadedView> answer) {
+        reply(answer, () -> {
+            Bytes32 capsule = id(request.getCapsuleId());
+            return UploadedView.newBuilder()
+                    .setBytes(core().<Long>ask(ask -> new StateInput.AskUploaded(capsule, ask)))
+                    .build();
+        });
     }
 
     @Override
