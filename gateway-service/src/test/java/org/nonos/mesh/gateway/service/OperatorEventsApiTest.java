@@ -61,7 +61,9 @@ class OperatorEventsApiTest {
 
         @Override
         public void subscribe(SubscribeRequest request, StreamObserver<GossipItem> items) {
-            SUBSCRIBER.complete(items);
+            if (request.getKindsList().contains(ItemKind.OPERATOR_EVENT_ITEM)) {
+                SUBSCRIBER.complete(items);
+            }
         }
     }
 

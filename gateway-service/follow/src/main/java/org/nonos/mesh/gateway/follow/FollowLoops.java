@@ -3,6 +3,8 @@ package org.nonos.mesh.gateway.follow;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.nonos.mesh.gateway.signal.SignalInbox;
+import org.nonos.mesh.gateway.signal.Sleep;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -10,11 +12,11 @@ import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.zone.follow.FollowPause;
 import org.nonos.mesh.zone.rollout.RolloutDriver;
 
-/** The two threads of a follow. One watches the label while the other switches, so a newer version can end a fetch that hangs. */
+/**
+ * Runs the threads of a follow. They watch the label, act on signals, switch versions and fetch candidates. None waits for another, so a
+ * newer version can end a fetch that hangs.
+ */
 final class FollowLoops {
-
-    /** An unlisted follow lets gossip spread first, so that its reaction does not show which node had the manifest when. */
-    static final long MAX_HIDDEN_REACTION_MILLIS = 6 * Intervals.SECOND;
 
     private static final int MAX_REMEMBERED_MANIFESTS = 64;
 
@@ -28,6 +30,11 @@ final class FollowLoops {
     private final FollowPause pause;
     private final Sleep watcher;
     private final Sleep switcher;
+    private final Sleep listener;
+    private final Sleep fetcher;
+    private final FollowSignals signals;
+    private final CandidateFetcher candidates;
+    private final Runnable unsubscribe;
     private final Map<String, Boolean> heard = new BoundedMap<>(MAX_REMEMBERED_MANIFESTS);
     private final AtomicBoolean reacting = new AtomicBoolean();
     private Optional<LabelSource.Lookup> last = Optional.empty();
@@ -40,6 +47,14 @@ final class FollowLoops {
         this.driver = follow.driver();
         this.watcher = new Sleep(context.executor());
         this.switcher = new Sleep(context.executor());
+        this.listener = new Sleep(context.executor());
+        this.fetcher = new Sleep(context.executor());
+        this.signals = new FollowSignals(parts, follow, () -> {
+            switcher.wake();
+            fetcher.wake();
+        });
+        this.candidates = new CandidateFetcher(parts.host(), follow);
+        this.unsubscribe = parts.inbox().subscribe(listener::wake);
         this.pause = new FollowPause(
                 null,
                 follow.spec().live(),
@@ -53,8 +68,18 @@ final class FollowLoops {
         return follow;
     }
 
+    FollowSignals signals() {
+        return signals;
+    }
+
+    CandidateFetcher candidates() {
+        return candidates;
+    }
+
     void start() {
         repeat(this::watch);
+        repeat(() -> listener.forMillis(signals.advance()));
+        repeat(() -> fetcher.forMillis(candidates.advance()));
         repeat(() -> switcher.forMillis(driver.advance()));
     }
 
@@ -75,15 +100,18 @@ final class FollowLoops {
 
     void close() {
         driver.close();
+        unsubscribe.run();
         wake();
     }
 
     void wake() {
         watcher.wake();
         switcher.wake();
+        listener.wake();
+        fetcher.wake();
     }
 
-    /** A manifest is only a reason to watch the label. The label alone decides what runs. */
+    /** A publisher of release 0.4.0 sends no signals, so her manifest is a reason to watch the label. */
     synchronized void heardOf(String series, String capsuleId) {
         if (driver.status()
                         .state()
@@ -93,7 +121,8 @@ final class FollowLoops {
                 && !reacting.getAndSet(true)) {
             context.executor()
                     .afterMillis(
-                            follow.spec().terms().listed() ? 0 : context.jitter(MAX_HIDDEN_REACTION_MILLIS), () -> {
+                            follow.spec().terms().listed() ? 0 : context.jitter(SignalInbox.MAX_HIDDEN_REACTION_MILLIS),
+                            () -> {
                                 reacting.set(false);
                                 if (driver.status()
                                         .state()
@@ -120,6 +149,7 @@ final class FollowLoops {
             }
         }
         switcher.wake();
+        listener.wake();
         try {
             pause.await(last.map(LabelSource.Lookup::sighting)
                     .map(it -> new FollowPause.Round("", it.version().toString(), it.confirmed())));

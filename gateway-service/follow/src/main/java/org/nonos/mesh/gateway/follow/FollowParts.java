@@ -1,8 +1,16 @@
 package org.nonos.mesh.gateway.follow;
 
+import java.util.List;
+import org.nonos.mesh.gateway.signal.SignalInbox;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.store.RowTable;
 
 /** Holds the parts that all follows of a node share. */
 record FollowParts(
-        ZoneContext context, LabelSource labels, CapsuleHost host, RowTable<FollowRow> rows, boolean metered) {}
+        ZoneContext context,
+        LabelSource labels,
+        CapsuleHost host,
+        RowTable<FollowRow> rows,
+        RowTable<List<FollowCopies.Candidate>> candidates,
+        SignalInbox inbox,
+        boolean metered) {}

@@ -4,12 +4,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.nonos.mesh.gateway.signal.SignalInbox;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.LabelName;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
 import org.nonos.mesh.zone.rollout.RolloutInput;
@@ -42,7 +45,14 @@ public final class FollowTable {
     public FollowTable(
             ZoneContext context, LabelSource labels, CapsuleHost host, RowTable.Source tables, Settings settings) {
         RowTable<FollowRow> rows = tables.openConcealed("follows", FollowRow.FORMAT);
-        this.parts = new FollowParts(context, labels, host, rows, settings.metered());
+        this.parts = new FollowParts(
+                context,
+                labels,
+                host,
+                rows,
+                tables.openConcealed("follow-candidates", FollowCopies.FORMAT),
+                new SignalInbox(context.wallClock()),
+                settings.metered());
         this.claims = new FollowClaims(host, tables);
         this.dormant = settings.forOneCommand();
         if (!dormant) {
@@ -86,6 +96,11 @@ public final class FollowTable {
     synchronized void sweep() {
         try {
             claims.releaseAllBut(follows.keySet().stream().map(LabelName::text).collect(Collectors.toSet()));
+            Set<Bytes32> keys = follows.keySet().stream().map(FollowRow::key).collect(Collectors.toSet());
+            parts.candidates().keys().stream()
+                    .filter(it -> !keys.contains(it))
+                    .toList()
+                    .forEach(parts.candidates()::remove);
             if (follows.values().stream().allMatch(it -> it.follow().hasClaimed())) {
                 claims.removeOldPins();
             }
@@ -209,6 +224,11 @@ public final class FollowTable {
             loops.follow().driver().report(new RolloutInput.Retry());
             loops.wake();
         }
+    }
+
+    /** Returns the inbox from which the follows take their signals. */
+    public SignalInbox inbox() {
+        return parts.inbox();
     }
 
     /** Tells the follows of a manifest that gossip is bringing to every node. It does not block. */

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.follow;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.nonos.mesh.zone.ZoneSignals;
 import org.nonos.mesh.zone.rollout.Sighting;
 
 /** Where follows read their labels. Calls block, and fail with a {@link ZoneFailure}. */
@@ -11,4 +12,9 @@ public interface LabelSource {
 
     /** @param recheck whether one node's word that nothing has changed is enough */
     Lookup lookUp(FollowSpec spec, boolean recheck);
+
+    /** Returns the reader for the zone's signals if this node has ever read the zone. It asks no other node, and does not fail. */
+    default Optional<ZoneSignals> signals(FollowSpec spec) {
+        return Optional.empty();
+    }
 }

@@ -2,13 +2,12 @@ package org.nonos.mesh.gateway.follow;
 
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.zone.ZoneSignals;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutDriver;
 import org.nonos.mesh.zone.rollout.RolloutEffect;
@@ -26,6 +25,8 @@ final class NodeFollow implements RolloutHost {
     private final FollowSpec spec;
     private final boolean declared;
     private final RolloutDriver driver;
+    private final FollowCopies copies;
+    private volatile Optional<ZoneSignals> signals;
     private volatile boolean claimed;
     private boolean offered;
 
@@ -41,6 +42,8 @@ final class NodeFollow implements RolloutHost {
                 this,
                 () -> new Clocks(context.nowMillis(), 1_000 * context.steadyMillis()),
                 context.random());
+        this.copies = new FollowCopies(parts, spec, driver);
+        this.signals = parts.labels().signals(spec);
     }
 
     FollowSpec spec() {
@@ -49,6 +52,15 @@ final class NodeFollow implements RolloutHost {
 
     RolloutDriver driver() {
         return driver;
+    }
+
+    FollowCopies copies() {
+        return copies;
+    }
+
+    /** Returns the reader for the signals of the key that this follow has last seen. */
+    Optional<ZoneSignals> signals() {
+        return signals;
     }
 
     FollowRow row() {
@@ -67,7 +79,7 @@ final class NodeFollow implements RolloutHost {
     /** @throws ZoneFailure if the zone cannot be read, which the status then shows too */
     LabelSource.Lookup watch(boolean recheck) {
         try {
-            LabelSource.Lookup lookup = parts.labels().lookUp(spec, recheck);
+            LabelSource.Lookup lookup = read(recheck);
             driver.report(new RolloutInput.Sighted(lookup.sighting()));
             return lookup;
         } catch (ZoneFailure e) {
@@ -79,9 +91,17 @@ final class NodeFollow implements RolloutHost {
     @Override
     public Sighting lookUp() {
         try {
-            return parts.labels().lookUp(spec, false).sighting();
+            return read(false).sighting();
         } catch (ZoneFailure e) {
             throw ofLookup(e);
+        }
+    }
+
+    private LabelSource.Lookup read(boolean recheck) {
+        try {
+            return parts.labels().lookUp(spec, recheck);
+        } finally {
+            signals = parts.labels().signals(spec);
         }
     }
 
@@ -104,12 +124,8 @@ final class NodeFollow implements RolloutHost {
     }
 
     @Override
-    public void keep(RolloutEffect.Keep copies) {
-        host.claim(
-                FollowClaims.owner(spec.name().text()),
-                Stream.concat(copies.next().stream(), copies.running().stream()).collect(Collectors.toSet()),
-                copies.previous().stream().collect(Collectors.toSet()),
-                spec.terms().listed() && driver.status().suspended().isEmpty());
+    public void keep(RolloutEffect.Keep versions) {
+        copies.keep(versions);
         claimed = true;
     }
 

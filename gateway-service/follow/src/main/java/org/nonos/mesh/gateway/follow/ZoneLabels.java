@@ -7,7 +7,9 @@ import org.nonos.mesh.gateway.zone.reader.FoundZone;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.LabelTarget;
+import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.ZoneLink;
+import org.nonos.mesh.zone.ZoneSignals;
 import org.nonos.mesh.zone.rollout.Sighting;
 
 /** Reads labels as a followed folder reads its zone: over circuits with vanguards, and through the resolver that refuses old heads. */
@@ -25,6 +27,16 @@ public record ZoneLabels(NodeRoles roles) implements LabelSource {
     private ZoneLink linkOf(FollowSpec spec) {
         return spec.link()
                 .orElseGet(() -> roles.resolver().linkOf(spec.name().zone().text()));
+    }
+
+    @Override
+    public Optional<ZoneSignals> signals(FollowSpec spec) {
+        try {
+            ZoneAddress address = linkOf(spec).address();
+            return roles.resolver().stored(address.id().hash()).map(head -> ZoneSignals.of(address, head));
+        } catch (ZoneFailure _) {
+            return Optional.empty();
+        }
     }
 
     @Override

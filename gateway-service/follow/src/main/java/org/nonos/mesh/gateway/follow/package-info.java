@@ -3,6 +3,9 @@
  * {@code FollowTable} has one {@code NodeFollow} and one {@code FollowLoops} for each follow. One loop reads the label through a
  * {@code LabelSource}, and the other lets the follow fetch, check, probe and switch through a {@code CapsuleHost}. Clocks, randomness and
  * threads come from the zones' context, so tests run all of it in virtual time.
+ *
+ * <p>{@code FollowSignals} acts on the signals of a zone's owner. {@code CandidateFetcher} copies a release before its label moves, and
+ * {@code FollowCopies} decides how long that copy stays.
  */
 @NullMarked
 package org.nonos.mesh.gateway.follow;

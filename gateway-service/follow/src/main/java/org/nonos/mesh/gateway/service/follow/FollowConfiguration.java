@@ -1,8 +1,10 @@
 package org.nonos.mesh.gateway.service.follow;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Set;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.follow.ZoneLabels;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.event.EventBus;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard;
@@ -10,11 +12,22 @@ import org.nonos.mesh.gateway.service.runtime.CapsuleClient;
 import org.nonos.mesh.gateway.service.runtime.FollowedSites;
 import org.nonos.mesh.gateway.service.runtime.RunningTree;
 import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
+import org.nonos.mesh.gateway.signal.CandidateService;
+import org.nonos.mesh.gateway.signal.FolderSignals;
+import org.nonos.mesh.gateway.signal.MoveAnnouncer;
+import org.nonos.mesh.gateway.signal.SignalSender;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
+import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.MeteredDefaults;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.kit.local.GossipClient;
+import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.kit.local.Watch;
+import org.nonos.mesh.local.gossip.GossipItem;
+import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.zone.ZoneHead;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -80,6 +93,43 @@ public class FollowConfiguration {
     @Bean
     FollowFindings gatewayFollowFindings(FollowList follows, ZoneContext context) {
         return new FollowFindings(follows::all, context.wallClock());
+    }
+
+    @Bean
+    Watch<GossipItem> gatewaySignalSubscription(FollowTable follows, LocalChannels channels, MeshProperties mesh) {
+        return new GossipClient(channels)
+                .subscribe(
+                        Set.of(GossipKind.HOLDER),
+                        (_, item) -> follows.inbox().gossiped(item.getPayload().toByteArray(), mesh.cycles()));
+    }
+
+    @Bean
+    SignalSender gatewaySignalSender(
+            ZoneContext context,
+            ZoneNetwork network,
+            CapsuleClient capsules,
+            LayerCalls layers,
+            FollowTable follows,
+            MeshProperties mesh) {
+        return new SignalSender(context, network, new LayerHolders(capsules, layers), follows.inbox(), mesh.cycles());
+    }
+
+    @Bean
+    MoveAnnouncer gatewayMoveAnnouncer(NodeRoles roles, SignalSender sender, ZoneDisk disk) {
+        MoveAnnouncer announcer =
+                new MoveAnnouncer(roles, sender, disk.storage().records());
+        roles.ownerUpkeep().announceWith(announcer::announce);
+        return announcer;
+    }
+
+    @Bean
+    CandidateService gatewayCandidates(NodeRoles roles, SignalSender sender) {
+        return new CandidateService(roles.owned(), sender);
+    }
+
+    @Bean
+    FolderSignals gatewayFolderSignals(ZoneContext context, NodeRoles roles, FollowTable follows) {
+        return new FolderSignals(context, roles.resolver(), follows.inbox());
     }
 
     @Bean

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.Schedule;
 import org.nonos.mesh.gateway.zone.ZoneContext;
@@ -33,6 +34,7 @@ public final class OwnerUpkeep {
     private final Set<Bytes32> awaitingClock = ConcurrentHashMap.newKeySet();
 
     private final AtomicBoolean wasOffline = new AtomicBoolean();
+    private volatile Optional<Consumer<Bytes32>> announcer = Optional.empty();
 
     public OwnerUpkeep(OwnerParts parts) {
         this.parts = parts;
@@ -42,6 +44,14 @@ public final class OwnerUpkeep {
         this.recheck = new MirrorRecheck(parts, zones -> visitWithin(zones, 0));
         this.schedule = new Schedule(context);
         this.statuses = new StatusTable(context.executor());
+    }
+
+    /**
+     * Sets who tells followers of changed labels. It is given the zone after each visit, and again before a change of labels is answered,
+     * because the node may be stopped right after that. It may block.
+     */
+    public void announceWith(Consumer<Bytes32> next) {
+        announcer = Optional.of(next);
     }
 
     /** This is called once, when the node starts. */
@@ -107,6 +117,7 @@ public final class OwnerUpkeep {
             schedule.retryIn(zone, Intervals.SECOND);
             context.executor().newMailbox().take(Intervals.SECOND / 2);
         }
+        announcer.ifPresent(it -> it.accept(zone));
     }
 
     public Optional<DeliveredHeads.Delivered> delivered(Bytes32 zone) {
@@ -125,7 +136,11 @@ public final class OwnerUpkeep {
         if (wasOffline.getAndSet(offline) && !offline) {
             retryUndelivered();
         }
-        schedule.runDue(this::visit);
+        schedule.runDue(zone -> {
+            long delayMillis = visit(zone);
+            announcer.ifPresent(it -> context.executor().execute(() -> it.accept(zone)));
+            return delayMillis;
+        });
     }
 
     /** A rollback that was made without a connection must not wait for a pause that has grown to minutes. */

@@ -1,26 +1,26 @@
-package org.nonos.mesh.gateway.follow;
+package org.nonos.mesh.gateway.signal;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.nonos.mesh.gateway.zone.Mailbox;
 import org.nonos.mesh.gateway.zone.ZoneExecutor;
 
 /** A sleep that another thread can end. Calls of {@link #wake} do not pile up. */
-final class Sleep {
+public final class Sleep {
 
     private final Mailbox<Boolean> mailbox;
     private final AtomicBoolean woken = new AtomicBoolean();
 
-    Sleep(ZoneExecutor executor) {
+    public Sleep(ZoneExecutor executor) {
         this.mailbox = executor.newMailbox();
     }
 
-    void wake() {
+    public void wake() {
         if (!woken.getAndSet(true)) {
             mailbox.put(true);
         }
     }
 
-    void forMillis(long millis) {
+    public void forMillis(long millis) {
         if (mailbox.take(millis).isPresent()) {
             woken.set(false);
         }

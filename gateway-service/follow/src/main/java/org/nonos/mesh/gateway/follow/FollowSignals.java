@@ -1,0 +1,113 @@
+package org.nonos.mesh.gateway.follow;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.nonos.mesh.gateway.signal.SignalInbox;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ZoneSignals;
+import org.nonos.mesh.zone.ZoneVersion;
+
+/**
+ * Acts on the signals for one follow. It reads the label on its own thread, so a wait at a mirror that has gone silent does not hold it up.
+ * A signal is only a reason to look or to fetch, and the label alone decides what runs.
+ */
+final class FollowSignals {
+
+    /** The head may reach its directories after the signal, so the lookup is repeated for about two minutes. */
+    private static final int MAX_LOOKUPS = 7;
+
+    private static final long FIRST_RETRY_MILLIS = 2 * Intervals.SECOND;
+
+    private final FollowParts parts;
+    private final ZoneContext context;
+    private final NodeFollow follow;
+    private final Runnable onChange;
+    private Optional<ZoneSignals> reader = Optional.empty();
+    private long cursor;
+    private ZoneVersion signalled = ZoneVersion.FIRST;
+    private int lookups = MAX_LOOKUPS;
+    private long dueAtMillis;
+
+    /** @param onChange runs when the follow's other threads may have new work */
+    FollowSignals(FollowParts parts, NodeFollow follow, Runnable onChange) {
+        this.parts = parts;
+        this.context = parts.context();
+        this.follow = follow;
+        this.onChange = onChange;
+    }
+
+    /** Does what is due, and returns the milliseconds until it should be called again if no signal comes. */
+    long advance() {
+        readInbox();
+        if (!isBehind()) {
+            return Intervals.DAY;
+        }
+        if (context.steadyMillis() < dueAtMillis) {
+            return dueAtMillis - context.steadyMillis();
+        }
+        try {
+            follow.watch(false);
+        } catch (ZoneFailure _) {
+            // The follow's status shows the failure.
+        }
+        dueAtMillis = context.steadyMillis() + context.jitter(FIRST_RETRY_MILLIS << lookups);
+        lookups++;
+        onChange.run();
+        return 0;
+    }
+
+    private boolean isBehind() {
+        return lookups < MAX_LOOKUPS && isNews(signalled);
+    }
+
+    private boolean isNews(ZoneVersion version) {
+        return version.compareTo(follow.driver().status().state().seen().version()) > 0;
+    }
+
+    private void readInbox() {
+        Optional<ZoneSignals> current = follow.signals();
+        if (!current.equals(reader)) {
+            // The new key may open records that the old one did not.
+            reader = current;
+            cursor = 0;
+            lookups = MAX_LOOKUPS;
+        }
+        List<SignalInbox.Heard> news = parts.inbox().after(cursor);
+        if (!news.isEmpty()) {
+            cursor = news.getLast().cursor();
+            reader.ifPresent(signals -> {
+                news.stream()
+                        .flatMap(it -> signals.versionIn(it.record()).stream())
+                        .max(Comparator.naturalOrder())
+                        .filter(this::isNews)
+                        .ifPresent(this::moved);
+                takeNewestCandidate(signals, news);
+            });
+        }
+    }
+
+    private void moved(ZoneVersion version) {
+        long atMillis = context.steadyMillis()
+                + (follow.spec().terms().listed() ? 0 : context.jitter(SignalInbox.MAX_HIDDEN_REACTION_MILLIS));
+        boolean behind = isBehind();
+        dueAtMillis = behind ? Math.min(dueAtMillis, atMillis) : atMillis;
+        signalled = behind && signalled.compareTo(version) > 0 ? signalled : version;
+        lookups = 0;
+    }
+
+    private void takeNewestCandidate(ZoneSignals signals, List<SignalInbox.Heard> news) {
+        for (SignalInbox.Heard heard : news.reversed()) {
+            Optional<Bytes32> capsule =
+                    signals.candidateIn(heard.record(), follow.spec().name().label());
+            if (capsule.isPresent()) {
+                follow.copies().propose(capsule.get(), heard.expiresAtMillis());
+                onChange.run();
+                return;
+            }
+        }
+    }
+}

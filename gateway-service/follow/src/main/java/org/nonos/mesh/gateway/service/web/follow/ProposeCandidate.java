@@ -1,0 +1,35 @@
+package org.nonos.mesh.gateway.service.web.follow;
+
+import org.nonos.mesh.admin.follow.CandidateJson;
+import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.signal.CandidateService;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.follow.LabelName;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "Asks the label's seeds to fetch a capsule before the label moves, and says which other nodes serve it. Repeat the call every second or two.")
+record ProposeCandidate(CandidateService candidates) {
+
+    @PutMapping("/rollouts/{name}/candidates/{capsuleId}")
+    Mono<CandidateJson> proposeCandidate(@PathVariable String name, @PathVariable String capsuleId) {
+        return ZoneCalls.call(() -> propose(
+                ZoneFailure.require(LabelName.parse(name), ZoneFailure.Reason.BAD_LINK), Params.capsule(capsuleId)));
+    }
+
+    private CandidateJson propose(LabelName name, Bytes32 capsule) {
+        CandidateService.Progress progress = candidates.propose(name, capsule);
+        return new CandidateJson(
+                progress.labelExists(),
+                progress.announced(),
+                progress.uploadedBytes(),
+                progress.offers(),
+                progress.copies().stream().map(it -> it.onionAddress().text()).toList());
+    }
+}
