@@ -35,14 +35,32 @@ public final class CredentialFiles {
             "-----BEGIN [A-Z ]{0,20}PRIVATE KEY( BLOCK)?-----(\\s|\\\\[rn]){1,40}([A-Za-z0-9+/]{40}|Proc-Type:|Version:|Comment:)"
                     + "|\\APuTTY-User-Key-File-\\d|AGE-SECRET-KEY-1[0-9A-Z]{58}");
 
+    private static final Pattern LONG_WORD = Pattern.compile("[A-Za-z0-9+_-]{20,}");
+
     private CredentialFiles() {}
+
+    static boolean holdsOnlySecrets(String folderName) {
+        return folderName.equals(".ssh") || folderName.equals(".gnupg");
+    }
+
+    /** Returns whether the text has a long word that looks generated, because it has digits or many capitals. */
+    static boolean hasToken(String text) {
+        return LONG_WORD
+                .matcher(text)
+                .results()
+                .anyMatch(word -> word.group()
+                                        .chars()
+                                        .filter(Character::isDigit)
+                                        .count()
+                                >= 2
+                        || word.group().chars().filter(Character::isUpperCase).count() >= 6);
+    }
 
     static boolean hasSecretName(String parentName, String ownName, boolean folder) {
         String name = ownName.toLowerCase(Locale.ROOT);
         String parent = parentName.toLowerCase(Locale.ROOT);
         return !HARMLESS.matcher(name).matches()
-                && (parent.equals(".ssh")
-                        || parent.equals(".gnupg")
+                && (holdsOnlySecrets(parent)
                         || NAMES.contains(parent + "/" + name)
                         || (NAMES.contains(name) && (!folder || name.startsWith(".")))
                         || (!folder && FILE_NAMES.matcher(name).matches()));

@@ -58,6 +58,11 @@ public final class SelectionRules {
         return new SelectionRules(all, includeSecrets);
     }
 
+    /** Returns the same patterns, without the rule that leaves out files whose names look secret. */
+    public SelectionRules withSecrets() {
+        return new SelectionRules(scopes, true);
+    }
+
     private static String text(String fileName, byte[] bytes) {
         if (bytes.length > MAX_IGNORE_FILE_BYTES) {
             throw new PatternException(false, fileName + " has more than 1 MiB; shorten it with wildcards");
