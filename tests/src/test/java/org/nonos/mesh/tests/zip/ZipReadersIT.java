@@ -28,6 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.expose.ExposeApi;
 import org.nonos.mesh.admin.zone.ReadJson;
@@ -215,6 +217,37 @@ class ZipReadersIT {
                 .isZero();
         assertThat((int) Files.getAttribute(work.resolve("app/data"), "unix:mode") & 0111)
                 .isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachReaderFollowsTheLinksOfAPublishedFolder(boolean keepLinks) throws Exception {
+        Path app = Files.createDirectories(work.resolve("app/v2")).getParent();
+        Files.writeString(app.resolve("v2/page"), CONTENT);
+        Files.write(app.resolve("main.wasm"), TestModules.assembled(CAT));
+        Files.createSymbolicLink(app.resolve("latest"), Path.of("v2"));
+        CapsuleJson program = publishFolder(app, keepLinks);
+        Files.createSymbolicLink(app.resolve("index.html"), Path.of("latest/page"));
+        CapsuleJson site = publishFolder(app, keepLinks);
+
+        for (ZipReader reader : EnumSet.complementOf(EnumSet.of(ZipReader.RUN))) {
+            assertThat(read(reader, site, "latest/page")).as("%s", reader).contains(CONTENT);
+        }
+        assertThat(work.resolve("FOLLOW/out/latest")).isSymbolicLink();
+        assertThat(work.resolve("GET_FOLDER/out/index.html")).isSymbolicLink();
+        if (keepLinks) {
+            assertThat(node.mesh("capsule", "run", program.capsuleId()).refused())
+                    .contains("without --keep-links");
+        } else {
+            assertThat(read(ZipReader.RUN, program, "latest/page")).contains(CONTENT);
+        }
+    }
+
+    private CapsuleJson publishFolder(Path folder, boolean keepLinks) {
+        String said = node.mesh(
+                        "capsule", "publish", folder, "--name", "links" + ++published, "--keep-links=" + keepLinks)
+                .done();
+        return node.client().send(CapsuleApi.find(said.split("\\s+", -1)[1]));
     }
 
     @Test

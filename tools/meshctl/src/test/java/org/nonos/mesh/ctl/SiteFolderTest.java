@@ -47,7 +47,7 @@ class SiteFolderTest extends WithFakeNode {
     }
 
     @Test
-    void linksWithinTheFolderBecomeCopies() throws IOException {
+    void linksWithinTheFolderAreSentWithCopies() throws IOException {
         file("index.html", "home");
         link("b.html", folder.resolve("index.html").toString());
         link("v2/home", "../b.html");
@@ -80,6 +80,7 @@ class SiteFolderTest extends WithFakeNode {
                         "/out is a link to .., which lies outside",
                         "/dead is a link to gone, which does not exist",
                         "/a/up is a link to .., which leads back");
+        assertThat(ran.err().contains("--keep-links")).isEqualTo(verb.contains("publish"));
     }
 
     @Test

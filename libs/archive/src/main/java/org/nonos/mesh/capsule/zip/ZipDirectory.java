@@ -129,6 +129,7 @@ record ZipDirectory(
         int mode = fixed.get(5) == MADE_ON_UNIX ? fixed.getChar(40) : 0;
         String name = ZipNames.decode(rest, nameBytes, flags);
         String slashed = fixed.get(5) == MADE_ON_DOS ? ZipNames.withSlashes(name) : name;
+        String copyOf = ZipLinks.marker(rest.position(nameBytes));
         Zip64Field wide = Zip64Field.in(rest.position(nameBytes));
         long bytes = wide.widen(fixed.getInt(24));
         long storedBytes = wide.widen(fixed.getInt(20));
@@ -156,7 +157,8 @@ record ZipDirectory(
                 (mode & FILE_TYPE) == SYMBOLIC_LINK,
                 ZipNames.path(slashed),
                 (mode & EXECUTABLE) != 0,
-                fixed.getInt(16));
+                fixed.getInt(16),
+                copyOf);
         return new Listing(at, member, fault);
     }
 

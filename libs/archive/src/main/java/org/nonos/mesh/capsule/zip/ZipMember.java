@@ -17,6 +17,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
  * @param path is the name that {@link ZipNames} makes of it, such as {@code a/b}; a folder's path is empty or ends in a slash
  * @param executable whether its owner may execute it; no other part of a stranger's mode is used
  * @param crc is the CRC-32 of its expanded content
+ * @param copyOf is the target of the link that this copy claims to stand for, or empty; see {@link ZipLinks}
  */
 public record ZipMember(
         String name,
@@ -28,7 +29,8 @@ public record ZipMember(
         boolean link,
         String path,
         boolean executable,
-        int crc) {
+        int crc,
+        String copyOf) {
 
     static final int HEADER_SIGNATURE = 0x04034b50;
     static final int HEADER_BYTES = 30;
@@ -42,6 +44,21 @@ public record ZipMember(
     public ZipMember(
             String name, boolean deflated, long bytes, long storedBytes, long headerAt, long nextAt, boolean link) {
         this(name, deflated, bytes, storedBytes, headerAt, nextAt, link, ZipNames.path(name), false, 0);
+    }
+
+    /** Makes a member that stands for no link. */
+    public ZipMember(
+            String name,
+            boolean deflated,
+            long bytes,
+            long storedBytes,
+            long headerAt,
+            long nextAt,
+            boolean link,
+            String path,
+            boolean executable,
+            int crc) {
+        this(name, deflated, bytes, storedBytes, headerAt, nextAt, link, path, executable, crc, "");
     }
 
     public boolean isFolder() {

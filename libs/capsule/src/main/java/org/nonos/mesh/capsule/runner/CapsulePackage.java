@@ -13,6 +13,7 @@ import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.capsule.zip.LocalHeaders;
 import org.nonos.mesh.capsule.zip.ZipIndex;
 import org.nonos.mesh.capsule.zip.ZipLimits;
+import org.nonos.mesh.capsule.zip.ZipLinks;
 import org.nonos.mesh.capsule.zip.ZipMember;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -64,6 +65,10 @@ record CapsulePackage(
             case Decoded.Ok<ZipIndex>(ZipIndex read) -> read;
             case Decoded.Refused<ZipIndex> refused -> throw new IOException(refused.detail());
         };
+        if (ZipLinks.isGuarded(zip)) {
+            throw new IOException(
+                    "it has symbolic links that a program could not follow; publish it without --keep-links");
+        }
         if (!LocalHeaders.agreeWith(zip)) {
             throw new IOException("the directory of its ZIP archive does not match its files; pack it again");
         }

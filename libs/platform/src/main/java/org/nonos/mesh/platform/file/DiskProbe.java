@@ -47,6 +47,22 @@ public final class DiskProbe {
         }
     }
 
+    /** Returns whether this user can create symbolic links in a private folder. FAT has none, and Windows asks for a privilege. */
+    public static boolean holdsLinks(Path scratch) throws IOException {
+        Path link = scratch.resolve("link-probe");
+        Files.deleteIfExists(link);
+        try {
+            return Files.isSymbolicLink(
+                    Files.createSymbolicLink(link, scratch.getFileSystem().getPath("nothing")));
+        } catch (FileSystemException | UnsupportedOperationException refused) {
+            // A disk that is merely full fails here too, and is not taken for one without links.
+            Files.write(link, new byte[1]);
+            return false;
+        } finally {
+            Files.deleteIfExists(link);
+        }
+    }
+
     private NameRules run(Path target) throws IOException {
         Map<Trait, Boolean> found = Map.of(
                 Trait.WINDOWS, SystemPaths.isWindows(folder) || !holds("a:b?."),

@@ -4,15 +4,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.Optional;
-import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.runner.CapsuleSettings;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.capsule.zip.ZipIndex;
 import org.nonos.mesh.capsule.zip.ZipLimits;
+import org.nonos.mesh.capsule.zip.ZipLinks;
 import org.nonos.mesh.capsule.zip.ZipMember;
 import org.nonos.mesh.capsule.zip.ZipNames;
-import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.site.Site;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -39,15 +38,24 @@ record CapsuleSite(String version, ZipIndex zip, String prefix, Optional<Instant
             case Decoded.Ok<ZipIndex>(ZipIndex index) -> index;
             case Decoded.Refused<ZipIndex> refused -> throw new IOException(refused.detail());
         };
-        Optional<String> prefix = siteFolder(zip).map(folder -> ZipNames.path(folder + "/"));
-        if (prefix.isPresent() && zip.members().noneMatch(it -> it.path().startsWith(prefix.get()) && !it.isFolder())) {
-            throw new IOException("it has no files in the folder that " + CapsuleSettings.FILE + " names");
+        Optional<String> folder = siteFolder(zip);
+        if (folder.isEmpty()) {
+            return Optional.empty();
         }
-        return prefix.map(it -> new CapsuleSite(id.hex(), zip, it, Optional.empty()));
+        String prefix = ZipLinks.resolve(zip, ZipNames.path(folder.get()))
+                .map(it -> ZipNames.path(it + "/"))
+                .filter(start -> zip.members().anyMatch(it -> it.path().startsWith(start) && !it.isFolder()))
+                .orElseThrow(
+                        () -> new IOException("it has no files in the folder that " + CapsuleSettings.FILE + " names"));
+        return Optional.of(new CapsuleSite(id.hex(), zip, prefix, Optional.empty()));
     }
 
     private static Optional<String> siteFolder(ZipIndex zip) throws IOException {
-        Optional<ZipMember> settings = zip.at(CapsuleSettings.FILE);
+        Optional<ZipMember> settings =
+                ZipLinks.follow(zip, CapsuleSettings.FILE).filter(it -> !it.isFolder());
+        if (settings.isEmpty() && zip.at(CapsuleSettings.FILE).isPresent()) {
+            throw new IOException("its " + CapsuleSettings.FILE + " is a symbolic link to no file of the capsule");
+        }
         if (settings.isEmpty()) {
             return zip.at("index.html").map(_ -> "");
         }
@@ -64,20 +72,13 @@ record CapsuleSite(String version, ZipIndex zip, String prefix, Optional<Instant
     }
 
     @Override
-    public Optional<Entry> find(String path) {
-        Optional<ZipMember> member = zip.at(prefix + path);
-        if (member.filter(ZipMember::link).isPresent()) {
-            throw new CallFailure(
-                    CallFailure.Kind.UNPROCESSABLE,
-                    ErrorCodes.NOT_RUNNABLE,
-                    "This page is a symbolic link in the site's ZIP archive; its author must publish the folder itself, or use zip without -y.");
-        }
-        return member.map(file -> new Entry(path, false, file.bytes()))
-                .or(() -> zip.at(prefix + path + "/").map(_ -> new Entry(path, true, 0)));
+    public Optional<Entry> find(String path) throws IOException {
+        return ZipLinks.follow(zip, prefix + path)
+                .map(it -> new Entry(path, it.isFolder(), it.isFolder() ? 0 : it.bytes()));
     }
 
     @Override
     public InputStream open(Entry file, long offset, long length) throws IOException {
-        return zip.at(prefix + file.path()).orElseThrow().open(zip.archive(), offset, length);
+        return ZipLinks.follow(zip, prefix + file.path()).orElseThrow().open(zip.archive(), offset, length);
     }
 }

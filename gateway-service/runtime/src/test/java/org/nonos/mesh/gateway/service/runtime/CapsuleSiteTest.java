@@ -110,8 +110,41 @@ class CapsuleSiteTest {
         ZipArchiveEntry link = new ZipArchiveEntry("200.html");
         link.setUnixMode(0120777);
         Site site = siteWith(link, "UTF-8");
-        assertThatThrownBy(() -> site.find("200.html")).hasMessageContaining("without -y");
+        assertThat(site.find("200.html")).isEmpty();
         assertThat(site.find("index.html")).isPresent();
+    }
+
+    @Test
+    void storedLinksAreFollowedOnlyWithinTheArchive() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipArchiveOutputStream zip = new ZipArchiveOutputStream(bytes)) {
+            for (String line : List.of(
+                    "capsule.json>settings",
+                    "settings={\"as\":\"site\",\"folder\":\"www\"}",
+                    "www>dist",
+                    "dist/v2/=",
+                    "dist/v2/a=page",
+                    "dist/latest>v2",
+                    "dist/b>latest/a",
+                    "dist/absolute>/dist/v2/a",
+                    "dist/up>../../dist/v2/a",
+                    "dist/loop>loop")) {
+                String[] parts = line.split("[>=]", 2);
+                ZipArchiveEntry entry = new ZipArchiveEntry(parts[0]);
+                entry.setUnixMode(line.contains(">") ? 0120777 : 0644);
+                zip.putArchiveEntry(entry);
+                zip.write(parts[1].getBytes(UTF_8));
+                zip.closeArchiveEntry();
+            }
+        }
+        Site site = open(bytes.toByteArray()).orElseThrow();
+
+        assertThat(site.open(site.find("b").orElseThrow(), 0, 4)).hasContent("page");
+        assertThat(site.find("latest")).contains(new Site.Entry("latest", true, 0));
+        assertThat(site.find("latest/a")).contains(new Site.Entry("latest/a", false, 4));
+        for (String path : List.of("absolute", "up", "loop", "../settings")) {
+            assertThat(site.find(path)).as(path).isEmpty();
+        }
     }
 
     private static Site siteWith(ZipArchiveEntry other, String encoding) throws IOException {

@@ -1,5 +1,7 @@
 package org.nonos.mesh.ctl.file;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,10 +12,14 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import org.apache.commons.compress.archivers.zip.UnixStat;
+import org.apache.commons.compress.archivers.zip.UnrecognizedExtraField;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
+import org.apache.commons.compress.archivers.zip.ZipShort;
+import org.nonos.mesh.capsule.zip.ZipLinks;
 import org.nonos.mesh.ctl.view.NameNotes;
 import org.nonos.mesh.platform.file.DiskProbe;
 import org.nonos.mesh.platform.file.DurableFiles;
@@ -45,6 +51,24 @@ public final class Archive implements AutoCloseable {
         return entry;
     }
 
+    /** Returns the entry of a stored link, whose content is this target. */
+    public static ZipArchiveEntry link(String name, byte[] target) {
+        ZipArchiveEntry entry = entry(name, target.length, false);
+        entry.setUnixMode(UnixStat.LINK_FLAG | UnixStat.DEFAULT_LINK_PERM);
+        CRC32 crc = new CRC32();
+        crc.update(target);
+        entry.setCrc(crc.getValue());
+        return entry;
+    }
+
+    /** Marks a file or folder as the copy that stands for a link with this target. */
+    public static void mark(ZipArchiveEntry copy, String target) {
+        UnrecognizedExtraField marker = new UnrecognizedExtraField();
+        marker.setHeaderId(new ZipShort(ZipLinks.MARKER_FIELD));
+        marker.setLocalFileDataData(target.getBytes(UTF_8));
+        copy.addExtraField(marker);
+    }
+
     /** A folder without what is in it, or a file. */
     public void add(String name, Path path) throws IOException {
         boolean folder = Files.isDirectory(path);
@@ -66,14 +90,15 @@ public final class Archive implements AutoCloseable {
      * Unpacks an archive that mesh has packed into a new folder, which has its name only when it is whole.
      *
      * @param file from anyone
-     * @param secret whether only the owner may read what is in it
+     * @param secret whether only the owner may read what is in it; such a folder gets no links
      */
     public static void unpack(Path file, Path folder, boolean secret, LongConsumer progress) throws IOException {
         try (FileChannel channel = FileChannel.open(file);
                 ScratchFolder scratch = ScratchFolder.in(
                         folder.toAbsolutePath().normalize().resolveSibling(".").normalize())) {
             Path part = scratch.path().resolve("unpacked");
-            List<Substitute> substitutes = Unpacking.plan(BufferedArchive.of(channel), false)
+            List<Substitute> substitutes = Unpacking.plan(
+                            BufferedArchive.of(channel), false, () -> !secret && DiskProbe.holdsLinks(scratch.path()))
                     .writeInto(part, DiskProbe.rules(scratch.path(), folder), secret, progress);
             DurableFiles.move(part, folder);
             substitutes.forEach(NameNotes::saved);

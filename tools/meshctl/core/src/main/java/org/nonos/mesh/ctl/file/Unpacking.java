@@ -8,9 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import java.util.zip.ZipException;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.capsule.zip.ZipIndex;
@@ -29,7 +34,8 @@ import org.nonos.mesh.zone.ZoneEntry;
 
 /**
  * Writes the files of a stranger's ZIP archive into an empty folder. {@link #plan} judges the whole directory before anything is
- * written, so only a damaged file or the disk can stop {@link #writeInto}. No link is ever created, so no path can lead through one.
+ * written, so only a damaged file or the disk can stop {@link #writeInto}. Links are created last, so nothing is written or read
+ * through one.
  */
 public final class Unpacking {
 
@@ -38,11 +44,17 @@ public final class Unpacking {
     /** Most disks give at least one such block to each file and folder. */
     private static final int BLOCK_BYTES = 4_096;
 
+    private static final int COMPARED_BYTES = 16 * 1024;
+
     private static final String PACK_AGAIN = "ask its publisher to pack it again";
     private static final String USE_ANOTHER_TOOL = "ask its publisher to publish the folder itself, or save the archive"
             + " with mesh get CAPSULE -o FILE.zip and unpack it with another tool";
 
-    private record LocalFile(ZipMember member, String path) {}
+    /** Says whether links may be created. It is asked only if the archive has some. */
+    @FunctionalInterface
+    public interface LinkSupport {
+        boolean isPresent() throws IOException;
+    }
 
     /** Its message is a clause about the archive, and the remedy applies to a capsule. */
     private static final class Refusal extends ZipException {
@@ -61,19 +73,24 @@ public final class Unpacking {
     /** Each folder is followed by all that it contains. */
     private final List<ZipMember> members;
 
-    private final long diskBytes;
+    private final ArchiveLinks links;
 
-    private Unpacking(ArchiveBytes archive, List<ZipMember> members, long diskBytes) {
+    private Unpacking(ArchiveBytes archive, List<ZipMember> members, ArchiveLinks links) {
         this.archive = archive;
         this.members = members;
-        this.diskBytes = diskBytes;
+        this.links = links;
+    }
+
+    /** Plans for a disk that holds links. */
+    public static Unpacking plan(ArchiveBytes archive, boolean compressed) throws IOException {
+        return plan(archive, compressed, () -> true);
     }
 
     /**
      * @param compressed whether the user asked to unpack any ZIP; mesh itself compresses nothing, so its archives cannot expand
      * @throws ZipException with a clause that says why the archive is refused
      */
-    public static Unpacking plan(ArchiveBytes archive, boolean compressed) throws ZipException {
+    public static Unpacking plan(ArchiveBytes archive, boolean compressed, LinkSupport support) throws IOException {
         ZipLimits limits = ZipLimits.unpacking(archive.length());
         List<ZipMember> members = index(archive, limits)
                 .members()
@@ -86,8 +103,7 @@ public final class Unpacking {
         for (ZipMember member : members) {
             check(member, previous, compressed);
             storedBytes += member.storedBytes();
-            diskBytes +=
-                    BLOCK_BYTES * (Math.ceilDiv(member.bytes(), BLOCK_BYTES) + newFolders(previous, member.path()));
+            diskBytes += roomFor(member, previous);
             if (storedBytes > archive.length()) {
                 throw new Refusal("its files overlap each other", PACK_AGAIN);
             }
@@ -96,13 +112,45 @@ public final class Unpacking {
             }
             previous = member.path();
         }
-        return new Unpacking(archive, members, diskBytes);
+        return new Unpacking(archive, members, planLinks(archive, members, support));
+    }
+
+    private static long roomFor(ZipMember member, String previous) {
+        return BLOCK_BYTES * (Math.ceilDiv(member.bytes(), BLOCK_BYTES) + newFolders(previous, member.path()));
+    }
+
+    private static ArchiveLinks planLinks(ArchiveBytes archive, List<ZipMember> members, LinkSupport support)
+            throws IOException {
+        if (members.stream().noneMatch(ArchiveLinks::isLink)) {
+            return ArchiveLinks.none();
+        }
+        if (support.isPresent()) {
+            return ArchiveLinks.of(members, archive);
+        }
+        for (ZipMember member : members) {
+            if (member.link()) {
+                throw unsupportedLink(member);
+            }
+        }
+        System.err.println("note: symbolic links cannot be created here, so copies of their targets take their place");
+        return ArchiveLinks.none();
+    }
+
+    static ZipException unsupportedLink(ZipMember link) {
+        return new Refusal(
+                link.describe("is a symbolic link that cannot be created here"),
+                "choose another disk, or ask its publisher to publish the folder itself, without --keep-links");
+    }
+
+    /** Returns a salt for {@link ZipIndex#read}. */
+    public static Bytes32 randomSalt() {
+        byte[] salt = new byte[Bytes32.LENGTH];
+        new SecureRandom().nextBytes(salt);
+        return Bytes32.of(salt);
     }
 
     private static ZipIndex index(ArchiveBytes archive, ZipLimits limits) throws Refusal {
-        byte[] salt = new byte[32];
-        new SecureRandom().nextBytes(salt);
-        return switch (ZipIndex.read(archive, Bytes32.of(salt), limits)) {
+        return switch (ZipIndex.read(archive, randomSalt(), limits)) {
             case Decoded.Ok<ZipIndex>(ZipIndex index) -> index;
             case Decoded.Refused<ZipIndex>(String code, String detail) ->
                 throw new Refusal(
@@ -118,11 +166,7 @@ public final class Unpacking {
 
     private static void check(ZipMember member, String previous, boolean compressed) throws Refusal {
         String path = member.path();
-        if (member.link()) {
-            throw new Refusal(
-                    member.describe("is a symbolic link"),
-                    "ask its publisher to publish the folder itself, or to use zip without -y");
-        }
+
         if (member.deflated() && !compressed) {
             throw new Refusal(
                     "it is compressed, so it was not packed by mesh", "use mesh get or mesh follow with --unpack");
@@ -131,17 +175,24 @@ public final class Unpacking {
             throw new Refusal(member.describe("has a path of more than " + MAX_PATH_CHARS + " characters"), PACK_AGAIN);
         }
         if (!previous.endsWith("/") && path.startsWith(previous + "/")) {
-            throw new Refusal(member.describe("needs a folder where the archive has a file"), PACK_AGAIN);
+            throw new Refusal(member.describe("needs a folder where the archive has a file or a link"), PACK_AGAIN);
         }
     }
 
     /** Counts the folders that this path needs and the one before it did not. An archive need not list them. */
     private static long newFolders(String previous, String path) {
+        return path.chars()
+                .skip(commonChars(previous, path))
+                .filter(it -> it == '/')
+                .count();
+    }
+
+    private static int commonChars(String previous, String path) {
         int common = 0;
         while (common < Math.min(previous.length(), path.length()) && previous.charAt(common) == path.charAt(common)) {
             common++;
         }
-        return path.chars().skip(common).filter(it -> it == '/').count();
+        return common;
     }
 
     /** Turns a refusal of {@link #plan} or {@link #writeInto} into the sentence for a capsule. */
@@ -154,7 +205,17 @@ public final class Unpacking {
 
     /** Returns the room that the files and folders need, in whole blocks. */
     public long diskBytes() {
-        return diskBytes;
+        long bytes = 0;
+        String previous = "";
+        for (ZipMember member : members) {
+            if (links.createsLinkAt(member)) {
+                bytes += BLOCK_BYTES * (1 + newFolders(previous, member.path()));
+            } else if (!links.replaces(member)) {
+                bytes += roomFor(member, previous);
+            }
+            previous = member.path();
+        }
+        return bytes;
     }
 
     /** Returns the sum of the files' expanded sizes. */
@@ -168,7 +229,7 @@ public final class Unpacking {
      * @param secret whether only the owner may read what is in it
      * @param progress is told after each file how many bytes have been written
      * @return the names that the disk could not hold
-     * @throws ZipException if a file is damaged
+     * @throws ZipException if a file is damaged, or a marked copy has other bytes than its original
      */
     public List<Substitute> writeInto(Path folder, NameRules rules, boolean secret, LongConsumer progress)
             throws IOException {
@@ -176,44 +237,92 @@ public final class Unpacking {
             createFolder(folder, secret);
         }
         List<Substitute> substitutes = new ArrayList<>();
-        List<LocalFile> files = createFolders(folder, new NameMapping(rules, substitutes::add), secret);
-        // In this order the archive is read once from its beginning to its end.
-        files.sort(Comparator.comparingLong(file -> file.member().headerAt()));
+        Map<String, String> renamed = createFolders(folder, new NameMapping(rules, substitutes::add), secret);
+        UnaryOperator<String> local = path -> renamed.getOrDefault(path, path);
         long done = 0;
-        for (LocalFile file : files) {
-            Path path = folder.resolve(file.path());
-            try (InputStream in = file.member().openChecked(archive)) {
-                done += Files.copy(in, path);
+        for (ZipMember file : filesInReadingOrder()) {
+            Optional<String> original = links.originalOf(file);
+            if (original.isPresent()) {
+                requireSame(file, folder.resolve(local.apply(original.get())));
+            } else if (!file.link()) {
+                write(file, folder.resolve(local.apply(file.path())), secret);
             }
-            if (secret) {
-                PrivateFiles.restrict(path, file.member().executable());
-            } else if (file.member().executable()) {
-                UnixModes.makeExecutable(path);
-            }
+            done += file.bytes();
             progress.accept(done);
         }
+        LinkNotes.leaving(links.create(folder, local));
         return substitutes;
     }
 
-    /** Creates every folder, and returns the files with their local paths. */
-    private List<LocalFile> createFolders(Path root, NameMapping names, boolean secret) throws IOException {
-        List<LocalFile> files = new ArrayList<>();
+    /** In this order the archive is read from its beginning to its end, once for the originals and once for their copies. */
+    private List<ZipMember> filesInReadingOrder() {
+        return members.stream()
+                .filter(member -> !member.isFolder())
+                .sorted(Comparator.comparing(links::replaces).thenComparingLong(ZipMember::headerAt))
+                .toList();
+    }
+
+    private void write(ZipMember file, Path path, boolean secret) throws IOException {
+        try (InputStream in = file.openChecked(archive)) {
+            Files.copy(in, path);
+        }
+        if (secret) {
+            PrivateFiles.restrict(path, file.executable());
+        } else if (file.executable()) {
+            UnixModes.makeExecutable(path);
+        }
+    }
+
+    /** Equal checksums would not do, because the archive's author can choose them. */
+    private void requireSame(ZipMember copy, Path original) throws IOException {
+        try (InputStream claimed = copy.openChecked(archive);
+                InputStream written = Files.newInputStream(original)) {
+            byte[] block;
+            do {
+                block = claimed.readNBytes(COMPARED_BYTES);
+                if (!Arrays.equals(block, written.readNBytes(COMPARED_BYTES))) {
+                    throw ArchiveLinks.differs(copy);
+                }
+            } while (block.length > 0);
+        }
+    }
+
+    /** Creates every folder, and returns the local paths that differ from those in the archive. */
+    private Map<String, String> createFolders(Path root, NameMapping names, boolean secret) throws IOException {
+        Map<String, String> renamed = new HashMap<>();
         String lastFolder = "";
+        String previous = "";
         for (ZipMember member : members) {
-            String path = member.path();
-            String local =
-                    member.isFolder() ? names.next(path.substring(0, path.length() - 1)) + "/" : names.next(path);
+            boolean link = links.createsLinkAt(member);
+            if (links.replaces(member) && !link) {
+                continue;
+            }
+            String path = ArchiveLinks.nameOf(member);
+            if (!links.isEmpty()) {
+                // A link may lead to a folder that the archive does not list.
+                for (int end = path.indexOf('/', commonChars(previous, path));
+                        end >= 0;
+                        end = path.indexOf('/', end + 1)) {
+                    place(path.substring(0, end), names, renamed);
+                }
+            }
+            String local = place(path, names, renamed) + (member.isFolder() && !link ? "/" : "");
             String folder = local.substring(0, local.lastIndexOf('/') + 1);
             if (!lastFolder.startsWith(folder)) {
                 createBelow(root, folder, secret);
                 lastFolder = folder;
             }
-            if (!member.isFolder()) {
-                // Sharing the string saves memory in an archive of many files.
-                files.add(new LocalFile(member, local.equals(path) ? path : local));
-            }
+            previous = member.path();
         }
-        return files;
+        return renamed;
+    }
+
+    private static String place(String path, NameMapping names, Map<String, String> renamed) {
+        String local = names.next(path);
+        if (!local.equals(path)) {
+            renamed.put(path, local);
+        }
+        return local;
     }
 
     /** The root is never created again: if somebody deleted it, the new one would lack files and pass for whole. */

@@ -39,7 +39,7 @@ public record CapsuleTree(NodeClient client, CapsuleJson capsule, boolean reques
         fetch.run();
         boolean whole = false;
         try {
-            Unpacking unpacking = Unpacking.plan(BufferedArchive.held(client, capsule), requested);
+            Unpacking unpacking = Unpacking.plan(BufferedArchive.held(client, capsule), requested, staging::holdsLinks);
             staging.requireSpace(unpacking.diskBytes());
             unpacking
                     .writeInto(staging.createContent(), staging.rules(), false, progress.apply(unpacking.bytes()))

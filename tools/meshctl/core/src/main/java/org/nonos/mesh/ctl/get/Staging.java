@@ -145,6 +145,10 @@ public final class Staging implements AutoCloseable {
         return rules;
     }
 
+    boolean holdsLinks() throws IOException {
+        return DiskProbe.holdsLinks(folder);
+    }
+
     /** Where the download goes. */
     public Path content() {
         return folder.resolve("content");

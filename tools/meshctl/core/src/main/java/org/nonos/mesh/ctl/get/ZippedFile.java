@@ -8,12 +8,16 @@ import java.util.function.LongConsumer;
 import java.util.zip.ZipException;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.capsule.zip.ZipIndex;
+import org.nonos.mesh.capsule.zip.ZipLimits;
+import org.nonos.mesh.capsule.zip.ZipLinks;
 import org.nonos.mesh.capsule.zip.ZipMember;
+import org.nonos.mesh.capsule.zip.ZipNames;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.BufferedArchive;
 import org.nonos.mesh.ctl.file.Target;
+import org.nonos.mesh.ctl.file.Unpacking;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -23,11 +27,14 @@ public final class ZippedFile {
     /** An estimate; a longer header costs another request. */
     private static final int LOCAL_HEADER_BYTES = 1_024;
 
+    private static final ZipLimits LINK_SEARCH =
+            new ZipLimits(ZipIndex.MAX_MEMBERS, Long.MAX_VALUE, Long.MAX_VALUE, true);
+
     private final BufferedArchive archive;
     private final ZipMember member;
 
     /** @throws CtlFailure if the capsule has no such file, or the file cannot be read */
-    public ZippedFile(NodeClient client, CapsuleJson capsule, String path) {
+    public ZippedFile(NodeClient client, CapsuleJson capsule, String path) throws IOException {
         archive = BufferedArchive.remote(client, capsule);
         member = switch (ZipIndex.findFile(archive, path)) {
             case Decoded.Ok<Optional<ZipMember>>(Optional<ZipMember> found) -> requireFile(found, path);
@@ -41,12 +48,21 @@ public final class ZippedFile {
         archive.readAheadTo(member.headerAt() + LOCAL_HEADER_BYTES + member.storedBytes());
     }
 
-    private static ZipMember requireFile(Optional<ZipMember> found, String path) {
-        return found.filter(it -> !it.link())
+    /** Follows stored links within the archive, which needs an index of all of it. */
+    private Optional<ZipMember> behindLinks(String path) throws IOException {
+        Optional<ZipIndex> zip =
+                ZipIndex.read(archive, Unpacking.randomSalt(), LINK_SEARCH).asOptional();
+        archive.readAheadTo(0);
+        return zip.isEmpty() ? Optional.empty() : ZipLinks.follow(zip.get(), ZipNames.path(path));
+    }
+
+    private ZipMember requireFile(Optional<ZipMember> found, String path) throws IOException {
+        Optional<ZipMember> file = found.filter(it -> !it.link()).isPresent() ? found : behindLinks(path);
+        return file.filter(it -> !it.isFolder())
                 .orElseThrow(() -> new CtlFailure(
                         ExitCode.NOT_FOUND,
                         "the capsule has no file " + PeerText.plain(path)
-                                + (found.isPresent() ? ", only a symbolic link of that name" : "")
+                                + (found.isPresent() ? ", only a symbolic link that leads to none of its files" : "")
                                 + "; name one file in it, or get the whole capsule"));
     }
 

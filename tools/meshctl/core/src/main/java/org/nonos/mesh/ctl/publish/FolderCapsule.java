@@ -6,7 +6,9 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
@@ -31,6 +33,7 @@ public final class FolderCapsule extends BlockInputStream {
     private static final int ZIP64_END_BYTES = 56 + 20;
 
     private final ScannedFolder folder;
+    private final PackedLinks links;
     private final Iterator<String> names;
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
     private final ZipArchiveOutputStream zip = new ZipArchiveOutputStream(written);
@@ -39,22 +42,39 @@ public final class FolderCapsule extends BlockInputStream {
     private @Nullable InputStream entry;
     private boolean finished;
 
+    /** Packs a folder whose links all become plain copies. */
     public FolderCapsule(ScannedFolder folder) {
-        this.folder = folder;
-        this.names = Stream.concat(folder.folders().stream(), folder.files().keySet().stream())
-                .sorted()
-                .iterator();
+        this(folder, PackedLinks.none());
     }
 
-    /** Of the capsule with these folders and files; exact below {@link #ZIP64_BYTES}. */
-    static <F> long length(Set<String> folders, Map<String, F> files, ToLongFunction<F> bytes) {
-        long headers = Stream.concat(folders.stream().map(name -> name + "/"), files.keySet().stream())
-                .mapToLong(name -> ENTRY_HEADERS_BYTES + 2L * name.getBytes(UTF_8).length)
-                .sum();
-        return headers
+    FolderCapsule(ScannedFolder folder, PackedLinks links) {
+        this.folder = folder;
+        this.links = links;
+        Stream<String> sorted = Stream.of(
+                        folder.folders(),
+                        folder.files().keySet(),
+                        links.stored().keySet())
+                .flatMap(Set::stream)
+                .sorted();
+        this.names = Stream.concat(links.guard().stream(), sorted).iterator();
+    }
+
+    /** Returns the length of the capsule with these folders, files and links. It is exact below {@link #ZIP64_BYTES}. */
+    static <F> long length(Set<String> folders, Map<String, F> files, ToLongFunction<F> bytes, PackedLinks links) {
+        List<String> names = new ArrayList<>(links.guard());
+        folders.forEach(name -> names.add(name + "/"));
+        names.addAll(files.keySet());
+        names.addAll(links.stored().keySet());
+        return names.stream()
+                        .mapToLong(name -> ENTRY_HEADERS_BYTES + 2L * name.getBytes(UTF_8).length)
+                        .sum()
                 + files.values().stream().mapToLong(bytes).sum()
+                + links.stored().values().stream()
+                        .mapToLong(target -> target.getBytes(UTF_8).length)
+                        .sum()
+                + links.markerBytes()
                 + END_BYTES
-                + (folders.size() + files.size() >= ZIP64_ENTRIES ? ZIP64_END_BYTES : 0);
+                + (names.size() >= ZIP64_ENTRIES ? ZIP64_END_BYTES : 0);
     }
 
     @Override
@@ -88,14 +108,25 @@ public final class FolderCapsule extends BlockInputStream {
     }
 
     private void begin(String name) throws IOException {
+        String stored = links.stored().get(name);
+        if (stored != null) {
+            zip.putArchiveEntry(Archive.link(name, stored.getBytes(UTF_8)));
+            entry = new ByteArrayInputStream(stored.getBytes(UTF_8));
+            return;
+        }
         ScannedFile file = folder.files().get(name);
         ZipArchiveEntry header = file == null
-                ? Archive.entry(name + "/", 0, true)
+                ? Archive.entry(name.endsWith("/") ? name : name + "/", 0, true)
                 : Archive.entry(
                         name,
                         file.version().bytes(),
                         UnixModes.isExecutable(file.version().path()));
         header.setCrc(file == null ? 0 : file.crc());
+        if (links.guard().contains(name) && zip.getBytesWritten() == 0) {
+            // The writer would give equal entries one position, so the first gets the text flag, which folders ignore.
+            header.setInternalAttributes(1);
+        }
+        links.targetAt(name).ifPresent(target -> Archive.mark(header, target));
         zip.putArchiveEntry(header);
         entry = file == null ? InputStream.nullInputStream() : file.open();
     }

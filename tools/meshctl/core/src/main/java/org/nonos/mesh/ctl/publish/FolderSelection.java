@@ -11,6 +11,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -37,6 +38,7 @@ import org.nonos.mesh.ctl.view.NameNotes;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.platform.file.SystemPaths;
+import org.nonos.mesh.zone.selection.Exclusion;
 import org.nonos.mesh.zone.selection.PatternException;
 import org.nonos.mesh.zone.selection.SelectionRules;
 
@@ -56,8 +58,16 @@ public final class FolderSelection {
     final SortedMap<String, Omission> omitted = new TreeMap<>();
     final SortedSet<String> dataFolders = new TreeSet<>();
     final Map<String, Integer> folderModes = new HashMap<>();
-    final boolean includeSecrets;
+    final boolean keepLinks;
     final SkippedEntries skipped;
+
+    /** These links lie in the folder itself, and not in the copy of a linked folder. */
+    final List<FolderLink> ownLinks = new ArrayList<>();
+
+    /** This is the real path of the folder that is being walked. */
+    private Path root = Path.of("");
+
+    private final SecretFilter secrets;
 
     private final SelectionRules options;
     private final Deque<FolderLink> links = new ArrayDeque<>();
@@ -70,11 +80,12 @@ public final class FolderSelection {
 
     private final Set<String> unmatchedExcludes;
 
-    private FolderSelection(List<String> excludes, boolean includeSecrets, boolean watching) {
+    private FolderSelection(PackingRules rules, boolean watching) {
         this.skipped = new SkippedEntries(watching);
-        this.options = checked(() -> SelectionRules.of(excludes, includeSecrets));
-        this.unmatchedExcludes = new LinkedHashSet<>(excludes);
-        this.includeSecrets = includeSecrets;
+        this.options = checked(() -> SelectionRules.of(rules.excludes(), rules.includeSecrets()));
+        this.unmatchedExcludes = new LinkedHashSet<>(rules.excludes());
+        this.secrets = new SecretFilter(rules);
+        this.keepLinks = rules.keepLinks();
     }
 
     /**
@@ -84,22 +95,22 @@ public final class FolderSelection {
      *     and for a bad pattern
      */
     public static FolderSelection of(Path folder, List<String> excludes, boolean includeSecrets) throws IOException {
-        return of(folder, excludes, includeSecrets, false);
+        return of(folder, new PackingRules(excludes, includeSecrets), false);
     }
 
     /** @param watching see {@link ReadPolicy#watching} */
-    static FolderSelection of(Path folder, List<String> excludes, boolean includeSecrets, boolean watching)
-            throws IOException {
+    static FolderSelection of(Path folder, PackingRules rules, boolean watching) throws IOException {
         if (NodeSecrets.isDataFolder(folder)) {
             throw new CheckFailure(
                     ExitCode.FAILED,
                     done -> folder + " is a node's data folder, which is never " + done
                             + "; mesh backup makes a private copy of it");
         }
-        FolderSelection selection = new FolderSelection(excludes, includeSecrets, watching);
-        selection.walk(folder.toRealPath(), "", selection.options, List.of());
-        selection.followLinks(folder.toRealPath());
-        excludes.forEach(pattern -> selection.refuseShellPath(folder, pattern));
+        FolderSelection selection = new FolderSelection(rules, watching);
+        selection.root = folder.toRealPath();
+        selection.walk(selection.root, "", selection.options, List.of());
+        selection.followLinks();
+        rules.excludes().forEach(pattern -> selection.refuseShellPath(folder, pattern));
         return selection;
     }
 
@@ -111,7 +122,7 @@ public final class FolderSelection {
     /** Files and folders under their own names, as if they lay in one folder. */
     static FolderSelection ofSeveral(List<Path> paths, List<String> excludes, boolean includeSecrets, boolean watching)
             throws IOException {
-        FolderSelection selection = new FolderSelection(excludes, includeSecrets, watching);
+        FolderSelection selection = new FolderSelection(new PackingRules(excludes, includeSecrets), watching);
         Map<String, Path> byName = new HashMap<>();
         for (Path path : paths) {
             Path absolute = path.toAbsolutePath().normalize();
@@ -127,13 +138,11 @@ public final class FolderSelection {
                         other + " and " + path
                                 + " have the same name; rename one, or share the folders that hold them");
             }
-            selection.attempt(
-                    name,
-                    absolute,
-                    () -> selection.visit(name, path.toRealPath(), enter(selection.options, parent, ""), List.of()));
-            if (!selection.links.isEmpty()) {
-                selection.followLinks(path.toRealPath());
-            }
+            selection.attempt(name, absolute, () -> {
+                selection.root = path.toRealPath();
+                selection.visit(name, selection.root, enter(selection.options, parent, ""), List.of());
+            });
+            selection.followLinks();
         }
         paths.stream()
                 .map(path -> path.toAbsolutePath().resolve("..").normalize())
@@ -185,6 +194,14 @@ public final class FolderSelection {
     }
 
     private void walk(Path folder, String prefix, SelectionRules inherited, List<Path> followed) throws IOException {
+        Path patterns = folder.resolve(SelectionRules.IGNORE_FILE);
+        if (keepLinks
+                && Files.isSymbolicLink(patterns)
+                && FolderLink.within(root, patterns).isEmpty()) {
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    patterns + " is a link to nothing inside the folder, so it is not read; put a copy in its place");
+        }
         SelectionRules rules = enter(inherited, folder, prefix);
         for (Path path : children(folder)) {
             String name = prefix + path.getFileName();
@@ -218,7 +235,7 @@ public final class FolderSelection {
     }
 
     private void visit(String name, Path path, SelectionRules rules, List<Path> followed) throws IOException {
-        boolean isFolder = Files.isDirectory(path);
+        boolean isFolder = !isStoredLink(path) && Files.isDirectory(path);
         Optional<Omission> omission =
                 omission(path, name, isFolder, rules).or(() -> Optional.ofNullable(omittedPaths.get(path)));
         if (omission.isEmpty()) {
@@ -242,9 +259,9 @@ public final class FolderSelection {
         }
         refuseOdd(name, path, attributes);
         if (attributes.isSymbolicLink()) {
-            links.add(new FolderLink(name, path, rules, followed));
+            addLink(new FolderLink(name, path, rules, followed));
         } else if (attributes.isRegularFile()) {
-            files.put(name, FileVersion.of(path));
+            files.put(name, secrets.versionOf(path));
         } else if (NodeSecrets.isDataFolder(path)) {
             dataFolders.add(name);
             skipped.leaveOut(name, "it is a node's data folder; move it away, or exclude it");
@@ -256,8 +273,21 @@ public final class FolderSelection {
         }
     }
 
+    private void addLink(FolderLink link) {
+        if (link.followed().isEmpty()) {
+            ownLinks.add(link);
+        }
+        if (!keepLinks) {
+            links.add(link);
+        }
+    }
+
+    private boolean isStoredLink(Path path) {
+        return keepLinks && Files.isSymbolicLink(path);
+    }
+
     /** After the walk, when it is known what is left out. */
-    private void followLinks(Path root) throws IOException {
+    private void followLinks() throws IOException {
         Set<String> problems = new LinkedHashSet<>();
         int maxEntries = files.size() + folders.size() + MAX_LINKED_ENTRIES;
         for (FolderLink link = links.poll(); link != null && problems.size() < MAX_LISTED_LINKS; link = links.poll()) {
@@ -269,18 +299,21 @@ public final class FolderSelection {
                                 + Sizes.count(MAX_LINKED_ENTRIES)
                                 + " files and folders; leave them out with --exclude");
             }
-            followOrReport(link, root, problems);
+            followOrReport(link, problems);
         }
         if (!problems.isEmpty()) {
             throw new CheckFailure(
                     ExitCode.FAILED,
                     done -> "the folder has links that cannot be followed, so nothing was " + done
-                            + "; put copies in their place (cp -RL), or leave them out with --exclude:\n  "
+                            + (done.equals(CheckFailure.PUBLISHED)
+                                    ? "; publish them as they are with --keep-links,"
+                                    : ";")
+                            + " put copies in their place (cp -RL), or leave them out with --exclude:\n  "
                             + String.join("\n  ", problems));
         }
     }
 
-    private void followOrReport(FolderLink link, Path root, Set<String> problems) throws IOException {
+    private void followOrReport(FolderLink link, Set<String> problems) throws IOException {
         attempt(link.name(), link.path(), () -> {
             Optional<String> problem = link.problem(root);
             if (problem.isPresent() && skipped.areTolerated()) {
@@ -317,9 +350,28 @@ public final class FolderSelection {
         }
     }
 
-    private Optional<Omission> omission(Path path, String name, boolean folder, SelectionRules rules) {
+    /** Patterns match the path at which a file really lies, so its copies behind links are included with it. */
+    boolean isIncluded(Path path, boolean folder) {
+        return secrets.isIncluded(path.startsWith(root) ? SystemPaths.relative(root, path) : "", folder);
+    }
+
+    /** A stored link has no content, so its name gives nothing away. */
+    private boolean passesDespiteName(Path path, boolean folder) throws IOException {
+        return isStoredLink(path)
+                || isIncluded(path, folder)
+                || FolderLink.within(root, path)
+                        .filter(file -> secrets.isPublic(path, file))
+                        .isPresent();
+    }
+
+    private Optional<Omission> omission(Path path, String name, boolean folder, SelectionRules rules)
+            throws IOException {
         options.matchingOptions(name, folder).forEach(unmatchedExcludes::remove);
-        return checked(() -> rules.exclusion(name, SystemPaths.text(path), folder))
+        Optional<Exclusion> exclusion = checked(() -> rules.exclusion(name, SystemPaths.text(path), folder));
+        if (exclusion.equals(Optional.of(Exclusion.SECRET)) && passesDespiteName(path, folder)) {
+            exclusion = checked(() -> rules.withSecrets().exclusion(name, SystemPaths.text(path), folder));
+        }
+        return exclusion
                 .map(Omission::of)
                 .or(() -> skipped.areTolerated() && LockFiles.matches(path)
                         ? Optional.of(Omission.LOCK_FILE)

@@ -16,11 +16,22 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param length of the capsule, in bytes
  * @param files with their lengths
+ * @param links has the targets of the links that will arrive as links
  */
-public record Preview(String name, long length, SortedMap<String, Long> files, SortedMap<String, Omission> omitted) {
+public record Preview(
+        String name,
+        long length,
+        SortedMap<String, Long> files,
+        SortedMap<String, Omission> omitted,
+        SortedMap<String, String> links) {
+
+    public Preview(String name, long length, SortedMap<String, Long> files, SortedMap<String, Omission> omitted) {
+        this(name, length, files, omitted, Collections.emptySortedMap());
+    }
 
     public void printFiles(PrintStream out) {
         files.forEach((file, bytes) -> out.println("%9s  %s".formatted(Sizes.bytes(bytes), PeerText.plain(file))));
+        links.forEach((link, target) -> out.println("     link  " + PeerText.plain(link + " -> " + target)));
         omitted.forEach((file, why) -> out.println(" left out  " + describe(file, why)));
     }
 
@@ -54,6 +65,8 @@ public record Preview(String name, long length, SortedMap<String, Long> files, S
                 JsonNodeFactory.instance.objectNode().put("name", name).put("length", length);
         ArrayNode listed = json.putArray("files");
         files.forEach((file, bytes) -> listed.addObject().put("path", file).put("length", bytes));
+        links.forEach((link, target) ->
+                json.withArrayProperty("links").addObject().put("path", link).put("target", target));
         ArrayNode leftOut = json.putArray("leftOut");
         omitted.forEach((file, why) -> leftOut.addObject().put("path", file).put("reason", why.code));
         return json;

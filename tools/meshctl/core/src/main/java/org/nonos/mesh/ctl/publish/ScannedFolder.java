@@ -59,7 +59,7 @@ public record ScannedFolder(
                 selection.skipped.hold(each.getKey(), "it" + finding + "; move it away, or exclude it");
             } else if (CredentialFiles.isSecret(
                             FolderSelection.nameOf(file.version().path()), file.privateKey())
-                    && !selection.includeSecrets) {
+                    && !selection.isIncluded(file.version().path(), false)) {
                 omitted.put(each.getKey(), Omission.SECRET);
             } else {
                 files.put(each.getKey(), file);

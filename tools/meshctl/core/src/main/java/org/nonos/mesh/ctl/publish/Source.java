@@ -10,12 +10,12 @@ import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.Call;
@@ -45,6 +45,7 @@ public final class Source implements AutoCloseable {
 
     private final Path path;
     private final @Nullable ScannedFolder folder;
+    private final PackedLinks links;
     private volatile @Nullable CtlFailure failure;
 
     /**
@@ -60,6 +61,11 @@ public final class Source implements AutoCloseable {
     }
 
     Source(Path path, InputStream in, long length, @Nullable ScannedFolder folder) {
+        this(path, in, length, folder, PackedLinks.none());
+    }
+
+    private Source(Path path, InputStream in, long length, @Nullable ScannedFolder folder, PackedLinks links) {
+        this.links = links;
         this.path = path;
         this.in = in;
         this.length = length;
@@ -99,20 +105,28 @@ public final class Source implements AutoCloseable {
     }
 
     /** @throws CtlFailure when a check fails; see {@link FolderSelection#of} */
-    public static Source ofFolder(Path path, List<String> excludes, boolean includeSecrets, Checks checks)
-            throws IOException {
-        FolderSelection selection = FolderSelection.of(path, excludes, includeSecrets);
+    public static Source ofFolder(Path path, PackingRules rules, Checks checks) throws IOException {
+        FolderSelection selection = FolderSelection.of(path, rules, false);
         selection.warnOfUnmatchedExcludes(System.err);
         selection.warnOfNames();
-        checks.room().accept(FolderCapsule.length(selection.folders, selection.files, FileVersion::bytes));
+        checks.room()
+                .accept(FolderCapsule.length(
+                        selection.folders, selection.files, FileVersion::bytes, PackedLinks.none()));
         ScannedFolder folder = ScannedFolder.scan(selection, checks.known(), checks.progress());
-        long length = lengthOf(folder);
-        return new Source(path, new FolderCapsule(folder), length < FolderCapsule.ZIP64_BYTES ? length : -1, folder);
+        PackedLinks links = PackedLinks.of(path.toRealPath(), selection, folder);
+        links.warn();
+        long length = lengthOf(folder, links);
+        return new Source(
+                path,
+                new FolderCapsule(folder, links),
+                length < FolderCapsule.ZIP64_BYTES ? length : -1,
+                folder,
+                links);
     }
 
-    private static long lengthOf(ScannedFolder folder) {
+    private static long lengthOf(ScannedFolder folder, PackedLinks links) {
         return FolderCapsule.length(
-                folder.folders(), folder.files(), file -> file.version().bytes());
+                folder.folders(), folder.files(), file -> file.version().bytes(), links);
     }
 
     /** Whether the path stands for a file that this process has open already, and so is not its name. */
@@ -127,7 +141,7 @@ public final class Source implements AutoCloseable {
 
     /** Returns how many members of a folder's archive are not folders. Any other source counts as one file. */
     public int fileCount() {
-        return folder == null ? 1 : folder.files().size();
+        return folder == null ? 1 : folder.files().size() + links.stored().size();
     }
 
     /** What of a folder is left out. */
@@ -135,10 +149,17 @@ public final class Source implements AutoCloseable {
         return folder == null ? Collections.emptySortedMap() : folder.omitted();
     }
 
+    /** Refuses a folder from which a file was left out only because it looks secret. */
+    public void requireComplete() {
+        SecretFilter.refuseOmissions(omitted());
+    }
+
     /** Whether it is a folder that {@code capsule start} may take for a site or web capsule. */
     public boolean mayBeServed() {
         return folder != null
-                && (folder.files().containsKey("index.html") || folder.files().containsKey("capsule.json"));
+                && Stream.of("index.html", "capsule.json")
+                        .anyMatch(it ->
+                                folder.files().containsKey(it) || links.stored().containsKey(it));
     }
 
     /** Says what its pages will not be allowed to load. */
@@ -155,7 +176,7 @@ public final class Source implements AutoCloseable {
             folder.files()
                     .forEach(
                             (file, scanned) -> files.put(file, scanned.version().bytes()));
-            return new Preview(name, lengthOf(folder), files, omitted());
+            return new Preview(name, lengthOf(folder, links), files, omitted(), links.targets());
         }
         long bytes = length < 0 ? in.transferTo(OutputStream.nullOutputStream()) : length;
         files.put(path.toString(), bytes);
@@ -180,7 +201,7 @@ public final class Source implements AutoCloseable {
         }
     }
 
-    private InputStream body(LongConsumer progress) {
+    InputStream body(LongConsumer progress) {
         return new BlockInputStream() {
             private long done;
 

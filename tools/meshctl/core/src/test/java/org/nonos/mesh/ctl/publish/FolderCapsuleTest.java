@@ -32,7 +32,7 @@ class FolderCapsuleTest {
 
         try (InputStream zip = new FolderCapsule(new ScannedFolder(new TreeMap<>(), folders, new TreeMap<>()))) {
             assertThat(zip.transferTo(OutputStream.nullOutputStream()))
-                    .isEqualTo(FolderCapsule.length(folders, Map.of(), _ -> 0));
+                    .isEqualTo(FolderCapsule.length(folders, Map.of(), _ -> 0, PackedLinks.none()));
         }
     }
 
