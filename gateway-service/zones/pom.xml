@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-archive</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-simulation</artifactId>
       <scope>test</scope>
     </dependency>

@@ -1,12 +1,15 @@
 package org.nonos.mesh.tests.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,10 +17,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.rollout.NewReleaseJson;
+import org.nonos.mesh.admin.rollout.RevisionJson;
+import org.nonos.mesh.admin.rollout.RolloutApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.view.Sizes;
 
 /** Node 1 publishes and is told how its labels really stand. Node 2 is its only peer. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -85,6 +93,75 @@ class PublisherIT {
     }
 
     @Test
+    void releasesAreListedTakenBackPromotedAndPruned() throws IOException {
+        String first = publish("first", "stable.past", "--retain", "2").id();
+        String second =
+                publish("second", "stable.past", "--version-label", "v2").id();
+        long usedBytes = publisher.client().send(CapsuleApi.storage()).usedBytes();
+        String third = publish("third", "stable.past").id();
+        assertThat(publish("third", "stable.past").id()).isEqualTo(third);
+        assertThat(publisher.client().send(CapsuleApi.storage()).usedBytes()).isEqualTo(usedBytes);
+
+        assertThat(publisher.mesh("rollout", "undo", "stable.past").done()).contains("(v2), as revision 4");
+        assertThat(publisher
+                        .mesh("rollout", "undo", "stable.past", "--to-revision", "1")
+                        .refused())
+                .contains("--allow-missing");
+        assertThat(publisher.mesh("rollout", "history", "stable.past").done())
+                .containsPattern(Sizes.brief(first) + " .* no +publish")
+                .containsPattern("4 \\(current\\) .* UTC +v2 +" + Sizes.brief(second) + " .* yes +undo to 2")
+                .contains("last 2 releases");
+
+        publisher.mesh("rollout", "promote", "stable.past", "old.past").done();
+        publisher.mesh("zone", "set", "past", "new", Sizes.brief(third)).done();
+        assertThat(zone("past").labels()).isEqualTo(Map.of("stable", second, "old", second, "new", third));
+        assertThat(publisher.mesh("capsule", "remove", Sizes.brief(third)).refused())
+                .contains("new.past");
+    }
+
+    @Test
+    void mistakesStopBeforeTheLabelMoves() throws IOException {
+        Path site = Files.createDirectory(work.resolve("site"));
+        Files.write(site.resolve("a.js"), new byte[600_000]);
+        Files.writeString(site.resolve("b.js"), "b");
+        String slow = publisher
+                .client()
+                .send(RolloutApi.upload(
+                        "stable.safe", HttpRequest.BodyPublishers.ofString("slow"), "slow", "1", 4, null, null))
+                .capsule()
+                .capsuleId();
+        String whole = publish("whole", "stable.safe").id();
+        Path empty = Files.createDirectory(work.resolve("empty"));
+
+        assertThatThrownBy(() -> publisher
+                        .client()
+                        .send(RolloutApi.release("stable.safe", new NewReleaseJson(slow, null, true, null))))
+                .hasMessageContaining("--allow-older");
+        assertThat(publish("part", "stable.safe", "--exclude", "*.js", "--version-label", "broken")
+                        .refused())
+                .contains("only 1 file where the current one has 3", "--allow-shrink");
+        assertThat(publisher.mesh("capsule", "list").done()).doesNotContain("broken");
+        assertThat(publisher
+                        .mesh(
+                                "zone",
+                                "set",
+                                "safe",
+                                "stable",
+                                publisher.mesh("capsule", "publish", empty).id())
+                        .refused())
+                .contains("no files");
+        assertThat(publisher
+                        .mesh("zone", "set", "safe", "stable", "1".repeat(64))
+                        .refused())
+                .contains("--allow-missing");
+        assertThat(zone("safe").labels()).containsEntry("stable", whole);
+
+        publisher
+                .mesh("capsule", "publish", empty, "--as", "stable.safe", "--allow-shrink")
+                .done();
+    }
+
+    @Test
     void theFollowersOwnBrowserGetsOnlyWhatItsFollowHasAccepted() throws IOException {
         publish("accepted", "stable.seen").done();
         peer.mesh("name", "add", "seen", zone("seen").link()).done();
@@ -149,6 +226,9 @@ class PublisherIT {
                 .until(
                         () -> publisher.mesh("zone", "recover", "lost"),
                         _ -> newest.equals(zone("lost").labels().get("stable")));
+        assertThat(publisher.client().send(RolloutApi.history("stable.lost")).revisions())
+                .map(RevisionJson::cause)
+                .containsExactly("publish", "found");
         assertThat(recovered.err()).contains("warning: lost: this node does not offer", "mesh seed " + newest);
         assertThat(publisher.mesh("status").out()).doesNotContain("no node is known to offer");
 

@@ -130,12 +130,12 @@ class CommandOutputTest extends WithFakeNode {
     void capsuleListShowsWhatIsHere() {
         node.on("GET capsules?limit=200", 200, """
                 {"items":[{"capsuleId":"%s","name":"tools.tar","version":"7","length":3145728,"chunks":48,
-                  "held":true,"pinned":true,"owners":["operator","follow:stable.shop"],"holders":["%s","%s"]}]}""".formatted(CAPSULE, ALICE, BOB));
+                  "storedAtMillis":1798761600000,"held":true,"pinned":true,"owners":["operator","follow:stable.shop"],"holders":["%s","%s"]}]}""".formatted(CAPSULE, ALICE, BOB));
 
         assertThat(Ran.of("capsule", "list", "--data", data.toString()).out())
                 .isEqualTo("""
-                CAPSULE%s  NAME       VERSION  SIZE     HERE  HOLDERS  OWNERS
-                %s  tools.tar  7        3.15 MB  yes   2        operator, follow:stable.shop
+                CAPSULE%s  NAME       VERSION  DATE                  SIZE     HERE  HOLDERS  OWNERS
+                %s  tools.tar  7        2027-01-01 00:00 UTC  3.15 MB  yes   2        operator, follow:stable.shop
                 """.formatted(" ".repeat(57), CAPSULE));
     }
 

@@ -26,6 +26,9 @@ public final class ZoneFailure extends RuntimeException {
         DENIED,
         CONFLICT,
         STALE_BASE,
+        NO_SUCH_CAPSULE,
+        SHRUNK,
+        SUPERSEDED,
         NO_ROOM
     }
 

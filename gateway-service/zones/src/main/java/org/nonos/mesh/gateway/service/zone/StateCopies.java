@@ -52,11 +52,11 @@ record StateCopies(LayerCalls layers, NodeId self) implements CapsuleCopies {
         return view.getPublisher().equals(own) ? Offer.NONE : Offer.ONLY_PUBLISHER;
     }
 
-    private static ByteString bytes(Bytes32 value) {
+    static ByteString bytes(Bytes32 value) {
         return ByteString.copyFrom(value.toArray());
     }
 
-    private static <T> T await(Mono<T> call) {
+    static <T> T await(Mono<T> call) {
         try {
             return call.blockOptional().orElseThrow();
         } catch (RuntimeException e) {

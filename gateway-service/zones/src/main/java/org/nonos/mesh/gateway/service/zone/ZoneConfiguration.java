@@ -26,6 +26,7 @@ import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.gateway.zone.node.ReaderService;
+import org.nonos.mesh.gateway.zone.node.ReleaseService;
 import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.MeteredDefaults;
@@ -152,6 +153,13 @@ public class ZoneConfiguration {
     }
 
     @Bean
+    ReleaseService gatewayZoneReleases(
+            ZoneContext context, NodeRoles roles, OwnerService owner, ZoneDisk disk, LayerCalls layers) {
+        return fromDisk(() ->
+                new ReleaseService(context, roles, owner, disk.keys(), new StateReleases(layers, context.self())));
+    }
+
+    @Bean
     ReaderService gatewayZoneReader(NodeRoles roles) {
         return new ReaderService(roles);
     }
@@ -169,8 +177,12 @@ public class ZoneConfiguration {
 
     @Bean
     ZoneLifecycle gatewayZoneLifecycle(
-            NodeRoles roles, LabelledCapsules capsules, ZoneThreads threads, LocalChannels channels) {
-        return new ZoneLifecycle(roles, capsules, threads, channels);
+            NodeRoles roles,
+            LabelledCapsules capsules,
+            ReleaseService releases,
+            ZoneThreads threads,
+            LocalChannels channels) {
+        return new ZoneLifecycle(roles, capsules, releases, threads, channels);
     }
 
     private static <T> T fromDisk(Supplier<T> opening) {

@@ -16,6 +16,7 @@ import org.nonos.mesh.gateway.zone.owner.CapsuleCopies;
 import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
 import org.nonos.mesh.gateway.zone.owner.LabelledCapsules.Holders;
 import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
+import org.nonos.mesh.gateway.zone.release.MoveOptions;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.Label;
@@ -24,6 +25,7 @@ import org.nonos.mesh.zone.Label;
 class LabelledCapsulesTest extends WithMesh {
     private static final Bytes32 OLD = Hashes.sha256(FIRST);
     private static final Bytes32 NEW = Hashes.sha256(SECOND);
+    private static final MoveOptions ANY_CAPSULE = new MoveOptions(Optional.empty(), false, false, true);
     private static final String STABLE = "label:stable.shop";
 
     private static final class FakeCopies implements CapsuleCopies {
@@ -60,16 +62,18 @@ class LabelledCapsulesTest extends WithMesh {
     private final FakeCopies copies = new FakeCopies();
     private LabelledCapsules capsules;
     private OwnerService service;
+    private ReleaseService releases;
 
     @BeforeEach
     void restart() {
         owner.restart();
         capsules = new LabelledCapsules(owner.context, owner.network, owner.roles.owned(), copies);
         service = new OwnerService(owner.roles, capsules);
+        releases = new ReleaseService(owner.context, owner.roles, service, owner.storage.keys(), new MemoryCapsules());
     }
 
     private OwnerService.LabelChange set(String label, Bytes32 capsule) {
-        return service.setLabel("shop", new Label(label), capsule.hex());
+        return releases.setLabel("shop", new Label(label), capsule.hex(), ANY_CAPSULE);
     }
 
     private Holders holdersAfter(long millis) {
@@ -85,13 +89,13 @@ class LabelledCapsulesTest extends WithMesh {
         assertThat(copies.claims).isEqualTo(Map.of(STABLE, Set.of(OLD), "label:canary.shop", Set.of(NEW)));
 
         set("stable", NEW);
-        service.removeLabel("shop", new Label("canary"));
+        releases.removeLabel("shop", new Label("canary"));
         assertThat(copies.claims).isEqualTo(Map.of(STABLE, Set.of(NEW)));
 
         service.rotate("shop", Optional.empty(), ZoneRecovery.Choice.NONE);
         assertThat(copies.claims).isEqualTo(Map.of(STABLE, Set.of(NEW)));
 
-        service.setLabel("shop", new Label("stable"), owner.id.onionAddress().text());
+        releases.setLabel("shop", new Label("stable"), owner.id.onionAddress().text(), MoveOptions.DEFAULT);
         assertThat(copies.claims).isEmpty();
 
         set("stable", OLD);

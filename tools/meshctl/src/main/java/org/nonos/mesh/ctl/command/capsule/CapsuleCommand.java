@@ -9,7 +9,6 @@ import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.capsule.FetchOptions;
 import org.nonos.mesh.admin.capsule.TransferJson;
-import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
@@ -21,8 +20,7 @@ import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.Terminal;
-import org.nonos.mesh.protocol.text.TypedId;
-import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.ctl.view.ZoneText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,7 +44,11 @@ import picocli.CommandLine.Parameters;
         })
 public final class CapsuleCommand {
 
-    @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the capsules that this node knows.")
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Lists the capsules that this node knows, with the date on which it published or first heard of each.")
     static final class List implements Callable<Integer> {
 
         @Mixin
@@ -55,7 +57,7 @@ public final class CapsuleCommand {
         @Override
         public Integer call() {
             try (NodeClient client = node.connect()) {
-                Table capsules = new Table("CAPSULE", "NAME", "VERSION", "SIZE", "HERE", "HOLDERS", "OWNERS");
+                Table capsules = new Table("CAPSULE", "NAME", "VERSION", "DATE", "SIZE", "HERE", "HOLDERS", "OWNERS");
                 node.showAll(System.out, client, CapsuleApi.list(), capsules, List::row);
             }
             return ExitCode.OK;
@@ -66,6 +68,7 @@ public final class CapsuleCommand {
                 capsule.capsuleId(),
                 capsule.name(),
                 capsule.version(),
+                capsule.storedAtMillis() == 0 ? "-" : ZoneText.time(capsule.storedAtMillis()),
                 Sizes.bytes(capsule.length()),
                 here(capsule),
                 String.valueOf(capsule.holders().size()),
@@ -95,7 +98,7 @@ public final class CapsuleCommand {
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(paramLabel = "CAPSULE", description = "The capsule's id, which has 64 hexadecimal digits.")
+        @Parameters(paramLabel = "CAPSULE", description = CapsuleIds.HELP)
         String capsuleId = "";
 
         @Option(
@@ -137,7 +140,7 @@ public final class CapsuleCommand {
 
         @Override
         public Integer call() {
-            String id = id(capsuleId);
+            String id = CapsuleIds.resolve(node, capsuleId);
             fare.check(System.err);
             Target target = output == null ? null : Target.of(output);
             PrintStream out = target != null && target.isStandardOutput() ? System.err : System.out;
@@ -194,8 +197,10 @@ public final class CapsuleCommand {
             @Mixin NodeOptions node,
             @Option(names = "--force", description = "Delete the copy even if a label of this node points to it.")
                     boolean force,
-            @Parameters(paramLabel = "CAPSULE", description = "The capsule's id.") String capsule) {
-        return node.change("removed from this node; others keep their copies", CapsuleApi.remove(id(capsule), force));
+            @Parameters(paramLabel = "CAPSULE", description = CapsuleIds.HELP) String capsule) {
+        return node.change(
+                "removed from this node; others keep their copies",
+                CapsuleApi.remove(CapsuleIds.resolve(node, capsule), force));
     }
 
     @Command(
@@ -204,10 +209,10 @@ public final class CapsuleCommand {
             description = "Cancels a fetch, but keeps the data that has already arrived.")
     int cancel(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "CAPSULE", description = "The capsule's id.") String capsule) {
+            @Parameters(paramLabel = "CAPSULE", description = CapsuleIds.HELP) String capsule) {
         return node.change(
                 "cancelled; run mesh capsule remove to delete the data that has already arrived",
-                CapsuleApi.cancelFetch(id(capsule)));
+                CapsuleApi.cancelFetch(CapsuleIds.resolve(node, capsule)));
     }
 
     @Command(
@@ -216,8 +221,8 @@ public final class CapsuleCommand {
             description = "Protects a capsule from being deleted when the node needs space.")
     int pin(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "CAPSULE", description = "The capsule's id.") String capsule) {
-        return node.change("pinned", CapsuleApi.pin(id(capsule)));
+            @Parameters(paramLabel = "CAPSULE", description = CapsuleIds.HELP) String capsule) {
+        return node.change("pinned", CapsuleApi.pin(CapsuleIds.resolve(node, capsule)));
     }
 
     @Command(
@@ -226,18 +231,7 @@ public final class CapsuleCommand {
             description = "Allows the node to delete a capsule when it needs space.")
     int unpin(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "CAPSULE", description = "The capsule's id.") String capsule) {
-        return node.change("unpinned", CapsuleApi.unpin(id(capsule)));
-    }
-
-    static String id(String typed) {
-        return TypedId.parse(typed)
-                .asOptional()
-                .map(Bytes32::hex)
-                .orElseThrow(() -> new CtlFailure(
-                        ExitCode.USAGE,
-                        "\"" + typed
-                                + "\" is not a capsule id; an id has 64 hexadecimal digits, and mesh capsule list shows"
-                                + " the known capsules"));
+            @Parameters(paramLabel = "CAPSULE", description = CapsuleIds.HELP) String capsule) {
+        return node.change("unpinned", CapsuleApi.unpin(CapsuleIds.resolve(node, capsule)));
     }
 }

@@ -120,7 +120,7 @@ public final class CapsuleFetch {
     }
 
     static String unlisted(NodeClient client, String typed, RequireOption required) {
-        String id = CapsuleCommand.id(typed);
+        String id = CapsuleIds.resolve(client, typed);
         new CapsuleFetch(client, id, System.err, required)
                 .run(FetchOptions.UNLISTED, 15, new ProgressBar(System.err, Terminal.isInteractive(), "fetching "));
         return id;

@@ -4,15 +4,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
-import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
-import org.nonos.mesh.admin.capsule.PublishedJson;
-import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.admin.rollout.UploadedJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
@@ -22,6 +24,7 @@ import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.ctl.publish.Preview;
 import org.nonos.mesh.ctl.publish.Source;
+import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
@@ -78,13 +81,11 @@ public final class PublishCommand implements Callable<Integer> {
     @Mixin
     ContentOptions content = new ContentOptions();
 
-    @Option(
-            names = "--as",
-            paramLabel = "LABEL.ZONE",
-            description = "Also point this label of your zone at the capsule, so that nodes which follow the label"
-                    + " switch to it. The zone is created if it does not exist.")
-    @Nullable
-    String as;
+    @Mixin
+    LabelOptions release = new LabelOptions();
+
+    @Mixin
+    CopyWaitOptions wait = new CopyWaitOptions();
 
     @Mixin
     ProofOptions proof = new ProofOptions();
@@ -101,13 +102,14 @@ public final class PublishCommand implements Callable<Integer> {
         });
         content.check(file);
         Optional<AttachedProof> attached = attachedProof();
-        Optional<LabelName> labelName = Optional.ofNullable(as).map(it -> FollowOptions.name("--as", it));
+        Optional<LabelName> labelName = release.name();
+        wait.check(labelName.isPresent());
         if (dryRun) {
             preview(label, attached);
         } else if (labelName.isPresent()) {
             publishAs(labelName.get(), label, attached);
         } else {
-            node.show(System.out, publish(label, false, attached), PublishCommand::print);
+            publish(label, attached);
         }
         return ExitCode.OK;
     }
@@ -137,54 +139,86 @@ public final class PublishCommand implements Callable<Integer> {
         }
     }
 
-    private void publishAs(LabelName labelName, String usualName, Optional<AttachedProof> attached) throws IOException {
-        try (NodeClient client = node.connect()) {
-            PublishedLabel label = PublishedLabel.check(client, labelName);
-            Optional<String> inherited = label.folderName().filter(_ -> name == null && isFolder());
-            Answer<PublishedJson> published = publish(inherited.orElse(usualName), inherited.isPresent(), attached);
-            ZoneJson zone = label.pointAt(client, published.value().capsule());
-            node.show(
-                    System.out,
-                    published
-                            .json()
-                            .asObject()
-                            .put("label", labelName.text())
-                            .put("link", zone.link())
-                            .put("zoneCreated", zone.created())
-                            .put("undelivered", zone.undelivered())
-                            .put("lastsUntilMillis", zone.lastsUntilMillis()),
-                    () -> print(published.value()));
-            label.report(zone);
-        }
-    }
-
-    private Answer<PublishedJson> publish(String usualLabel, boolean inherited, Optional<AttachedProof> attached)
-            throws IOException {
+    private void publish(String usualName, Optional<AttachedProof> attached) throws IOException {
         try (NodeClient client = node.connect();
                 Source source = open(client::makeRoom)) {
-            Preview.printOmitted(source.omitted(), System.err);
-            source.warnOfOutsideResources(System.err);
-            String label =
-                    source.mayBeServed() && !inherited ? siteName(SiteName.of(client, file), usualLabel) : usualLabel;
-            System.err.println(NOTICE);
-            ProgressBar bar = bar("publishing");
-            bar.expect(source.length());
-            try {
-                return attached.isEmpty()
-                        ? source.publish(client, label, version, dataShards, bar)
-                        : source.upload(
-                                client,
-                                body -> CapsuleApi.withProof(
-                                        CapsuleApi.publish(body, label, version, dataShards),
-                                        attached.get().encode()),
-                                bar);
-            } finally {
-                bar.clear();
-            }
+            warn(source);
+            CapsuleHeader header = new CapsuleHeader(nameFor(client, source, usualName), version, dataShards, attached);
+            node.show(
+                    System.out,
+                    upload(source, bar -> source.upload(client, header::publish, bar)),
+                    PublishCommand::print);
         }
     }
 
-    private String siteName(SiteName names, String label) {
+    private void publishAs(LabelName labelName, String usualName, Optional<AttachedProof> attached) throws IOException {
+        try (NodeClient client = node.connect()) {
+            PublishedLabel label = PublishedLabel.begin(client, labelName, release);
+            Answer<UploadedJson> uploaded = uploadFor(client, label, usualName, attached);
+            CapsuleJson capsule = uploaded.value().capsule();
+            List<String> copies = wait.await(client, labelName, capsule, node.showsBars());
+            LabelOutcome outcome = pointAt(label, capsule.capsuleId());
+            node.show(
+                    System.out,
+                    outcome.addTo(uploaded.json().asObject()).putPOJO("copies", copies),
+                    () -> print(uploaded.value()));
+            outcome.report();
+        }
+    }
+
+    /** Followers fetch only the changes if the name stays, so a folder takes the name of the label's previous folder. */
+    private Answer<UploadedJson> uploadFor(
+            NodeClient client, PublishedLabel label, String usualName, Optional<AttachedProof> attached)
+            throws IOException {
+        AtomicLong expectedBytes = new AtomicLong(-1);
+        try (Source source = open(expectedBytes::set)) {
+            warn(source);
+            label.check(
+                    source.length() < 0 ? expectedBytes.get() : source.length(),
+                    isFolder() ? OptionalInt.of(source.fileCount()) : OptionalInt.empty());
+            Optional<String> inherited =
+                    label.capsuleName().filter(it -> name == null && isFolder() && it.endsWith(FolderCapsule.ENDING));
+            String chosen = inherited.isPresent() ? inherited.get() : nameFor(client, source, usualName);
+            label.capsuleName()
+                    .filter(it -> !it.equals(chosen))
+                    .ifPresent(it -> System.err.println("note: the previous version was named \"" + PeerText.plain(it)
+                            + "\"; keep one name with --name, so that followers fetch only the changes"));
+            CapsuleHeader header = new CapsuleHeader(chosen, version, dataShards, attached);
+            return upload(source, bar -> label.upload(header, source, bar));
+        }
+    }
+
+    private static LabelOutcome pointAt(PublishedLabel label, String capsuleId) {
+        try {
+            return label.pointAt(capsuleId);
+        } catch (CtlFailure e) {
+            throw new CtlFailure(
+                    e.exitCode(),
+                    "the capsule " + capsuleId + " is published, but setting the label failed: " + e.getMessage());
+        }
+    }
+
+    private static void warn(Source source) throws IOException {
+        Preview.printOmitted(source.omitted(), System.err);
+        source.warnOfOutsideResources(System.err);
+    }
+
+    private Answer<UploadedJson> upload(Source source, Function<LongConsumer, Answer<?>> send) {
+        System.err.println(NOTICE);
+        ProgressBar bar = bar("publishing");
+        bar.expect(source.length());
+        try {
+            return Answer.read(send.apply(bar).json(), UploadedJson.class);
+        } finally {
+            bar.clear();
+        }
+    }
+
+    private String nameFor(NodeClient client, Source source, String label) throws IOException {
+        if (!source.mayBeServed()) {
+            return label;
+        }
+        SiteName names = SiteName.of(client, file);
         return name == null ? names.choose(label) : names.take(label);
     }
 
@@ -192,7 +226,7 @@ public final class PublishCommand implements Callable<Integer> {
         ProgressBar bar = bar("checking  ");
         Source.Checks checks = new Source.Checks(node.secrets(), room.andThen(bar::expect), bar);
         try {
-            return content.open(file, checks, as != null && !dryRun);
+            return content.open(file, checks, release.as != null && !dryRun);
         } catch (IOException e) {
             throw new CtlFailure(ExitCode.NOT_FOUND, "cannot read " + FileTrouble.sentence(e));
         } finally {
@@ -208,11 +242,13 @@ public final class PublishCommand implements Callable<Integer> {
         return Files.isDirectory(file);
     }
 
-    private static void print(PublishedJson answer) {
+    private static void print(UploadedJson answer) {
         CapsuleJson capsule = answer.capsule();
         System.out.println("capsule  " + capsule.capsuleId());
         System.out.println("size     " + Sizes.bytes(capsule.length()) + " in " + Sizes.chunks(capsule.chunks()));
-        System.out.println("receipt  " + answer.receipt().receiptId());
+        if (answer.receipt() != null) {
+            System.out.println("receipt  " + answer.receipt().receiptId());
+        }
         if (capsule.proof() != null) {
             System.out.println("proof    " + capsule.proof().name());
         }

@@ -119,7 +119,7 @@ final class ServiceCommands {
                     LabelName.parse(capsule)
                             .asOptional()
                             .map(name -> FollowApi.stop(name.text()))
-                            .orElseGet(() -> RunApi.stopCapsule(CapsuleCommand.id(capsule))));
+                            .orElseGet(() -> RunApi.stopCapsule(CapsuleIds.resolve(node, capsule))));
         }
     }
 
@@ -182,13 +182,13 @@ final class ServiceCommands {
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(index = "0", paramLabel = "CAPSULE", description = "The capsule's id.")
+        @Parameters(index = "0", paramLabel = "CAPSULE", description = CapsuleIds.HELP)
         String capsule = "";
 
         @Override
         public Integer call() throws IOException {
             try (NodeClient client = node.connect()) {
-                CapsuleOutput.print(client, RunApi.log(CapsuleCommand.id(capsule)), System.out);
+                CapsuleOutput.print(client, RunApi.log(CapsuleIds.resolve(node, capsule)), System.out);
             }
             return ExitCode.OK;
         }

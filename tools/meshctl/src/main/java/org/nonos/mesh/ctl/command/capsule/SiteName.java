@@ -52,11 +52,12 @@ record SiteName(NodeClient client, Bytes32 folder) {
             client.send(RunApi.claimSiteName(name, folder.hex(), replace));
             return true;
         } catch (NodeRefusal e) {
-            // A node of an earlier release does not know the call.
-            if (e.exitCode() != ExitCode.NOT_FOUND && !NodeRefusal.hasCode(e, RefusalCode.CONFLICT)) {
+            // A node of an earlier release does not know the call, and a publish token may not make it.
+            boolean unavailable = e.exitCode() == ExitCode.NOT_FOUND || e.exitCode() == ExitCode.DENIED;
+            if (!unavailable && !NodeRefusal.hasCode(e, RefusalCode.CONFLICT)) {
                 throw e;
             }
-            return e.exitCode() == ExitCode.NOT_FOUND;
+            return unavailable;
         }
     }
 }

@@ -19,7 +19,14 @@ import picocli.CommandLine.Command;
         name = "rollout",
         mixinStandardHelpOptions = true,
         description = "Shows, promotes and takes back the releases of a label.",
-        subcommands = {ReleaseHistoryCommand.class, UndoCommand.class, PromoteCommand.class})
+        subcommands = {
+            RolloutStatusCommand.class,
+            ReleaseHistoryCommand.class,
+            UndoCommand.class,
+            PromoteCommand.class,
+            TokenCommand.class,
+            RolloutForgetCommand.class
+        })
 public final class RolloutCommand {
     static final String LABEL = "The label and its zone, as in stable.shop.";
 

@@ -18,6 +18,7 @@ import org.nonos.mesh.ctl.file.RootKeyFile;
 import org.nonos.mesh.ctl.file.Target;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.option.ReleaseOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.run.OnDemandNode;
 import org.nonos.mesh.ctl.view.LinkText;
@@ -113,13 +114,15 @@ public final class ZoneCommand {
                             arity = "1..*",
                             paramLabel = "TARGET",
                             description =
-                                    "What the label points to: a link, a name, a capsule id, or the address of a service or node.")
-                    List<String> target) {
+                                    "What the label points to: a link, a name, a capsule's whole or short id, or the address of a service or node.")
+                    List<String> target,
+            @Mixin ReleaseOptions.Missing missing,
+            @Mixin ReleaseOptions.Shrink shrink) {
         return node.withNode(running -> {
             running.awaitPeers();
             try (NodeClient client = node.connect()) {
-                Answer<ZoneJson> answer =
-                        client.exchange(ZoneApi.setLabel(nameOrId(node, zone), label(label), TextInput.pasted(target)));
+                Answer<ZoneJson> answer = client.exchange(ZoneApi.setLabel(
+                        nameOrId(node, zone), label(label), TextInput.pasted(target), missing.allowed, shrink.allowed));
                 // The link is printed even if the command then fails, because the zone and its label exist.
                 node.show(System.out, answer, ZoneCommand::printSet);
                 ZoneJson changed = answer.value();

@@ -28,7 +28,6 @@ import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Label;
-import org.nonos.mesh.zone.LabelTarget;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.Snapshot;
@@ -38,6 +37,7 @@ import org.nonos.mesh.zone.WebAddress;
 /**
  * What users do with their own zones, and with the mirrors that have invited them. A parameter {@code zone} is a name, a link or an
  * id as the user typed it. A method that changes a zone returns once its mirrors and directories have been asked.
+ * Labels are changed through {@link ReleaseService}.
  */
 public final class OwnerService {
     /**
@@ -140,7 +140,8 @@ public final class OwnerService {
         return find(zone).orElseThrow(OwnerStore::notOwned);
     }
 
-    private View placed(Bytes32 zone) {
+    /** Waits until other nodes have been told of a change, and describes the zone. */
+    View placed(Bytes32 zone) {
         roles.ownerUpkeep().awaitLabelsDelivered(zone);
         return require(zone);
     }
@@ -220,21 +221,6 @@ public final class OwnerService {
 
     public View withdraw(String zone) {
         return placed(owner.withdraw(typed.requireOwned(zone)));
-    }
-
-    /** An unused name makes a new zone that has only this label. */
-    public LabelChange setLabel(String zone, Label label, String target) {
-        LabelTarget value = typed.target(target);
-        ZoneOwner.Target labelled = typed.owned(zone)
-                .map(it -> ZoneOwner.target(it))
-                .orElseGet(() -> owner.target(Optional.of(name(zone))));
-        return new LabelChange(
-                placed(owner.setLabel(labelled, label, Optional.of(value))),
-                labelled.root().isPresent());
-    }
-
-    public void removeLabel(String zone, Label label) {
-        placed(owner.setLabel(ZoneOwner.target(typed.requireOwned(zone)), label, Optional.empty()));
     }
 
     public RootKey rootKey(String zone) {

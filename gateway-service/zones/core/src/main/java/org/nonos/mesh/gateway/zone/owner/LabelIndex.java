@@ -40,11 +40,15 @@ final class LabelIndex {
             remove(zone.hash());
             return;
         }
-        String name = zone.name().isEmpty() ? "zone-" + zone.hash().hex().substring(0, 16) : zone.name();
+        String name = zone.name().isEmpty() ? nameOfShare(zone.hash()) : zone.name();
         Entry entry = new Entry(name, current, needed);
         if (!entry.equals(byZone.put(zone.hash(), entry))) {
             changes.incrementAndGet();
         }
+    }
+
+    static String nameOfShare(Bytes32 zone) {
+        return "zone-" + zone.hex().substring(0, 16);
     }
 
     void remove(Bytes32 zone) {

@@ -25,7 +25,7 @@ import org.nonos.mesh.zone.Label;
  * has brought, because a lookup could show other nodes which capsules this node's zones name.
  */
 public final class LabelledCapsules {
-    private static final String OWNER_PREFIX = "label:";
+    public static final String OWNER_PREFIX = "label:";
     private static final long CHECK_MILLIS = Intervals.MINUTE;
     private static final long RETRY_MILLIS = 5 * Intervals.SECOND;
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,7 @@ import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.Snapshot;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneReader;
+import org.nonos.mesh.zone.follow.LabelName;
 
 /**
  * The owner's keys, heads and packs, kept in step. {@link #find} returns what is committed. The methods that users' lists and names
@@ -118,6 +120,29 @@ public final class OwnerStore {
 
     private Optional<OwnedZone> storedAs(String name) {
         return Optional.ofNullable(byName.get(name)).flatMap(this::find);
+    }
+
+    /** Returns the name that follows the zone's labels. A plain share gets one that is made from its hash. */
+    public static Petname labelledName(OwnedZone zone) {
+        return new Petname(zone.name().isEmpty() ? LabelIndex.nameOfShare(zone.hash()) : zone.name());
+    }
+
+    /** Returns the zone that has this {@link #labelledName}. */
+    public Optional<OwnedZone> withLabelledName(Petname name) {
+        return named(name)
+                .or(() -> listed().stream()
+                        .filter(zone -> LabelIndex.nameOfShare(zone).equals(name.text()))
+                        .findFirst()
+                        .flatMap(this::latest)
+                        .filter(it -> it.name().isEmpty()));
+    }
+
+    /** Returns the labels that name capsules. */
+    public List<LabelName> capsuleLabels() {
+        return labels.entries()
+                .flatMap(zone ->
+                        zone.needed().keySet().stream().map(label -> new LabelName(label, new Petname(zone.name()))))
+                .toList();
     }
 
     LabelIndex labels() {

@@ -247,6 +247,11 @@ public final class ZoneOwner {
         }
     }
 
+    /** Refuses a zone that is known to be withdrawn or written elsewhere. It asks no other node. */
+    public void requireWritable(OwnedZone zone) {
+        heads.requireWritable(zone.hash(), false);
+    }
+
     /** @param value empty removes the label */
     public Bytes32 setLabel(Target target, Label label, Optional<LabelTarget> value) {
         return heads.change(target.zone(), target.name(), found -> {

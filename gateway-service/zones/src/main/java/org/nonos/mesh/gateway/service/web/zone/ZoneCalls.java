@@ -102,6 +102,9 @@ public final class ZoneCalls {
             case DENIED -> new CallFailure(CallFailure.Kind.FORBIDDEN, ErrorCodes.DENIED, detail);
             case CONFLICT -> CallFailure.conflict(ErrorCodes.CONFLICT, detail);
             case STALE_BASE -> CallFailure.conflict(ErrorCodes.STALE_BASE, detail);
+            case NO_SUCH_CAPSULE -> CallFailure.notFound(ErrorCodes.NO_SUCH_CAPSULE, detail);
+            case SHRUNK -> CallFailure.conflict(ErrorCodes.RELEASE_SHRUNK, detail);
+            case SUPERSEDED -> CallFailure.conflict(ErrorCodes.RELEASE_SUPERSEDED, detail);
             case NO_ROOM -> new CallFailure(CallFailure.Kind.NO_ROOM, ErrorCodes.RESOURCE_EXHAUSTED, detail);
         };
     }

@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.service.web.zone.owner;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.node.OwnerService;
+import org.nonos.mesh.gateway.zone.node.ReleaseService;
 import org.nonos.mesh.zone.Label;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -12,12 +12,12 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "Removes a label.")
-record RemoveLabel(OwnerService owner) {
+record RemoveLabel(ReleaseService releases) {
 
     @DeleteMapping("/zones/{zone}/labels/{label}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> removeLabel(@PathVariable String zone, @PathVariable String label) {
         return ZoneCalls.run(
-                () -> owner.removeLabel(zone, ZoneFailure.require(Label.parse(label), ZoneFailure.Reason.BAD_LINK)));
+                () -> releases.removeLabel(zone, ZoneFailure.require(Label.parse(label), ZoneFailure.Reason.BAD_LINK)));
     }
 }

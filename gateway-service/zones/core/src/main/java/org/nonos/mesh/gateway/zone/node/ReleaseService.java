@@ -1,0 +1,290 @@
+package org.nonos.mesh.gateway.zone.node;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.owner.OwnerStore;
+import org.nonos.mesh.gateway.zone.release.HistoryTable;
+import org.nonos.mesh.gateway.zone.release.LabelHistory;
+import org.nonos.mesh.gateway.zone.release.MoveOptions;
+import org.nonos.mesh.gateway.zone.release.ReleaseChoice;
+import org.nonos.mesh.gateway.zone.release.ReleaseCopies;
+import org.nonos.mesh.gateway.zone.release.ReleaseGuards;
+import org.nonos.mesh.gateway.zone.release.ReleasePruner;
+import org.nonos.mesh.gateway.zone.release.ReleaseStore;
+import org.nonos.mesh.gateway.zone.release.Revision;
+import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.text.ShortId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.LabelTarget;
+import org.nonos.mesh.zone.Petname;
+import org.nonos.mesh.zone.follow.LabelName;
+
+/** Makes every change of a label. A change is checked, signed, recorded and delivered, and then older releases are pruned. */
+public final class ReleaseService {
+    /** @param held is true if this node has a copy of the revision's capsule */
+    public record Entry(Revision revision, boolean current, boolean held) {}
+
+    /** Lists a label's revisions, beginning with the oldest. */
+    public record Listing(int retain, List<Entry> entries) {}
+
+    /** @param capsuleName is the name of the label's latest capsule */
+    public record Beginning(long ticket, Optional<String> capsuleName) {}
+
+    /** @param changed is false if the label named the capsule already */
+    public record Moved(OwnerService.LabelChange zone, Entry entry, boolean changed, int retain, int pruned) {}
+
+    private record Move(Bytes32 capsule, Revision.Cause cause, String source, long ticket) {}
+
+    private record Written(Bytes32 zone, boolean created, LabelHistory history, boolean changed) {}
+
+    private final ZoneContext context;
+    private final NodeRoles roles;
+    private final OwnerService owner;
+    private final ReleaseStore store;
+    private final HistoryTable table;
+    private final OwnLabels labels;
+    private final ReleasePruner pruner;
+
+    public ReleaseService(
+            ZoneContext context, NodeRoles roles, OwnerService owner, RowTable.Source tables, ReleaseStore store) {
+        this.context = context;
+        this.roles = roles;
+        this.owner = owner;
+        this.store = store;
+        this.table = new HistoryTable(context, tables);
+        this.labels = new OwnLabels(roles, table, store);
+        this.pruner = new ReleasePruner(context, table, store);
+    }
+
+    public Listing history(LabelName name) {
+        LabelHistory history = labels.locked(labels.name(name), ReleaseService::requireReleases);
+        return new Listing(
+                history.copies().retain(),
+                history.revisions().stream()
+                        .map(it -> entry(history, it, store.find(it.capsule())))
+                        .toList());
+    }
+
+    private static LabelHistory requireReleases(OwnLabels.Locked label) {
+        if (label.zone().isEmpty()) {
+            throw OwnerStore.notOwned();
+        }
+        if (label.history().revisions().isEmpty()) {
+            throw noRelease(label.history().name());
+        }
+        return label.history();
+    }
+
+    private static ZoneFailure noRelease(LabelName name) {
+        return new ZoneFailure(
+                ZoneFailure.Reason.UNKNOWN_NAME,
+                name.text() + " names no capsule; mesh zone show " + name.zone().text() + " lists the zone's labels.");
+    }
+
+    private static Entry entry(LabelHistory history, Revision revision, Optional<ReleaseStore.Capsule> capsule) {
+        return new Entry(
+                capsule.map(it -> revision.with(
+                                Revision.Contents.of(it, revision.contents().files())))
+                        .orElse(revision),
+                history.current().equals(Optional.of(revision)),
+                capsule.filter(ReleaseStore.Capsule::held).isPresent());
+    }
+
+    /** Returns whether the capsule was uploaded for this label, or is in its history. */
+    public boolean isUploadOrRelease(LabelName name, Bytes32 capsule) {
+        LabelHistory history = labels.locked(labels.name(name), OwnLabels.Locked::history);
+        return history.copies().upload(capsule).isPresent()
+                || history.revisionOf(capsule).isPresent();
+    }
+
+    /** A capsule cannot be recalled, so this refuses a label that cannot be moved before anything is uploaded. */
+    public Beginning begin(LabelName typed) {
+        LabelName name = labels.name(typed);
+
+        return labels.locked(name, label -> {
+            label.zone().ifPresent(roles.owner()::requireWritable);
+            table.makeRoomFor(name);
+            return new Beginning(
+                    label.ticket(),
+                    label.history()
+                            .latest()
+                            .map(it -> store.find(it.capsule())
+                                    .map(ReleaseStore.Capsule::name)
+                                    .orElse(it.contents().name()))
+                            .filter(it -> !it.isEmpty()));
+        });
+    }
+
+    /** Applies the guards to a release that is not uploaded yet. */
+    public void check(LabelName name, Optional<Long> ticket, int files, MoveOptions options) {
+        ReleaseGuards guards =
+                new ReleaseGuards(store, labels.locked(labels.name(name), OwnLabels.Locked::history), options);
+        ticket.ifPresent(guards::requireNewest);
+        guards.requireFiles(files);
+    }
+
+    /** Returns the reason if an upload does not fit. One of unknown length is taken to be as long as the latest release. */
+    public Optional<String> makeRoom(
+            LabelName name,
+            Optional<Long> ticket,
+            Optional<Long> bytes,
+            Optional<Integer> retain,
+            ReleasePruner.Room room) {
+        return labels.locked(
+                labels.name(name),
+                label -> bytes.or(() ->
+                                label.history().latest().map(it -> it.contents().bytes()))
+                        .flatMap(length ->
+                                pruner.makeRoom(label.history(), retain, ticket.orElse(label.ticket()), length, room)));
+    }
+
+    /** Records an upload, and returns the capsule to release. That is the current one if the upload is identical to it. */
+    public Bytes32 uploaded(LabelName name, Bytes32 id, long ticket) {
+        return labels.locked(labels.name(name), label -> {
+            LabelHistory history = label.history();
+            Bytes32 chosen = history.current()
+                    .flatMap(it -> store.find(it.capsule()))
+                    .filter(it -> it.held()
+                            && store.find(id).filter(it::isSameRelease).isPresent())
+                    .map(ReleaseStore.Capsule::id)
+                    .orElse(id);
+            // A ticket from the future would supersede every later publish.
+            ReleaseCopies.Upload upload =
+                    new ReleaseCopies.Upload(chosen, Math.min(ticket, label.ticket()), context.nowMillis());
+            table.put(history.with(history.copies().uploading(upload)));
+            if (!chosen.equals(id)) {
+                pruner.discard(id);
+            }
+            return chosen;
+        });
+    }
+
+    /** Points the label at a capsule that was uploaded for it. Repeating this changes nothing. */
+    public Moved release(LabelName name, Bytes32 capsule, MoveOptions options) {
+        return move(labels.name(name), options, label -> {
+            LabelHistory history = label.history();
+            long ticket = history.copies()
+                    .upload(capsule)
+                    .map(ReleaseCopies.Upload::ticket)
+                    .or(() -> Optional.of(history.ticket()).filter(_ -> history.names(capsule)))
+                    .orElseThrow(() -> new ZoneFailure(
+                            ZoneFailure.Reason.NO_SUCH_CAPSULE,
+                            "That capsule was not uploaded for " + name.text()
+                                    + ", or its upload has expired or made room for a later one. Publish it again."));
+            if (!history.names(capsule)) {
+                new ReleaseGuards(store, history, options).requireNewest(ticket);
+            }
+            return new Move(capsule, Revision.Cause.PUBLISH, "", ticket);
+        });
+    }
+
+    public Moved undo(LabelName name, Optional<Long> revision, Optional<String> id, MoveOptions options) {
+        return move(labels.name(name), options, label -> {
+            Revision earlier = ReleaseChoice.forUndo(requireReleases(label), revision, id);
+            return new Move(earlier.capsule(), Revision.Cause.UNDO, String.valueOf(earlier.number()), label.ticket());
+        });
+    }
+
+    public Moved promote(LabelName from, LabelName to, MoveOptions options) {
+        Revision source = labels.locked(labels.name(from), ReleaseService::requireReleases)
+                .current()
+                .orElseThrow(() -> noRelease(from));
+        return move(
+                labels.name(to),
+                options,
+                it -> new Move(source.capsule(), Revision.Cause.PROMOTE, from.text(), it.ticket()));
+    }
+
+    /** An unused name makes a new zone that has only this label. */
+    public OwnerService.LabelChange setLabel(String zone, Label label, String target, MoveOptions options) {
+        LabelName name = labels.name(zone, label);
+        LabelTarget value = ShortId.of(target)
+                .filter(it -> !isNameOfZone(it.digits()))
+                .<LabelTarget>map(it -> new LabelTarget.Capsule(ReleaseChoice.expand(it, table.of(name), store)))
+                .orElseGet(() -> roles.typed().target(target));
+        return value instanceof LabelTarget.Capsule(Bytes32 id)
+                ? move(name, options, it -> new Move(id, Revision.Cause.SET, "", it.ticket()))
+                        .zone()
+                : end(name, Optional.of(value));
+    }
+
+    private boolean isNameOfZone(String text) {
+        return Petname.parse(text)
+                .asOptional()
+                .filter(it -> roles.names().find(it).isPresent()
+                        || roles.owned().named(it).isPresent())
+                .isPresent();
+    }
+
+    public void removeLabel(String zone, Label label) {
+        end(new LabelName(label, OwnerStore.labelledName(roles.typed().requireOwned(zone))), Optional.empty());
+    }
+
+    private OwnerService.LabelChange end(LabelName name, Optional<LabelTarget> value) {
+        return deliver(labels.locked(name, label -> {
+            Bytes32 zone = labels.write(label, value);
+            return new Written(zone, label.zone().isEmpty(), table.end(label.history(), label.ticket()), true);
+        }));
+    }
+
+    private Moved move(LabelName name, MoveOptions options, Function<OwnLabels.Locked, Move> choice) {
+        Written written = labels.locked(name, label -> {
+            Move move = choice.apply(label);
+            return pruner.sparing(move.capsule(), () -> write(label, move, options));
+        });
+        OwnerService.LabelChange change = deliver(written);
+        LabelHistory history = written.history();
+        Revision revision = history.current().orElseThrow();
+        return new Moved(
+                change,
+                entry(history, revision, labels.findIfPossible(revision.capsule())),
+                written.changed(),
+                history.copies().retain(),
+                prune(name));
+    }
+
+    /** The zone is written even if the label stays, because that renews it and detects another writer. */
+    private Written write(OwnLabels.Locked label, Move move, MoveOptions options) {
+        LabelHistory before = label.history();
+        ReleaseGuards guards = new ReleaseGuards(store, before, options);
+        Revision.Contents contents = guards.requireAvailable(move.capsule());
+        if (move.cause() == Revision.Cause.PUBLISH
+                || before.revisionOf(move.capsule()).isEmpty()) {
+            guards.requireWhole(contents);
+        }
+        table.makeRoomFor(before.name());
+        Bytes32 zone = labels.write(label, Optional.of(new LabelTarget.Capsule(move.capsule())));
+        Revision revision =
+                new Revision(before.nextNumber(), context.nowMillis(), contents, move.cause(), move.source());
+        LabelHistory after =
+                before.with(before.copies().retaining(options.retain())).moved(revision, move.ticket());
+        try {
+            return new Written(zone, label.zone().isEmpty(), table.put(after), !before.names(move.capsule()));
+        } catch (ZoneFailure e) {
+            throw new ZoneFailure(
+                    e.reason(), "The label has moved, but its history could not be stored. " + e.sentence());
+        }
+    }
+
+    private OwnerService.LabelChange deliver(Written written) {
+        return new OwnerService.LabelChange(owner.placed(written.zone()), written.created());
+    }
+
+    /** Records moves that were made elsewhere, and prunes what had to stay until now. This is called about once a minute. */
+    public void review() {
+        labels.all().forEach(this::prune);
+    }
+
+    private int prune(LabelName name) {
+        try {
+            return labels.locked(name, _ -> pruner.prune(name));
+        } catch (ZoneFailure e) {
+            // The move stands, and the next review prunes again.
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package org.nonos.mesh.gateway.zone.release;
+
+import java.util.Optional;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+
+/**
+ * Holds what a publisher has chosen for one move of a label. Each flag overrides one of the {@link ReleaseGuards}.
+ *
+ * @param retain is empty if the label keeps its setting
+ */
+public record MoveOptions(Optional<Integer> retain, boolean allowShrink, boolean allowOlder, boolean allowMissing) {
+    public static final MoveOptions DEFAULT = new MoveOptions(Optional.empty(), false, false, false);
+
+    public MoveOptions {
+        if (retain.filter(it -> it < 0 || it > LabelHistory.MAX_REVISIONS).isPresent()) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.BAD_INPUT,
+                    "retain must be 1 to " + LabelHistory.MAX_REVISIONS + ", or 0 to keep every release.");
+        }
+    }
+}

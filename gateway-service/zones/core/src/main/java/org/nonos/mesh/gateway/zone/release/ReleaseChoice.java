@@ -1,0 +1,71 @@
+package org.nonos.mesh.gateway.zone.release;
+
+import java.util.List;
+import java.util.Optional;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.protocol.text.ShortId;
+import org.nonos.mesh.protocol.text.TypedId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/** Finds the release that a publisher means by a revision's number or by a short id. */
+public final class ReleaseChoice {
+    private ReleaseChoice() {}
+
+    /** Returns the revision to which an undo goes back. Without a number or an id, that is the previous release. */
+    public static Revision forUndo(LabelHistory history, Optional<Long> number, Optional<String> id) {
+        if (number.isPresent() && id.isPresent()) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.BAD_INPUT, "Give either a revision or a capsule's id, but not both.");
+        }
+        if (number.isPresent()) {
+            return history.revisions().stream()
+                    .filter(it -> it.number() == number.get())
+                    .findFirst()
+                    .orElseThrow(() -> lacks(history, "revision " + number.get()));
+        }
+        if (id.isPresent()) {
+            return TypedId.parse(id.get())
+                    .asOptional()
+                    .or(() -> single(history.matching(shortId(id.get()))))
+                    .flatMap(history::revisionOf)
+                    .orElseThrow(() -> lacks(history, "release with that id"));
+        }
+        return history.previous().orElseThrow(() -> lacks(history, "earlier release"));
+    }
+
+    /** The label's own releases come first, so that a stranger cannot make their short ids ambiguous. */
+    public static Bytes32 expand(ShortId id, LabelHistory history, ReleaseStore store) {
+        return single(history.matching(id))
+                .or(() -> single(store.matching(id)))
+                .orElseThrow(
+                        () -> new ZoneFailure(
+                                ZoneFailure.Reason.NO_SUCH_CAPSULE,
+                                "This node knows no capsule whose id begins with " + id.digits()
+                                        + ". Check it with mesh capsule list, or give the whole id and --allow-missing (allowMissing over REST)."));
+    }
+
+    private static ShortId shortId(String typed) {
+        return ShortId.of(typed)
+                .orElseThrow(() -> new ZoneFailure(
+                        ZoneFailure.Reason.BAD_INPUT,
+                        "Give at least the first 8 hexadecimal digits of the capsule's id."));
+    }
+
+    private static Optional<Bytes32> single(List<Bytes32> matches) {
+        if (matches.size() > 1) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.BAD_INPUT,
+                    "That short id is ambiguous, because it matches both "
+                            + matches.get(0).hex() + " and " + matches.get(1).hex() + ". Give more digits.");
+        }
+        return matches.stream().findFirst();
+    }
+
+    private static ZoneFailure lacks(LabelHistory history, String what) {
+        String name = history.name().text();
+        return new ZoneFailure(
+                ZoneFailure.Reason.NOT_FOUND,
+                "The history of " + name + " has no " + what + "; mesh rollout history " + name
+                        + " shows what it has.");
+    }
+}

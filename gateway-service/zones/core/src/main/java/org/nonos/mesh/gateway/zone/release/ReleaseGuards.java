@@ -1,0 +1,103 @@
+package org.nonos.mesh.gateway.zone.release;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.protocol.text.ShortId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/** Refuses a publisher's likely mistakes before her label moves. Each refusal names its override. */
+public record ReleaseGuards(ReleaseStore store, LabelHistory history, MoveOptions options) {
+    private static final Pattern TAR_NAME = Pattern.compile("(?i).*\\.(tar(\\.\\w+)?|tgz)");
+
+    /** The files of a tar archive are not counted, so it is refused if its size has fallen by this factor. */
+    private static final int TAR_SHRINK_FACTOR = 10;
+
+    public void requireNewest(long ticket) {
+        if (ticket < history.ticket() && !options.allowOlder()) {
+            String now = history.current()
+                    .map(it -> "is at revision " + it.number() + " (capsule " + ShortId.print(it.capsule()) + ")")
+                    .orElse("was removed");
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.SUPERSEDED,
+                    "The label " + history.name().text() + " " + now
+                            + " because of a change that began after this publish, so it was not moved."
+                            + " To replace that change, publish again; --allow-older (allowOlder over REST) turns this check off.");
+        }
+    }
+
+    /** Returns what the history is to record of a capsule, unless followers could not fetch it. */
+    public Revision.Contents requireAvailable(Bytes32 id) {
+        Optional<ReleaseStore.Capsule> found = find(id);
+        if (!options.allowMissing() && found.filter(it -> !it.lost()).isEmpty()) {
+            String problem = found.isEmpty()
+                    ? "This node knows no capsule " + id.hex()
+                            + ", so the label was not moved. Check the id, or fetch the capsule first."
+                    : "This node has deleted capsule " + ShortId.print(id)
+                            + " and knows nobody who offers it, so the label was not moved. Publish that release again.";
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.NO_SUCH_CAPSULE,
+                    problem + " --allow-missing (allowMissing over REST) moves the label anyway.");
+        }
+        return history.revisionOf(id)
+                .map(Revision::contents)
+                .filter(it -> found.isEmpty() || it.files() != ReleaseStore.UNCOUNTED)
+                .or(() -> found.map(it -> Revision.Contents.of(it, store.countFiles(it))))
+                .orElseGet(() -> Revision.Contents.unknown(id));
+    }
+
+    /** The override also lets a label move while the capsule store is down. */
+    private Optional<ReleaseStore.Capsule> find(Bytes32 id) {
+        try {
+            return store.find(id);
+        } catch (ZoneFailure e) {
+            if (!options.allowMissing()) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    public void requireWhole(Revision.Contents next) {
+        requireFiles(next.files());
+        history.current()
+                .map(Revision::contents)
+                .filter(before -> isTar(before) && isTar(next) && next.bytes() < before.bytes() / TAR_SHRINK_FACTOR)
+                .ifPresent(before ->
+                        refuseShrunk("only " + next.bytes() + " bytes where the current one has " + before.bytes()));
+    }
+
+    public void requireFiles(int files) {
+        if (files == ReleaseStore.UNCOUNTED || options.allowShrink()) {
+            return;
+        }
+        int before = history.current().map(this::filesOf).orElse(ReleaseStore.UNCOUNTED);
+        if (files == 0 && before != 0) {
+            refuseShrunk("no files");
+        }
+        if (2L * files < before) {
+            refuseShrunk("only " + files + (files == 1 ? " file" : " files") + " where the current one has " + before);
+        }
+    }
+
+    /** The capsule may have arrived after its revision was recorded. */
+    private int filesOf(Revision revision) {
+        int recorded = revision.contents().files();
+        return recorded == ReleaseStore.UNCOUNTED
+                ? find(revision.capsule()).map(store::countFiles).orElse(recorded)
+                : recorded;
+    }
+
+    private static boolean isTar(Revision.Contents contents) {
+        return TAR_NAME.matcher(contents.name()).matches();
+    }
+
+    private void refuseShrunk(String amount) {
+        if (!options.allowShrink()) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.SHRUNK,
+                    "This release has " + amount + ", so " + history.name().text()
+                            + " was not moved. Followers would delete the files that it lacks. Check the build; --allow-shrink (allowShrink over REST) releases it anyway.");
+        }
+    }
+}

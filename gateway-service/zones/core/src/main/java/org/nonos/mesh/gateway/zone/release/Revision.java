@@ -1,0 +1,62 @@
+package org.nonos.mesh.gateway.zone.release;
+
+import org.nonos.mesh.gateway.zone.store.RowFormat;
+import org.nonos.mesh.protocol.wire.ByteReader;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/**
+ * Records one move of a label.
+ *
+ * @param source is the revision that an undo restored or the label that was promoted, and is otherwise empty
+ */
+public record Revision(long number, long atMillis, Contents contents, Cause cause, String source) {
+    /** The names of these constants are stored on disk. */
+    public enum Cause {
+        PUBLISH,
+        SET,
+        UNDO,
+        PROMOTE,
+        /** The label was found at this capsule, after an upgrade, a recovery or a crash. */
+        FOUND
+    }
+
+    /** Holds what the history remembers of a capsule, even after its copy and its manifest are gone. */
+    public record Contents(Bytes32 id, String name, String version, long bytes, int files) {
+        public static Contents unknown(Bytes32 id) {
+            return new Contents(id, "", "", 0, ReleaseStore.UNCOUNTED);
+        }
+
+        public static Contents of(ReleaseStore.Capsule capsule, int files) {
+            return new Contents(capsule.id(), capsule.name(), capsule.version(), capsule.bytes(), files);
+        }
+    }
+
+    public Bytes32 capsule() {
+        return contents.id();
+    }
+
+    public Revision with(Contents known) {
+        return new Revision(number, atMillis, known, cause, source);
+    }
+
+    void write(ByteWriter out) {
+        out.u63(number).i64(atMillis);
+        out.bytes32(capsule())
+                .text(contents.name())
+                .text(contents.version())
+                .u63(contents.bytes())
+                .i64(contents.files());
+        out.text(cause.name()).text(source);
+    }
+
+    static Revision read(ByteReader in) {
+        int max = RowFormat.MAX_LENGTH;
+        return new Revision(
+                in.u63(),
+                in.i64(),
+                new Contents(in.bytes32(), in.text(max), in.text(max), in.u63(), (int) in.i64()),
+                Cause.valueOf(in.text(max)),
+                in.text(max));
+    }
+}

@@ -1,0 +1,29 @@
+package org.nonos.mesh.gateway.service.web.zone.release;
+
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.rollout.LabelMoveJson;
+import org.nonos.mesh.admin.rollout.PromotionJson;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.zone.node.ReleaseService;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "Points a label at the capsule that the label `from` names.")
+record PromoteRelease(ReleaseService releases) {
+    @PostMapping("/rollouts/{name}/promote")
+    Mono<LabelMoveJson> promoteRelease(@PathVariable String name, @RequestBody PromotionJson body) {
+        if (body.from() == null) {
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_REQUEST, "from must name the label to promote, as in canary.shop.");
+        }
+        return ReleaseMapper.move(
+                name,
+                label -> releases.promote(
+                        ReleaseMapper.name(body.from()),
+                        label,
+                        ReleaseMapper.options(body.retain(), body.allowShrink(), false, body.allowMissing())));
+    }
+}

@@ -1,0 +1,75 @@
+package org.nonos.mesh.gateway.service.web.zone.release;
+
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.rollout.LabelMoveJson;
+import org.nonos.mesh.admin.rollout.RevisionJson;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
+import org.nonos.mesh.gateway.zone.node.ReleaseService;
+import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
+import org.nonos.mesh.gateway.zone.release.MoveOptions;
+import org.nonos.mesh.gateway.zone.release.Revision;
+import org.nonos.mesh.zone.follow.LabelName;
+import reactor.core.publisher.Mono;
+
+/** Translates between JSON and the releases of a label. Its answers never contain the zone's link. */
+final class ReleaseMapper {
+    private ReleaseMapper() {}
+
+    static LabelName name(@Nullable String typed) {
+        return ZoneFailure.require(
+                LabelName.parse(Objects.requireNonNullElse(typed, "")), ZoneFailure.Reason.BAD_INPUT);
+    }
+
+    static MoveOptions options(
+            @Nullable Integer retain,
+            @Nullable Boolean allowShrink,
+            @Nullable Boolean allowOlder,
+            @Nullable Boolean allowMissing) {
+        return new MoveOptions(
+                Optional.ofNullable(retain),
+                Boolean.TRUE.equals(allowShrink),
+                Boolean.TRUE.equals(allowOlder),
+                Boolean.TRUE.equals(allowMissing));
+    }
+
+    static RevisionJson of(ReleaseService.Entry entry) {
+        Revision revision = entry.revision();
+        return new RevisionJson(
+                revision.number(),
+                revision.atMillis(),
+                revision.capsule().hex(),
+                revision.contents().version(),
+                revision.contents().bytes(),
+                revision.cause().name().toLowerCase(Locale.ROOT),
+                revision.source(),
+                entry.current(),
+                entry.held());
+    }
+
+    static Mono<LabelMoveJson> move(String typed, Function<LabelName, ReleaseService.Moved> work) {
+        return ZoneCalls.call(() -> {
+            LabelName name = name(typed);
+            ReleaseService.Moved moved = work.apply(name);
+            OwnerService.View view = moved.zone().view();
+            boolean incomplete = view.status().state() == ZoneStatus.State.WAITING
+                    || view.status().isIncomplete()
+                    || !view.labels().isProtected();
+            return new LabelMoveJson(
+                    name.text(),
+                    of(moved.entry()),
+                    moved.changed(),
+                    moved.retain(),
+                    moved.pruned(),
+                    moved.zone().created(),
+                    view.labels().undelivered(),
+                    incomplete,
+                    view.labels().lastsUntilMillis());
+        });
+    }
+}

@@ -1,0 +1,83 @@
+package org.nonos.mesh.gateway.service.web.zone.release;
+
+import com.google.protobuf.ByteString;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.PublishedJson;
+import org.nonos.mesh.admin.rollout.UploadedJson;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.proof.ProofPolicy;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.capsule.CapsuleMapper;
+import org.nonos.mesh.gateway.service.web.capsule.PublishCapsule;
+import org.nonos.mesh.gateway.service.web.capsule.UploadRoom;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.ReleaseService;
+import org.nonos.mesh.local.state.CapsuleRequest;
+import org.nonos.mesh.local.state.StateGrpc;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.follow.LabelName;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary = "Publishes a capsule for a label as `POST /capsules` does, but does not move the label. If the upload"
+                + " is identical to the label's current capsule, the answer names that one.")
+record UploadRelease(
+        ReleaseService releases, PublishCapsule capsules, UploadRoom room, LayerCalls layers, ProofPolicy proofs) {
+    @PostMapping(path = "/rollouts/{name}/capsules", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    @ResponseStatus(HttpStatus.CREATED)
+    Mono<UploadedJson> uploadRelease(
+            @PathVariable String name,
+            @RequestParam String capsuleName,
+            @RequestParam String version,
+            @RequestParam(defaultValue = "4") int dataShards,
+            @RequestParam(required = false) @Nullable String proof,
+            @RequestParam(required = false) @Nullable Long ticket,
+            ServerHttpRequest request) {
+        // This checks the parameters at once, but reads the body only when it is subscribed to.
+        Mono<PublishedJson> upload = capsules.publish(capsuleName, version, dataShards, proof, request);
+        return ZoneCalls.call(() -> prepare(ReleaseMapper.name(name), ticket, request))
+                .flatMap(began -> upload.flatMap(published -> record(ReleaseMapper.name(name), published, began)));
+    }
+
+    /** Returns the publish's ticket. If room is still short, the upload itself is refused. */
+    private long prepare(LabelName label, @Nullable Long given, ServerHttpRequest request) {
+        Optional<Long> length =
+                Optional.of(request.getHeaders().getContentLength()).filter(it -> it >= 0);
+        long ticket = Objects.requireNonNullElse(given, releases.begin(label).ticket());
+        releases.makeRoom(label, Optional.of(ticket), length, Optional.empty(), new CallerRoom(room, request));
+        return ticket;
+    }
+
+    private Mono<UploadedJson> record(LabelName label, PublishedJson published, long ticket) {
+        Bytes32 uploaded = Params.capsule(published.capsule().capsuleId());
+        return ZoneCalls.call(() -> releases.uploaded(label, uploaded, ticket))
+                .flatMap(chosen -> describe(chosen)
+                        .map(it -> new UploadedJson(it, chosen.equals(uploaded) ? published.receipt() : null)));
+    }
+
+    /** Labels and follows are left out of the owners, because the caller may be allowed to know only one label. */
+    private Mono<CapsuleJson> describe(Bytes32 id) {
+        CapsuleRequest request = CapsuleRequest.newBuilder()
+                .setCapsuleId(ByteString.copyFrom(id.toArray()))
+                .build();
+        return layers.state(StateGrpc.StateStub::capsule, request, LayerCalls.PATIENT)
+                .map(view -> view.toBuilder()
+                        .clearOwners()
+                        .addAllOwners(view.getOwnersList().stream()
+                                .filter(it -> !it.contains(":"))
+                                .toList())
+                        .build())
+                .map(view -> CapsuleMapper.of(view, proofs));
+    }
+}

@@ -1,0 +1,95 @@
+package org.nonos.mesh.gateway.zone.node;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.nonos.mesh.gateway.zone.owner.CapsuleCopies;
+import org.nonos.mesh.gateway.zone.release.ReleasePruner;
+import org.nonos.mesh.gateway.zone.release.ReleaseStore;
+import org.nonos.mesh.protocol.text.ShortId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+
+/** Plays the capsule store of a publisher whose capsules all have the same length. */
+final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner.Room {
+    static final long BYTES = 100;
+
+    private record Stored(String content, int files) {}
+
+    final Set<Bytes32> held = new HashSet<>();
+    final Set<Bytes32> pinned = new HashSet<>();
+    long quotaBytes = Long.MAX_VALUE;
+    private final Map<Bytes32, Stored> known = new HashMap<>();
+    private final Map<String, Set<Bytes32>> claims = new HashMap<>();
+
+    Bytes32 add(String content, int files) {
+        return add(hash(String.valueOf(known.size())), content, files);
+    }
+
+    Bytes32 add(Bytes32 id, String content, int files) {
+        known.put(id, new Stored(content, files));
+        held.add(id);
+        return id;
+    }
+
+    private static Bytes32 hash(String text) {
+        return Hashes.sha256(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public Optional<Capsule> find(Bytes32 id) {
+        boolean claimed = pinned.contains(id) || claims.values().stream().anyMatch(it -> it.contains(id));
+        return Optional.ofNullable(known.get(id))
+                .map(it -> new Capsule(
+                        id,
+                        "shop",
+                        it.content(),
+                        BYTES,
+                        hash(it.content()),
+                        1,
+                        held.contains(id),
+                        !held.contains(id),
+                        claimed));
+    }
+
+    @Override
+    public List<Bytes32> matching(ShortId id) {
+        return known.keySet().stream().filter(it -> id.matches(it.hex())).toList();
+    }
+
+    @Override
+    public int countFiles(Capsule capsule) {
+        return capsule.held() ? Objects.requireNonNull(known.get(capsule.id())).files() : UNCOUNTED;
+    }
+
+    @Override
+    public boolean remove(Bytes32 id) {
+        return held.remove(id);
+    }
+
+    @Override
+    public Optional<String> shortage(long bytes) {
+        return Optional.of("The quota is used up.").filter(_ -> held.size() * BYTES + bytes > quotaBytes);
+    }
+
+    @Override
+    public Set<String> owners() {
+        return Set.copyOf(claims.keySet());
+    }
+
+    @Override
+    public void claim(String owner, Set<Bytes32> needed) {
+        claims.put(owner, needed);
+        claims.values().removeIf(Set::isEmpty);
+    }
+
+    @Override
+    public Offer offerOf(Bytes32 capsule) {
+        return held.contains(capsule) ? Offer.OWN : Offer.NONE;
+    }
+}

@@ -1,0 +1,292 @@
+package org.nonos.mesh.gateway.zone.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneFailure.Reason;
+import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
+import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
+import org.nonos.mesh.gateway.zone.release.LabelHistory;
+import org.nonos.mesh.gateway.zone.release.MoveOptions;
+import org.nonos.mesh.protocol.text.ShortId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.LabelTarget;
+import org.nonos.mesh.zone.Petname;
+import org.nonos.mesh.zone.follow.LabelName;
+
+/** A label remembers its releases, refuses mistakes, and prunes only what nothing else needs. */
+class ReleasesTest extends WithMesh {
+    private static final LabelName STABLE = new LabelName(new Label("stable"), new Petname("shop"));
+    private static final LabelName CANARY = new LabelName(new Label("canary"), new Petname("shop"));
+    private static final MoveOptions USUAL = MoveOptions.DEFAULT;
+    private static final MoveOptions SHRINK = new MoveOptions(Optional.empty(), true, false, false);
+    private static final MoveOptions OLDER = new MoveOptions(Optional.empty(), false, true, false);
+    private static final MoveOptions MISSING = new MoveOptions(Optional.empty(), false, false, true);
+
+    private final MemoryCapsules store = new MemoryCapsules();
+    private OwnerService zones;
+    private ReleaseService releases;
+
+    @BeforeEach
+    void restart() {
+        owner.restart();
+        zones = new OwnerService(
+                owner.roles, new LabelledCapsules(owner.context, owner.network, owner.roles.owned(), store));
+        releases = new ReleaseService(owner.context, owner.roles, zones, owner.storage.keys(), store);
+    }
+
+    private static MoveOptions retain(int count) {
+        return new MoveOptions(Optional.of(count), false, false, false);
+    }
+
+    private Optional<String> makeRoom(LabelName name, long bytes, MoveOptions options) {
+        return releases.makeRoom(name, Optional.empty(), Optional.of(bytes), options.retain(), store);
+    }
+
+    private Bytes32 upload(LabelName name, String content, int files) {
+        return releases.uploaded(
+                name, store.add(content, files), releases.begin(name).ticket());
+    }
+
+    private Bytes32 publish(LabelName name, String content, MoveOptions options) {
+        assertThat(makeRoom(name, MemoryCapsules.BYTES, options)).isEmpty();
+        Bytes32 id = upload(name, content, 10);
+        releases.release(name, id, options);
+        return id;
+    }
+
+    private Bytes32 publish(String content) {
+        return publish(STABLE, content, USUAL);
+    }
+
+    private void set(String target, MoveOptions options) {
+        releases.setLabel("shop", STABLE.label(), target, options);
+    }
+
+    private void undo() {
+        releases.undo(STABLE, Optional.empty(), Optional.empty(), USUAL);
+    }
+
+    private List<String> history() {
+        return releases.history(STABLE).entries().stream()
+                .map(ReleaseService.Entry::revision)
+                .map(it -> (it.number() + " " + it.contents().version() + " " + it.cause() + " " + it.source()).strip())
+                .toList();
+    }
+
+    private void assertNames(Bytes32 capsule) {
+        assertThat(owner.owned("shop").content().labels())
+                .containsEntry(STABLE.label(), new LabelTarget.Capsule(capsule));
+    }
+
+    @Test
+    void everyKindOfMoveIsRecordedAndSurvivesARestart() {
+        Bytes32 old = store.add("old", 10);
+        owner.setLabel("shop", "stable", old.hex());
+        Bytes32 published = publish("a");
+        undo();
+        assertNames(old);
+        publish(CANARY, "b", USUAL);
+        releases.promote(CANARY, STABLE, USUAL);
+        set(ShortId.print(published) + "…", USUAL);
+        releases.undo(STABLE, Optional.of(4L), Optional.empty(), USUAL);
+        releases.undo(STABLE, Optional.empty(), Optional.of(ShortId.print(old)), USUAL);
+        restart();
+
+        assertThat(history())
+                .containsExactly(
+                        "1 old FOUND",
+                        "2 a PUBLISH",
+                        "3 old UNDO 1",
+                        "4 b PROMOTE canary.shop",
+                        "5 a SET",
+                        "6 b UNDO 4",
+                        "7 old UNDO 3");
+    }
+
+    @Test
+    void anUndoNeedsAnEarlierReleaseOrARemovedLabel() {
+        Bytes32 only = publish("a");
+        assertFails(Reason.NOT_FOUND, this::undo);
+        releases.removeLabel("shop", STABLE.label());
+        undo();
+        assertNames(only);
+    }
+
+    @Test
+    void anotherWritersReleaseEntersTheHistoryOnlyWhenItIsAdopted() {
+        publish("a");
+        reader.rotate(zones.rootKey("shop"), "taken", ZoneRecovery.Choice.ADOPT);
+        reader.setLabel("taken", "stable", store.add("foreign", 10).hex());
+        assertFails(Reason.CONFLICT, () -> publish("a"));
+        assertThat(history()).containsExactly("1 a PUBLISH");
+
+        zones.adopt("shop");
+        assertThat(history()).containsExactly("1 a PUBLISH", "2 foreign FOUND");
+    }
+
+    @Test
+    void aPlainSharesLabelIsSetInThatShare() {
+        String link = owner.share("", FIRST);
+        releases.setLabel(link, STABLE.label(), store.add("a", 1).hex(), USUAL);
+        assertThat(zones.zones()).hasSize(1);
+        assertThat(owner.owned(link).content().labels()).containsOnlyKeys(STABLE.label());
+    }
+
+    @Test
+    void thePublishThatBeganLaterWinsInEitherOrder() {
+        Bytes32 first = upload(STABLE, "a", 10);
+        Bytes32 second = upload(STABLE, "b", 10);
+        Bytes32 third = upload(STABLE, "c", 10);
+        releases.release(STABLE, first, USUAL);
+        releases.release(STABLE, third, USUAL);
+        restart();
+        assertFails(Reason.SUPERSEDED, () -> releases.release(STABLE, second, USUAL));
+        assertNames(third);
+
+        releases.release(STABLE, second, OLDER);
+        assertNames(second);
+    }
+
+    @Test
+    void anUndoOrAnUnchangedPublishSupersedesARunningPublish() {
+        publish("a");
+        publish("b");
+        Bytes32 beforeUndo = upload(STABLE, "c", 10);
+        undo();
+        assertFails(Reason.SUPERSEDED, () -> releases.release(STABLE, beforeUndo, USUAL));
+
+        Bytes32 beforeRevert = upload(STABLE, "d", 10);
+        publish("a");
+        assertFails(Reason.SUPERSEDED, () -> releases.release(STABLE, beforeRevert, USUAL));
+    }
+
+    @Test
+    void aTicketFromTheFutureBlocksNoLaterPublish() {
+        releases.release(STABLE, releases.uploaded(STABLE, store.add("a", 10), Long.MAX_VALUE), USUAL);
+        assertNames(publish("b"));
+    }
+
+    @Test
+    void onlyTheLabelsOwnUploadCanBeReleased() {
+        assertFails(Reason.NO_SUCH_CAPSULE, () -> releases.release(STABLE, upload(CANARY, "a", 10), USUAL));
+    }
+
+    @Test
+    void identicalContentMakesNoRevisionAndNoCopy() {
+        Bytes32 first = publish("a");
+        assertThat(publish("a")).isEqualTo(first);
+        assertThat(history()).hasSize(1);
+        assertThat(store.held).containsExactly(first);
+    }
+
+    @Test
+    void aReleaseThatLostMoreThanHalfOfItsFilesIsRefusedOnEveryWay() {
+        assertFails(Reason.SHRUNK, () -> releases.check(STABLE, Optional.empty(), 0, USUAL));
+        Bytes32 whole = store.add("a", 10);
+        owner.setLabel("shop", "stable", whole.hex());
+        releases.check(STABLE, Optional.empty(), 5, USUAL);
+        Bytes32 small = upload(STABLE, "b", 4);
+        releases.setLabel("shop", CANARY.label(), small.hex(), USUAL);
+
+        assertFails(Reason.SHRUNK, () -> releases.check(STABLE, Optional.empty(), 4, USUAL));
+        assertFails(Reason.SHRUNK, () -> releases.release(STABLE, small, USUAL));
+        assertFails(Reason.SHRUNK, () -> releases.promote(CANARY, STABLE, USUAL));
+        assertFails(Reason.SHRUNK, () -> set(small.hex(), USUAL));
+        assertNames(whole);
+
+        releases.release(STABLE, small, SHRINK);
+        publish("c");
+        undo();
+        assertNames(small);
+    }
+
+    @Test
+    void anUnknownOrPrunedCapsuleNeedsTheOverride() {
+        assertFails(Reason.NO_SUCH_CAPSULE, () -> set(Bytes32.ZERO.hex(), USUAL));
+        assertThat(zones.zones()).isEmpty();
+        set(Bytes32.ZERO.hex(), MISSING);
+        assertNames(Bytes32.ZERO);
+
+        publish(STABLE, "a", retain(1));
+        publish("b");
+        assertFails(Reason.NO_SUCH_CAPSULE, this::undo);
+    }
+
+    @Test
+    void aShortIdIsAmbiguousUnlessTheHistoryDecides() {
+        Bytes32 one = store.add(
+                Bytes32.parseHex("abcdef12" + "0".repeat(56)).asOptional().orElseThrow(), "a", 10);
+        store.add(Bytes32.parseHex("abcdef12" + "1".repeat(56)).asOptional().orElseThrow(), "b", 10);
+        assertFails(Reason.BAD_INPUT, () -> set("abcdef12", USUAL));
+        set("ABCDEF120", USUAL);
+        publish("c");
+        set("abcdef12", USUAL);
+        assertNames(one);
+    }
+
+    @Test
+    void pruningSparesPinsAndOtherLabelsUntilTheyLetGo() {
+        Bytes32 promoted = publish(CANARY, "a", retain(1));
+        releases.promote(CANARY, STABLE, retain(2));
+        Bytes32 stable = publish("b");
+        Bytes32 pinned = publish(CANARY, "c", USUAL);
+        store.pinned.add(pinned);
+        restart();
+        publish(CANARY, "d", USUAL);
+        Bytes32 canary = publish(CANARY, "e", USUAL);
+        assertThat(store.held).containsExactlyInAnyOrder(promoted, stable, pinned, canary);
+
+        store.pinned.clear();
+        releases.promote(CANARY, STABLE, USUAL);
+        releases.review();
+        assertThat(store.held).containsExactlyInAnyOrder(stable, canary);
+    }
+
+    @Test
+    void anUploadThatIsNeverReleasedGoesAfterADay() {
+        Bytes32 current = publish(STABLE, "a", retain(1));
+        Bytes32 waiting = upload(STABLE, "b", 10);
+        releases.review();
+        assertThat(store.held).contains(waiting);
+        mesh.advance(25, Intervals.HOUR);
+        releases.review();
+        assertThat(store.held).containsExactly(current);
+    }
+
+    @Test
+    void aFullNodeDeletesEarlyOnlyWhatMakesTheUploadFit() {
+        store.quotaBytes = 3 * MemoryCapsules.BYTES;
+        List<Bytes32> all = List.of(publish("a"), publish("b"), publish("c"));
+        assertThat(makeRoom(STABLE, 1, USUAL)).isPresent();
+        assertThat(makeRoom(STABLE, store.quotaBytes, retain(1))).isPresent();
+        assertThat(store.held).hasSameElementsAs(all);
+
+        assertThat(makeRoom(STABLE, 1, retain(1))).isEmpty();
+        assertThat(store.held).hasSameElementsAs(all.subList(1, 3));
+    }
+
+    @Test
+    @Tag("slow")
+    void aQuotaOfThreeReleasesOutlastsTheHistory() {
+        store.quotaBytes = 3 * MemoryCapsules.BYTES;
+        publish(STABLE, "v1", retain(3));
+        for (int number = 2; number <= LabelHistory.MAX_REVISIONS + 5; number++) {
+            if (number % 10 == 0) {
+                assertThat(makeRoom(STABLE, MemoryCapsules.BYTES, USUAL)).isEmpty();
+                upload(STABLE, "killed job", 10);
+            }
+            publish("v" + number);
+        }
+        restart();
+
+        assertThat(history()).hasSize(LabelHistory.MAX_REVISIONS).startsWith("6 v6 PUBLISH");
+        assertThat(store.held).hasSize(3);
+    }
+}

@@ -1,0 +1,79 @@
+package org.nonos.mesh.ctl.command.capsule;
+
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.LongConsumer;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.rollout.LabelMoveJson;
+import org.nonos.mesh.admin.rollout.NewReleaseJson;
+import org.nonos.mesh.admin.rollout.PlannedReleaseJson;
+import org.nonos.mesh.admin.rollout.PublishTicketJson;
+import org.nonos.mesh.admin.rollout.RolloutApi;
+import org.nonos.mesh.admin.zone.ZoneApi;
+import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.publish.Source;
+import org.nonos.mesh.proof.attached.AttachedProof;
+import org.nonos.mesh.zone.follow.LabelName;
+
+/** Publishes with the calls below {@code /rollouts/LABEL.ZONE}, which a token for that label may make. */
+record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, PublishTicketJson begun)
+        implements PublishedLabel {
+    @Override
+    public Optional<String> capsuleName() {
+        return Optional.ofNullable(begun.capsuleName());
+    }
+
+    @Override
+    public void check(long bytes, OptionalInt files) {
+        client.send(RolloutApi.check(
+                name.text(),
+                new PlannedReleaseJson(
+                        begun.ticket(),
+                        bytes < 0 ? null : bytes,
+                        files.isPresent() ? files.getAsInt() : null,
+                        options.retain.count(),
+                        options.shrink.allowed,
+                        options.allowOlder)));
+    }
+
+    @Override
+    public Answer<?> upload(CapsuleHeader header, Source source, LongConsumer progress) {
+        return source.upload(
+                client,
+                body -> RolloutApi.upload(
+                        name.text(),
+                        body,
+                        header.name(),
+                        header.version(),
+                        header.dataShards(),
+                        header.proof().map(AttachedProof::encode).orElse(null),
+                        begun.ticket()),
+                progress);
+    }
+
+    @Override
+    public LabelOutcome pointAt(String capsuleId) {
+        LabelMoveJson move = client.send(RolloutApi.release(
+                name.text(),
+                new NewReleaseJson(capsuleId, options.retain.count(), options.shrink.allowed, options.allowOlder)));
+        return new LabelOutcome(
+                name,
+                Optional.of(move),
+                zone(),
+                move.zoneCreated(),
+                move.undelivered(),
+                move.incomplete(),
+                move.lastsUntilMillis());
+    }
+
+    /** A publish token may not read the zone. The label has moved by now, so no failure here may fail the command. */
+    private Optional<ZoneJson> zone() {
+        try {
+            return Optional.of(client.send(ZoneApi.show(name.zone().text())));
+        } catch (CtlFailure e) {
+            return Optional.empty();
+        }
+    }
+}

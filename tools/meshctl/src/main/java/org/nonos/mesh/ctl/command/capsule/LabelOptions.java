@@ -1,0 +1,40 @@
+package org.nonos.mesh.ctl.command.capsule;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.option.ReleaseOptions;
+import org.nonos.mesh.zone.follow.LabelName;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** These options of {@code capsule publish} move a label to the new capsule. */
+final class LabelOptions {
+    @Option(
+            names = "--as",
+            paramLabel = "LABEL.ZONE",
+            description = "Also point this label of your zone at the capsule, so that nodes which follow the label"
+                    + " switch to it. The zone is created if it does not exist.")
+    @Nullable
+    String as;
+
+    @Mixin
+    ReleaseOptions.Retain retain = new ReleaseOptions.Retain();
+
+    @Mixin
+    ReleaseOptions.Shrink shrink = new ReleaseOptions.Shrink();
+
+    @Option(
+            names = "--allow-older",
+            description = "Move the label even if a later publish or an undo has moved it since this command began.")
+    boolean allowOlder;
+
+    /** Returns the label, and refuses the other options if there is none. */
+    Optional<LabelName> name() {
+        if ((retain.count() != null || shrink.allowed || allowOlder) && as == null) {
+            throw new CtlFailure(ExitCode.USAGE, "--retain, --allow-shrink and --allow-older apply only with --as");
+        }
+        return Optional.ofNullable(as).map(it -> FollowOptions.name("--as", it));
+    }
+}

@@ -1,0 +1,63 @@
+package org.nonos.mesh.ctl.command.capsule;
+
+import java.util.Optional;
+import org.nonos.mesh.admin.rollout.LabelMoveJson;
+import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.view.ReleaseText;
+import org.nonos.mesh.ctl.view.ZoneText;
+import org.nonos.mesh.zone.follow.LabelName;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Tells a publisher how her label stands after {@code capsule publish --as}.
+ *
+ * @param move is empty if the node keeps no history
+ * @param zone is empty if the token may not read the zone
+ */
+record LabelOutcome(
+        LabelName name,
+        Optional<LabelMoveJson> move,
+        Optional<ZoneJson> zone,
+        boolean zoneCreated,
+        boolean undelivered,
+        boolean incomplete,
+        long lastsUntilMillis) {
+    ObjectNode addTo(ObjectNode json) {
+        json.put("label", name.text());
+        zone.ifPresent(it -> json.put("link", it.link()));
+        move.ifPresent(it -> json.put("revision", it.revision().revision())
+                .put("changed", it.changed())
+                .put("pruned", it.pruned()));
+        return json.put("zoneCreated", zoneCreated)
+                .put("undelivered", undelivered)
+                .put("lastsUntilMillis", lastsUntilMillis);
+    }
+
+    /** Says how others follow the label, and fails if they cannot see it yet. */
+    void report() {
+        String zoneName = name.zone().text();
+        System.err.println(name.text()
+                + (move.map(LabelMoveJson::changed).orElse(true)
+                        ? " now names this capsule"
+                        : " already names this release, so nothing changes")
+                + zone.map(it -> "; followers need the zone's link:\n  mesh name add " + zoneName + " '" + it.link()
+                                + "'")
+                        .orElse(""));
+        if (zoneCreated) {
+            System.err.println(ZoneText.created(zoneName));
+        }
+        move.flatMap(ReleaseText::pruned).ifPresent(System.err::println);
+        zone.flatMap(ZoneText::lifetimeWithoutOwner).ifPresent(System.err::println);
+        zone.ifPresent(it -> ZoneText.printWarnings(it, System.err));
+        if (undelivered || incomplete) {
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER,
+                    "the capsule and the label are stored here, but "
+                            + (undelivered ? "no other node has the label yet" : "the change is not complete")
+                            + "; the node keeps trying while it runs, so you need not publish again, and mesh zone show "
+                            + zoneName + " shows no warning once it has succeeded");
+        }
+    }
+}
