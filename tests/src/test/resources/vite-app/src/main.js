@@ -2,3 +2,8 @@
 const worker = new Worker(new URL("./worker.js", import.meta.url), { type: "module" });
 /** @param {MessageEvent<string>} event */
 worker.onmessage = async ({ data }) => (await import("./view.js")).show(data);
+
+// This chunk is loaded only when the visitor goes on, by which time the site may have a new version.
+addEventListener("hashchange", async () => {
+  document.body.textContent = (await import("./cart.js")).cart;
+});

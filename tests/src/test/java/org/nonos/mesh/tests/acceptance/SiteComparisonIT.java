@@ -20,7 +20,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.zone.MirrorApi;
+import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.run.FreePorts;
+import org.nonos.mesh.gateway.service.runtime.RunningTree;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.springframework.web.util.UriUtils;
 
@@ -29,6 +32,7 @@ import org.springframework.web.util.UriUtils;
 @UsesBrowser
 class SiteComparisonIT {
 
+    private static final String SHOP = "stable.shop";
     private static final Path NGINX = Path.of("/usr/sbin/nginx");
 
     /** Types that nginx's table lacks, or has from before RFC 9239 and RFC 7303. */
@@ -91,12 +95,74 @@ class SiteComparisonIT {
                         "--no-fund",
                         "--prefer-offline")
                 .done();
-        Typed.other("timeout", 300, "npm", "--prefix", app, "run", "build").done();
-        Files.createSymbolicLink(app.resolve("dist/200.html"), Path.of("index.html"));
+        build(app);
         compare(
                 app.resolve("dist"),
                 "/200.html",
                 Map.of("", "café at / in 21px", "app/route", "café at /app/route in 21px"));
+        assertThatAnOpenPageSurvivesASwitch(app);
+    }
+
+    private static void build(Path app) throws IOException {
+        Typed.other("timeout", 300, "npm", "--prefix", app, "run", "build").done();
+        Files.createSymbolicLink(app.resolve("dist/200.html"), Path.of("index.html"));
+    }
+
+    private void assertThatAnOpenPageSurvivesASwitch(Path app) throws IOException {
+        List<String> removed =
+                List.of("old.html", "report-20261231.pdf", "assets/terms-B7x_k2Qa.pdf", "assets/page-B7x_k2Qa.html");
+        for (String path : removed) {
+            Files.writeString(app.resolve("dist/" + path), "removed");
+        }
+        String first = rollOut(app);
+        String chunk = paths(app.resolve("dist")).stream()
+                .filter(it -> it.matches("assets/cart-.*js"))
+                .findFirst()
+                .orElseThrow();
+        try (Browser browser = SiteVisitor.browser()) {
+            browser.open(visitor.open(SHOP));
+            PageIT.shows(browser, "document.body.innerText", "café at / in 21px");
+            Files.writeString(app.resolve("src/cart.js"), "export const cart = 'second cart';");
+            build(app);
+            assertThat(app.resolve("dist/" + chunk)).doesNotExist();
+            rollOut(app);
+            SiteVisitor.awaited(browser, "location.hash = 'cart'");
+            PageIT.shows(browser, "document.body.innerText", "first cart");
+        }
+        assertThat(hosted(chunk, "text/html")).contains("first cart").endsWith("200");
+        for (String path : removed) {
+            assertThat(hosted(path, "*/*")).endsWith("404");
+        }
+        mesh.node(1).client().send(MirrorApi.deny(List.of(first)));
+        assertThat(hosted(chunk, "*/*")).endsWith("404");
+    }
+
+    /** The publisher follows its own label, so it does not matter that no other node takes the label. */
+    private String rollOut(Path app) {
+        String id = visitor.typed("capsule", "publish", app.resolve("dist")).id();
+        mesh.node(1).client().send(ZoneApi.setLabel("shop", "stable", id));
+        visitor.typed("capsule", "start", SHOP, "--follow", "--public").done();
+        return id;
+    }
+
+    /** Returns the body and the status with which the follow answers visitors from the mesh. */
+    private String hosted(String path, String accept) throws IOException {
+        // A node has no circuit to itself, so the request goes to the listener at which such circuits end.
+        int port = ((InProcessNode) mesh.node(1))
+                .bean("gatewayRunningTree", RunningTree.class)
+                .activities()
+                .values()
+                .iterator()
+                .next()
+                .localPort();
+        return visitor.curl(
+                "-H",
+                "Accept: " + accept,
+                "-w",
+                "%{http_code}",
+                "-H",
+                "Host: shop.mesh",
+                "http://127.0.0.1:" + port + "/" + path);
     }
 
     /** Debian's manuals link to scripts of other packages. */
