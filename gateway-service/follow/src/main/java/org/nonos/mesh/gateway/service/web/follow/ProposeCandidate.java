@@ -6,6 +6,7 @@ import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.signal.CandidateService;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.node.ReleaseService;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.LabelName;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -15,7 +16,7 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary =
                 "Asks the label's seeds to fetch a capsule before the label moves, and says which other nodes serve it. Repeat the call every second or two.")
-record ProposeCandidate(CandidateService candidates) {
+record ProposeCandidate(CandidateService candidates, ReleaseService releases) {
 
     @PutMapping("/rollouts/{name}/candidates/{capsuleId}")
     Mono<CandidateJson> proposeCandidate(@PathVariable String name, @PathVariable String capsuleId) {
@@ -24,6 +25,12 @@ record ProposeCandidate(CandidateService candidates) {
     }
 
     private CandidateJson propose(LabelName name, Bytes32 capsule) {
+        // A token for one label must not make seeds fetch the node's other capsules.
+        if (!releases.isUploadOrRelease(name, capsule)) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT,
+                    "This capsule was not uploaded for " + name.text() + "; publish it with --as " + name.text() + ".");
+        }
         CandidateService.Progress progress = candidates.propose(name, capsule);
         return new CandidateJson(
                 progress.labelExists(),
