@@ -1,0 +1,107 @@
+package org.nonos.mesh.tests.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.follow.ReportApi;
+import org.nonos.mesh.admin.follow.RolloutServerJson;
+import org.nonos.mesh.admin.follow.RolloutStatusJson;
+import org.nonos.mesh.admin.zone.ZoneApi;
+import org.nonos.mesh.ctl.client.ExitCode;
+
+/** Node 1 publishes without a mirror. Node 2 is its only peer, and follows as a seed and into a folder. */
+class RolloutStatusIT {
+    private static final String LABEL = "stable.shop";
+
+    @TempDir
+    Path work;
+
+    private TestNode publisher;
+    private TestNode server;
+
+    @Test
+    void thePublisherSeesWhatHerServersRun() throws IOException {
+        try (TestMesh mesh = TestMesh.of(2).start()) {
+            mesh.awaitLinked();
+            publisher = mesh.node(1);
+            server = mesh.node(2);
+            publish("one");
+            server.mesh(
+                            "name",
+                            "add",
+                            "shop",
+                            publisher.client().send(ZoneApi.show("shop")).link())
+                    .done();
+
+            nobodyReportsUnasked();
+            aSeedAndAFolderReport();
+            aRefusalFailsTheWaitUntilItsRepair();
+            retiredServersLeaveTheList();
+        }
+    }
+
+    private void nobodyReportsUnasked() {
+        assertThat(server.mesh("capsule", "start", LABEL, "--follow", "--report")
+                        .refused())
+                .contains("hidden site");
+        server.mesh("seed", LABEL, "--follow").done();
+        Typed status = publisher.mesh("rollout", "status", LABEL, "--wait", "--timeout", "1s");
+        assertThat(status.status()).as(status.toString()).isEqualTo(ExitCode.CANNOT_TELL);
+        assertThat(status.err()).contains("No server has reported");
+    }
+
+    private void aSeedAndAFolderReport() {
+        server.mesh("seed", LABEL, "--follow", "--report", "--report-as", "seed-1")
+                .done();
+        follow("exit 0").done();
+        assertThat(awaitRollout().done()).contains("seed-1", "web-1", "(one)", "2 of 2");
+        assertThat(publisher.mesh("rollout", "status", LABEL, "--expect", "3").refused())
+                .contains("At least 3");
+    }
+
+    private void aRefusalFailsTheWaitUntilItsRepair() throws IOException {
+        publish("two");
+        follow("exit 3").refused();
+        Typed failed = awaitRollout();
+        assertThat(failed.status()).as(failed.toString()).isEqualTo(ExitCode.FAILED);
+        assertThat(failed.out()).containsPattern("web-1: .*status 3");
+
+        publish("three");
+        assertThat(status().knownState()).isEqualTo(RolloutStatusJson.State.PENDING);
+        follow("exit 0").done();
+        assertThat(awaitRollout().done()).contains("(three)");
+    }
+
+    private void retiredServersLeaveTheList() {
+        publisher.mesh("rollout", "forget", LABEL, "web-1").done();
+        assertThat(status().servers()).extracting(RolloutServerJson::name).containsExactly("seed-1");
+        server.mesh("capsule", "stop", LABEL).done();
+        await().atMost(TestMesh.LIMIT).until(() -> status().servers().isEmpty());
+    }
+
+    private void publish(String version) throws IOException {
+        Path site = Files.createDirectories(work.resolve("site"));
+        Files.writeString(site.resolve("index.html"), version);
+        publisher
+                .mesh("capsule", "publish", site, "--as", LABEL, "--version-label", version)
+                .done();
+    }
+
+    private Typed follow(String hook) {
+        return server.mesh(
+                "follow", LABEL, "-o", work.resolve("live"), "--once", "--report", "--report-as=web-1", "--exec", hook);
+    }
+
+    private Typed awaitRollout() {
+        return publisher.mesh("rollout", "status", LABEL, "--wait", "--expect=2", "--timeout=2min");
+    }
+
+    private RolloutStatusJson status() {
+        return publisher.client().send(ReportApi.status(LABEL));
+    }
+}
