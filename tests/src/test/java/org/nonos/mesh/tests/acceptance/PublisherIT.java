@@ -26,6 +26,9 @@ import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.proof.attached.TrapdoorKey;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
 
 /** Node 1 publishes and is told how its labels really stand. Node 2 is its only peer. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -40,7 +43,9 @@ class PublisherIT {
 
     @BeforeAll
     void start() throws IOException {
-        mesh = TestMesh.of(2).start();
+        mesh = TestMesh.of(2)
+                .settings("--mesh.state.storage.quota-bytes=6000000")
+                .start();
         publisher = mesh.node(1);
         peer = mesh.node(2);
     }
@@ -117,6 +122,41 @@ class PublisherIT {
         assertThat(zone("past").labels()).isEqualTo(Map.of("stable", second, "old", second, "new", third));
         assertThat(publisher.mesh("capsule", "remove", Sizes.brief(third)).refused())
                 .contains("new.past");
+    }
+
+    @Test
+    void aFullPublisherGoesOnOnceItsLabelRetainsFewerReleases() throws IOException {
+        Files.write(Files.createDirectory(work.resolve("site")).resolve("large"), new byte[2_100_000]);
+        publish("one", "stable.full").done();
+        publish("two", "stable.full").done();
+        assertThat(publish("three", "stable.full").refused()).contains("quota", "--retain");
+
+        publish("three", "stable.full", "--retain", "2").done();
+        publish("four", "stable.full").done();
+        assertThat(publisher.client().send(RolloutApi.history("stable.full")).revisions())
+                .map(RevisionJson::held)
+                .containsExactly(false, false, true, true);
+    }
+
+    @Test
+    void theSameBytesWithAProofAreANewRelease() throws IOException {
+        Path file = Files.writeString(work.resolve("report"), "approved");
+        TrapdoorKey key = TrapdoorKey.fromSeed(1);
+        Bytes32 hash = Hashes.sha256(Files.readAllBytes(file));
+        String plain = publisher
+                .mesh("capsule", "publish", file, "--as", "stable.proved")
+                .id();
+
+        Typed proved = publisher.mesh(
+                "capsule",
+                "publish",
+                file,
+                "--as=stable.proved",
+                "--proof=" + Files.writeString(work.resolve("proof"), key.proofJson(hash)),
+                "--key=" + Files.writeString(work.resolve("key"), key.keyJson()),
+                "--inputs=" + Files.writeString(work.resolve("inputs"), key.inputsJson(hash)),
+                "--hash-inputs=1,2");
+        assertThat(zone("proved").labels().get("stable")).isEqualTo(proved.id()).isNotEqualTo(plain);
     }
 
     @Test

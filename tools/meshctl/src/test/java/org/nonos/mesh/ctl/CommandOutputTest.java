@@ -158,6 +158,40 @@ class CommandOutputTest extends WithFakeNode {
     }
 
     @Test
+    void publishAsSetsTheLabelOnANodeWithoutRollouts() throws IOException {
+        String file = Files.writeString(data.resolve("tool"), "bytes").toString();
+        node.on("GET names?limit=200", 200, "{\"items\":[]}")
+                .on("POST capsules?name=tool&version=1", 201, "{\"capsule\":{\"capsuleId\":\"" + CAPSULE + "\"}}")
+                .on(
+                        "PUT zones/shop/labels/stable",
+                        200,
+                        "{\"link\":\"mesh:link\",\"state\":\"labels\",\"warnings\":[]}");
+
+        assertThat(Ran.of("capsule", "publish", file, "--as=stable.shop", "--retain=2", "--data=" + data)
+                        .err())
+                .contains("too old for --retain");
+        assertThat(Ran.of("capsule", "publish", file, "--as=stable.shop", "--data=" + data)
+                        .err())
+                .endsWith("mesh name add shop 'mesh:link'\n");
+        assertThat(node.calls().getLast().text()).contains(CAPSULE);
+    }
+
+    @Test
+    void aShortIdMustMatchExactlyOneCapsule() {
+        String one = "abcdef10" + "0".repeat(56);
+        String two = "abcdef10" + "1".repeat(56);
+        node.on(
+                        "GET capsules?limit=2&cursor=abcdef0" + "f".repeat(57),
+                        200,
+                        "{\"items\":[{\"capsuleId\":\"%s\"},{\"capsuleId\":\"%s\"}]}".formatted(one, two))
+                .on("PUT capsules/" + one + "/pin", 204, "");
+
+        assertThat(Ran.of("capsule", "pin", "abcdef10", "--data=" + data).err()).contains("ambiguous", one, two);
+        assertThat(Ran.of("capsule", "pin", "abcdef100…", "--data=" + data).out())
+                .isEqualTo("pinned\n");
+    }
+
+    @Test
     void capsuleFetchSaysWhatItHasReused() {
         node.on("POST capsules/" + CAPSULE + "/fetch?legs=2&profile=fast", 202, "{\"transferId\":\"t1\"}")
                 .on("GET transfers/t1", 200, """

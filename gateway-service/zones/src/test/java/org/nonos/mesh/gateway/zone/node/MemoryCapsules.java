@@ -47,7 +47,7 @@ final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner
         return Optional.ofNullable(known.get(id))
                 .map(it -> new Capsule(
                         id,
-                        "shop",
+                        "shop.tar.gz",
                         it.content(),
                         BYTES,
                         hash(it.content()),

@@ -11,8 +11,12 @@ import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneFailure.Reason;
 import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
 import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
+import org.nonos.mesh.gateway.zone.release.HistoryTable;
 import org.nonos.mesh.gateway.zone.release.LabelHistory;
 import org.nonos.mesh.gateway.zone.release.MoveOptions;
+import org.nonos.mesh.gateway.zone.release.ReleaseGuards;
+import org.nonos.mesh.gateway.zone.release.ReleaseStore;
+import org.nonos.mesh.gateway.zone.release.Revision;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Label;
@@ -205,6 +209,18 @@ class ReleasesTest extends WithMesh {
         publish("c");
         undo();
         assertNames(small);
+    }
+
+    @Test
+    void aTarArchiveIsJudgedByItsSize() {
+        publish("a");
+        ReleaseGuards guards =
+                new ReleaseGuards(store, new HistoryTable(owner.context, owner.storage.keys()).of(STABLE), USUAL);
+        guards.requireWhole(new Revision.Contents(Bytes32.ZERO, "shop.tgz", "b", 10, ReleaseStore.UNCOUNTED));
+        assertFails(
+                Reason.SHRUNK,
+                () -> guards.requireWhole(
+                        new Revision.Contents(Bytes32.ZERO, "shop.tgz", "b", 9, ReleaseStore.UNCOUNTED)));
     }
 
     @Test
