@@ -10,7 +10,6 @@ import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.ZoneText;
 import org.nonos.mesh.protocol.text.TypedText;
-import org.nonos.mesh.zone.follow.LabelName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,10 +39,7 @@ public final class TokenCommand {
                             defaultValue = "",
                             description = "Show this note in the list, for example to say who has the token.")
                     String description) {
-        String name = LabelName.parse(label)
-                .asOptional()
-                .orElseThrow(() -> new CtlFailure(ExitCode.USAGE, "write the label as LABEL.ZONE, as in stable.shop"))
-                .text();
+        String name = RolloutCommand.name(label).text();
         return node.withClient(client -> node.show(
                 System.out, client.exchange(PublishTokenApi.create(name, description)), TokenCommand::printCreated));
     }

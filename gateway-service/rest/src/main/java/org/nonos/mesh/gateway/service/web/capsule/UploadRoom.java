@@ -63,7 +63,7 @@ public final class UploadRoom {
     /** Most clients read the answer only after they have sent everything, so the body is read for a moment and dropped. */
     private static <T> Mono<T> refuse(ServerHttpRequest request, CallFailure refusal) {
         return request.getBody()
-                .doOnNext(DataBufferUtils::release)
+                .map(DataBufferUtils::release)
                 .take(DROP_TIMEOUT)
                 .then(Mono.error(refusal));
     }
