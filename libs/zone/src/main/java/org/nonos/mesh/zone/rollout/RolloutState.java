@@ -55,7 +55,7 @@ public record RolloutState(
 
     /** Returns the state in which the restored release runs again. The failed one waits, unless the label has gone back too. */
     RolloutState rolledBack(Release failed, Optional<Release> restored, long nowMillis) {
-        Backlog waiting = backlog.beginningWith(failed, nowMillis);
+        Backlog waiting = backlog.beginningWith(failed, Math.min(nowMillis, seen.confirmedAtMillis()));
         return new RolloutState(
                 seen, restored.map(waiting::after).orElse(waiting), restored, Optional.empty(), nowMillis);
     }

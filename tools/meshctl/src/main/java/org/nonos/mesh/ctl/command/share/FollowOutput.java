@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.follow.FolderRollout;
+import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.ctl.get.FollowOutcome;
 import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.view.ChangeText;
@@ -84,7 +85,8 @@ final class FollowOutput implements FolderRollout.Listener {
     void warn(CtlFailure failure, Optional<Bytes32> capsule) {
         System.err.println(time() + "warning: " + output
                 + capsule.map(it -> " cannot use capsule " + Sizes.brief(it.hex()))
-                        .orElse(" is not up to date") + ", and this command is trying again later: "
+                        .orElse(" is not up to date")
+                + (failure instanceof HookFailure ? ": " : ", and this command is trying again later: ")
                 + failure.getMessage());
     }
 
