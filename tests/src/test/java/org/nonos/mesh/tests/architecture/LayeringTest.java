@@ -158,7 +158,7 @@ class LayeringTest {
             .resideInAPackage("..gateway.service.web..");
 
     @ArchTest
-    static final ArchRule ENDPOINTS_REACH_ZONES_ONLY_THROUGH_THE_THREE_SERVICES = noClasses()
+    static final ArchRule ENDPOINTS_REACH_ZONES_ONLY_THROUGH_THEIR_SERVICES = noClasses()
             .that()
             .resideInAPackage("..gateway.service.web..")
             .should()
