@@ -96,7 +96,14 @@ final class ReleaseInstaller implements Installer {
         if (!content.tree()) {
             checkBareFile(capsule, content);
         }
-        files.stage(reads.apply(release), content.files());
+        // Only a fetch compares a capsule with its proof.
+        boolean reused = required.isEmpty()
+                && content.tree()
+                && files instanceof AtomicFolder atomic
+                && atomic.stagePrevious(reads.apply(release));
+        if (!reused) {
+            files.stage(reads.apply(release), content.files());
+        }
         Release.Details details = detailsOf(capsule, content.tree());
         if (checker.isPresent() && files.candidate().isPresent()) {
             check(new Release(release.zone(), release.version(), release.capsule(), details), wanted);

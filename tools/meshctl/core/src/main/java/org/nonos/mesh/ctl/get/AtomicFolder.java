@@ -66,7 +66,7 @@ public final class AtomicFolder implements ReleaseFiles {
             FileListing listing = new FollowPlan(empty, Map.of(), FollowPlan.Mode.RELEASE)
                     .prepare(read, source, folder::requireAttached);
             if (listing.hasSameFiles(folder.tree().listing()) && isUnedited()) {
-                staged = Optional.of(new Staged(listing, Optional.empty()));
+                staged = Optional.of(new Staged(folder.tree().listing().at(read), Optional.empty()));
                 return;
             }
             listing.write(link.listingOf(path));
@@ -79,6 +79,24 @@ public final class AtomicFolder implements ReleaseFiles {
             staging.discard();
             throw e;
         }
+    }
+
+    /** Stages the previous release's folder if it holds this capsule, unpacked and unedited, so that an undo needs no download. */
+    public boolean stagePrevious(ReadJson read) throws IOException {
+        discardUnless("");
+        folder.admit(read);
+        Optional<LocalTree> previous = link.previous()
+                .filter(it -> it.startsWith(link.releases()))
+                .map(old::treeOf)
+                .filter(it -> it.listing().contentId().equals(read.contentId())
+                        && it.listing().entries().size() > 1);
+        if (previous.isEmpty() || !isIntact(previous.get().root())) {
+            return false;
+        }
+        FileListing listing = previous.get().listing().at(read);
+        listing.write(link.listingOf(previous.get().root()));
+        staged = Optional.of(new Staged(listing, previous.map(LocalTree::root)));
+        return true;
     }
 
     /** The releases get the group and the restrictions of a folder that the operator has prepared at the output path. */
@@ -190,21 +208,11 @@ public final class AtomicFolder implements ReleaseFiles {
             if (!live.has(name) && live.isInside(name)) {
                 DurableFiles.commit(staging.content().resolve(name), path);
                 restored++;
-            } else if (FileListing.EXECUTABLE.equals(listing.origins().get(name))
-                    && !UnixModes.isExecutable(path)
-                    && live.isOurs(name)) {
+            } else if (live.lostExecutableBit(name) && live.isOurs(name)) {
                 UnixModes.makeExecutable(path);
             }
         }
-        new FileListing(
-                        listing.zoneId(),
-                        listing.version(),
-                        listing.contentId(),
-                        listing.entries(),
-                        listing.origins(),
-                        live.listing().stamps(),
-                        Set.of())
-                .write(link.currentListing());
+        listing.write(link.currentListing());
         return outcome(restored, 0, 0);
     }
 
@@ -239,7 +247,7 @@ public final class AtomicFolder implements ReleaseFiles {
             Optional<Path> path = candidate();
             staged = Optional.empty();
             staging.discard();
-            if (path.isPresent()) {
+            if (path.isPresent() && !path.equals(link.previous())) {
                 old.delete(path.get());
             }
         }

@@ -112,6 +112,18 @@ record FileListing(
         return entries.equals(other.entries) && origins.equals(other.origins);
     }
 
+    /** Returns this listing for another version that has the same files. */
+    FileListing at(ReadJson read) {
+        return new FileListing(
+                String.valueOf(read.zoneId()),
+                String.valueOf(read.version()),
+                read.contentId(),
+                entries,
+                origins,
+                stamps,
+                adopted);
+    }
+
     /** Returns this listing without its stamps, so that a comparison reads every file. */
     FileListing unstamped() {
         return new FileListing(zoneId, version, contentId, entries, origins, Map.of(), adopted);

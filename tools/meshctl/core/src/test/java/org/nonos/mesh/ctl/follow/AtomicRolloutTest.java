@@ -244,6 +244,28 @@ class AtomicRolloutTest extends WithFakeReleases {
         assertThat(hooked).hasSize(deleted.startsWith("app/") ? 1 : 2);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUndoDownloadsOnlyIfThePreviousFolderWasEdited(boolean edited) throws Exception {
+        String first = release("a=1", "b=1");
+        succeeds(NONE);
+        if (edited) {
+            write(out(), "a=edited");
+        }
+        String second = release("a=2", "b=2");
+        succeeds(NONE);
+        AtomicInteger downloads = new AtomicInteger();
+        duringDownload = downloads::incrementAndGet;
+        for (String id : List.of(first, second)) {
+            point(id);
+            succeeds(NONE);
+        }
+
+        assertThat(hooked).containsExactly("a=1 b=1", "a=2 b=2", "a=1 b=1", "a=2 b=2");
+        assertThat(downloads).hasValue(edited ? 1 : 0);
+        assertThat(releaseFolders()).hasSize(2);
+    }
+
     @Test
     void aPrivateOutputFolderStaysPrivate() throws Exception {
         UnixModes.set(Files.createDirectory(out()), 0750);
