@@ -171,8 +171,8 @@ final class ZipCorpus {
                 new Sample("another file in /", stored("/escaped", NAME), Set.of(GET_FILE)),
                 new Sample("the file itself in ..", stored("../found"), "../found", NONE),
                 new Sample(
-                        "a symbolic link without a target",
-                        zip(_ -> {}, with(link, new ZipArchiveEntry(NAME))),
+                        "a file below a symbolic link",
+                        zip(_ -> {}, with(link, new ZipArchiveEntry("link/escaped"), new ZipArchiveEntry(NAME))),
                         WITHOUT_DISK),
                 new Sample("a file and a folder of one name", stored("a", "a/b", NAME), WITHOUT_DISK),
                 new Sample(

@@ -9,7 +9,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.ctl.publish.TestTrees;
+import org.nonos.mesh.platform.file.DiskProbe;
 import org.nonos.mesh.platform.process.Programs;
 
 /** Needs root, exfatprogs and exfat-fuse. */
@@ -33,6 +36,14 @@ class ExFatDiskTest extends OnAnyDisk {
     @AfterAll
     static void unmount() throws Exception {
         run("umount", "--lazy", stick.toString());
+    }
+
+    @Test
+    void markedLinksBecomeCopies() throws IOException {
+        Path folder = folder();
+        TestTrees.unpack(TestTrees.zip("a=1 b~a=1"), folder.resolve("out"), DiskProbe.holdsLinks(folder));
+
+        assertThat(TestTrees.describe(folder)).isEqualTo("out/a=1 out/b=1");
     }
 
     private static void run(String... command) throws Exception {
