@@ -21,6 +21,7 @@ import org.nonos.mesh.ctl.view.ChangeText;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileTrees;
+import org.nonos.mesh.platform.file.UnixGroups;
 import org.nonos.mesh.platform.file.UnixModes;
 
 /**
@@ -103,7 +104,7 @@ public final class AtomicFolder implements ReleaseFiles {
     private void createReleasesFolder() throws IOException {
         Path releases = link.releases();
         if (!Files.exists(releases, NOFOLLOW_LINKS) && Files.isDirectory(folder.root())) {
-            Files.copy(folder.root(), releases, StandardCopyOption.COPY_ATTRIBUTES);
+            createLike(folder.root(), releases);
         } else if (!Files.exists(releases, NOFOLLOW_LINKS)) {
             Files.createDirectory(releases);
         } else if (!FileTrees.isRealFolder(releases)) {
@@ -112,6 +113,18 @@ public final class AtomicFolder implements ReleaseFiles {
                     "--atomic keeps its releases in " + releases + ", which is not a folder; move it away");
         }
         staging.inheritGroupOf(releases);
+    }
+
+    /** A user who is not a member of a setgid folder's group gets that group only by creating something inside the folder. */
+    private static void createLike(Path model, Path path) throws IOException {
+        Files.copy(model, path, StandardCopyOption.COPY_ATTRIBUTES);
+        if (!UnixGroups.inheritedIn(model).equals(UnixGroups.inheritedIn(path))
+                && FileTrees.isRealFolder(model)
+                && Files.isWritable(model)) {
+            DurableFiles.rename(
+                    Files.createTempDirectory(model, ".mesh-scratch-", UnixModes.initial(model, UnixModes.of(model))),
+                    path);
+        }
     }
 
     /** On a small disk the previous release is deleted early. The node may need room for the capsule on the same disk. */
