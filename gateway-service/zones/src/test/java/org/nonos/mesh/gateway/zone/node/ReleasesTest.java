@@ -266,6 +266,19 @@ class ReleasesTest extends WithMesh {
     }
 
     @Test
+    void badReleasesDoNotDisplaceTheOneThatTheServersRun() {
+        Bytes32 good = publish(STABLE, "good", retain(2));
+        releases.completed(STABLE, good);
+        restart();
+        List<Bytes32> later = List.of(publish("bad"), publish("worse"), publish("repair"));
+        assertThat(store.held).containsExactlyInAnyOrder(good, later.get(1), later.get(2));
+
+        releases.completed(STABLE, later.get(2));
+        releases.review();
+        assertThat(store.held).hasSameElementsAs(later.subList(1, 3));
+    }
+
+    @Test
     void anUploadThatIsNeverReleasedGoesAfterADay() {
         Bytes32 current = publish(STABLE, "a", retain(1));
         Bytes32 waiting = upload(STABLE, "b", 10);

@@ -274,6 +274,20 @@ public final class ReleaseService {
         return new OwnerService.LabelChange(owner.placed(written.zone()), written.created());
     }
 
+    /** Records that all reporting servers run this capsule, so that the label keeps it until the next release has got that far. */
+    public void completed(LabelName name, Bytes32 capsule) {
+        try {
+            labels.locked(labels.name(name), label -> {
+                LabelHistory history = label.history();
+                return history.names(capsule)
+                        ? table.put(history.with(history.copies().completed(capsule)))
+                        : history;
+            });
+        } catch (ZoneFailure _) {
+            // The zone is somebody else's, or the disk is full. The status that led here is true in both cases.
+        }
+    }
+
     /** Records moves that were made elsewhere, and prunes what had to stay until now. This is called about once a minute. */
     public void review() {
         labels.all().forEach(this::prune);

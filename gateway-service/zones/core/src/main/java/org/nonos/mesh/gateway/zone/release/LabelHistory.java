@@ -91,7 +91,7 @@ public record LabelHistory(
     /** Returns the copies that other labels must not prune. A label that has ended needs no releases. */
     Set<Bytes32> kept() {
         return Stream.concat(
-                        copies.released().stream().limit(active ? copies.keptCount() : 0),
+                        copies.kept().stream().filter(_ -> active),
                         copies.uploads().stream().map(ReleaseCopies.Upload::capsule))
                 .collect(Collectors.toSet());
     }

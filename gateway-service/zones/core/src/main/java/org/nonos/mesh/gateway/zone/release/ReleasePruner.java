@@ -1,11 +1,13 @@
 package org.nonos.mesh.gateway.zone.release;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
@@ -59,7 +61,12 @@ public final class ReleasePruner {
         ReleaseCopies copies =
                 before.copies().abandoning(it -> context.confirmedMillis() - it.atMillis() > UPLOAD_LIFETIME_MILLIS);
         LabelHistory history = table.put(before.with(copies));
-        return delete(history, copies.beyond(copies.keptCount()), () -> false);
+        return delete(
+                history,
+                copies.beyond(copies.keptCount()).stream()
+                        .filter(Predicate.not(history.kept()::contains))
+                        .toList(),
+                () -> false);
     }
 
     /** Deletes an upload that has turned out to repeat the current release. */
@@ -89,7 +96,9 @@ public final class ReleasePruner {
 
     private static List<Bytes32> obsolete(ReleaseCopies copies, long ticket) {
         int staying = Math.min(copies.released().size(), Math.max(1, copies.retain() - 1));
-        return copies.abandoning(it -> it.ticket() < ticket).beyond(staying);
+        return copies.abandoning(it -> it.ticket() < ticket).beyond(staying).stream()
+                .sorted(Comparator.comparing(copies.lastComplete()::equals))
+                .toList();
     }
 
     private long deletableBytes(List<Bytes32> capsules, Set<Bytes32> own) {
