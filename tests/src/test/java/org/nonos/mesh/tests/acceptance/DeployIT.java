@@ -128,6 +128,8 @@ class DeployIT {
         ship(name, "4", List.of("run: echo 3", "notes: true"));
         status(name).done();
 
+        assertThat(publisher.mesh("rollout", "promote", name, "stabel.shop").err())
+                .contains("is a new label");
         assertThat(work.resolve("shop.log")).hasContent("1\n2\n1\n3");
     }
 

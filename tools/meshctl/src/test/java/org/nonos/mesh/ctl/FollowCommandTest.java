@@ -143,6 +143,16 @@ class FollowCommandTest extends WithFakeZone {
     }
 
     @Test
+    void aJobThatLosesItsHookSaysSo() throws IOException {
+        serveFolder(1, "a=1");
+        done(mesh("follow", LINK, "-o", out().toString(), "--keep", "--exec", "true"));
+
+        assertFails(mesh("follow", LINK, "-o", out().toString(), "--keep", "--retry"), 64, "whole command");
+        assertThat(done(mesh("follow", LINK, "-o", out().toString(), "--keep")).err())
+                .contains("loses --exec");
+    }
+
+    @Test
     void anotherLinkIsNotFollowedIntoTheSameFolder() throws IOException {
         follow(1, "a=1");
         node.on(FOLLOW, 200, "{\"kind\":\"folder\",\"zoneId\":\"other\",\"version\":\"1.1\"}");

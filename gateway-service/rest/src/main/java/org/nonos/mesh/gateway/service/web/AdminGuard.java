@@ -173,9 +173,8 @@ public final class AdminGuard implements WebFilter, Ordered {
         return new CallFailure(
                 CallFailure.Kind.UNAUTHENTICATED,
                 ErrorCodes.TOKEN_MISSING_OR_WRONG,
-                "This request needs a valid token. Send the content of gateway/admin-token in the node's"
-                        + " data folder as the header Authorization: Bearer TOKEN. If you sent a publish token,"
-                        + " it is wrong or was revoked; mesh rollout token create makes a new one.");
+                "This request needs a valid token in the header Authorization: Bearer TOKEN. A publish token that is wrong or revoked"
+                        + " is replaced with mesh rollout token create. The operator's own token is in gateway/admin-token in the node's data folder.");
     }
 
     /** A read with {@code fetch} builds circuits and may pay fares. */

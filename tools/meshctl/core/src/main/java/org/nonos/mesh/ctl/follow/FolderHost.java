@@ -147,11 +147,12 @@ final class FolderHost implements RolloutHost {
         return call(() -> {
             Optional<String> cause = rolledBack.causeOf(next);
             if (cause.isPresent()) {
-                throw new HookFailure("the command of --exec " + cause.get() + ", so the previous release was put back"
-                        + (folder.isAcknowledged()
-                                ? " and started again"
-                                : ", but the command has failed for that release too")
-                        + "; publish a repair, or run mesh follow with --retry to try this release again");
+                throw new HookFailure(
+                        "the command of --exec " + cause.get() + ", so the previous release was put back"
+                                + (folder.isAcknowledged()
+                                        ? " and started again"
+                                        : ", but the command has failed for that release too")
+                                + "; publish a repair, or give the same mesh follow command with --retry to try this release again");
             }
             return installer.prepare(next, wanted);
         });

@@ -26,7 +26,9 @@ final class RolledBack {
         this.file = folder.stateFile("rolled-back");
         this.hook = hooks.exec().map(UpdateHook::fingerprint).orElse("none");
         this.lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
-        if (hooks.retry() || lines.size() != 3 || !lines.get(1).equals(hook)) {
+        if (hooks.retry()
+                || lines.size() != 3
+                || (hooks.exec().isPresent() && !lines.get(1).equals(hook))) {
             forgetUnlessAmong(Stream.empty());
         }
     }

@@ -46,7 +46,11 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Consumer<String> no
 
     private void saveLocalFiles(Path folder) throws IOException {
         LocalTree tree = treeOf(folder);
-        for (String name : localFiles(tree)) {
+        List<String> local = localFiles(tree);
+        if (local.isEmpty()) {
+            return;
+        }
+        for (String name : local) {
             replaced.take(name, folder.resolve(name));
         }
         replaced.finish(tree.listing().version())

@@ -41,12 +41,14 @@ final class OutputPath {
             throw new CtlFailure(
                     ExitCode.USAGE, "Windows cannot replace a link to a folder in one step; leave --atomic out");
         }
-        if (Staging.locate(path, FollowedFolder.VERB).startsWith(path)) {
+        if (Staging.locate(path, FollowedFolder.VERB).startsWith(path)
+                || !Files.isWritable(Objects.requireNonNull(path.getParent()))) {
             throw new CtlFailure(
                     ExitCode.FAILED,
-                    "--atomic cannot replace " + path
-                            + " with a link, because it is a mount point, or this user may not write to its"
-                            + " parent folder; use -o " + output.resolve("current") + " instead");
+                    "--atomic cannot make " + path
+                            + " a link, because it is a mount point, or this user may not write to its"
+                            + " parent folder; make it a folder that this user may write to, and use -o "
+                            + output.resolve("current") + " instead");
         }
         return path;
     }

@@ -49,6 +49,14 @@ public final class ReleaseText {
                 + ", as revision " + revision.revision();
     }
 
+    /** A mistyped label would otherwise look like an update. A new zone has a notice of its own. */
+    public static Optional<String> newLabel(LabelMoveJson move) {
+        return move.changed() && move.revision().revision() == 1 && !move.zoneCreated()
+                ? Optional.of("note: " + move.name()
+                        + " is a new label, so no server follows it yet; check its spelling if you meant to update one")
+                : Optional.empty();
+    }
+
     public static Optional<String> pruned(LabelMoveJson move) {
         if (move.pruned() == 0) {
             return Optional.empty();

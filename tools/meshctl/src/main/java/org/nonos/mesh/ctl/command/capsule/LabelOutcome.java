@@ -48,6 +48,7 @@ record LabelOutcome(
         if (zoneCreated) {
             System.err.println(ZoneText.created(zoneName));
         }
+        move.flatMap(ReleaseText::newLabel).ifPresent(System.err::println);
         move.flatMap(ReleaseText::pruned).ifPresent(System.err::println);
         zone.flatMap(ZoneText::lifetimeWithoutOwner).ifPresent(System.err::println);
         zone.ifPresent(it -> ZoneText.printWarnings(it, System.err));

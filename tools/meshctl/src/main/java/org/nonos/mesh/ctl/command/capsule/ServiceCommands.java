@@ -148,7 +148,7 @@ final class ServiceCommands {
                         RunApi.running(),
                         new Table("CAPSULE", "KIND", "SINCE", "ADDRESS"),
                         Ps::row,
-                        "nothing runs");
+                        follows.isEmpty() ? "nothing runs" : "the node itself runs no site or program");
                 if (!follows.isEmpty()) {
                     System.out.println();
                     FollowText.print(follows, FolderJobs.paths(client), System.out);

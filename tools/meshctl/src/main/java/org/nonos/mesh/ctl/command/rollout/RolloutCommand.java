@@ -46,6 +46,7 @@ public final class RolloutCommand {
                 Answer<LabelMoveJson> answer = client.exchange(call);
                 LabelMoveJson move = answer.value();
                 node.show(System.out, answer, it -> System.out.println(ReleaseText.moved(it)));
+                ReleaseText.newLabel(move).ifPresent(System.err::println);
                 ReleaseText.pruned(move).ifPresent(System.err::println);
                 if (move.zoneCreated()) {
                     System.err.println(ZoneText.created(name.zone().text()));

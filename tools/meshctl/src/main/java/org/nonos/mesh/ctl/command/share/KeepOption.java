@@ -3,6 +3,8 @@ package org.nonos.mesh.ctl.command.share;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.get.FollowedFolder;
@@ -50,6 +52,7 @@ final class KeepOption {
                 it -> it.end("A command that was to replace this job has not finished; give it again with --keep."));
         try {
             if (stopped.isPresent()) {
+                warnOfDroppedOptions(earlier.orElseThrow(), wanted);
                 jobs.replace(earlier.orElseThrow(), stopped.get());
                 FollowedFolder.awaitFree(Path.of(wanted.subject()));
             }
@@ -64,6 +67,21 @@ final class KeepOption {
             }
             throw e;
         }
+    }
+
+    /** A server that loses one of these options by mistake goes on installing releases that nothing checks, starts or reports. */
+    private static void warnOfDroppedOptions(Job earlier, Job wanted) {
+        String dropped = Stream.of("--check", "--exec", "--hook-timeout", "--delay", "--report")
+                .filter(option -> has(earlier, option) && !has(wanted, option))
+                .collect(Collectors.joining(", "));
+        if (!dropped.isEmpty()) {
+            System.err.println("warning: this command replaces the job " + earlier.id() + ", which loses " + dropped
+                    + "; if that is a mistake, give the command again with all of its options");
+        }
+    }
+
+    private static boolean has(Job job, String option) {
+        return job.arguments().stream().anyMatch(it -> it.split("=", 2)[0].equals(option));
     }
 
     /** @param nodeRuns beyond this command */

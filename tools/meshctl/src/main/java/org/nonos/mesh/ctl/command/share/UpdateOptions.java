@@ -77,6 +77,11 @@ final class UpdateOptions {
 
     /** @param quiet whether the hook's standard output is discarded */
     FolderTerms terms(Duration every, boolean quiet) {
+        if (retry && exec == null) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "--retry needs the hook to try; give the whole command again, with --exec and its other options");
+        }
         if (hookTimeout != null && check == null && exec == null) {
             throw new CtlFailure(
                     ExitCode.USAGE, "--hook-timeout limits --check and --exec; give one of them, or leave it out");
