@@ -79,7 +79,7 @@ class ArchiveLinksTest {
         try (FileSystem disk = Jimfs.newFileSystem(Configuration.osX().toBuilder()
                 .setAttributeViews("basic", "owner", "posix", "unix")
                 .build())) {
-            Path out = unpack(zip("A>.. a/x=1 F=2 f=3 file~f=3 folder>a same>./F"), disk.getPath("/work/out"), true);
+            Path out = unpack(zip("A>.. a/x=1 F=2 f=3 file~f=3 folder>a same>./F"), disk.getPath("/out"), true);
 
             assertThat(out.resolve("file")).isSymbolicLink().hasContent("3");
             assertThat(out.resolve("folder/x")).hasContent("1");
