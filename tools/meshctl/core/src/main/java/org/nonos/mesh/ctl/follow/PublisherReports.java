@@ -60,7 +60,7 @@ public final class PublisherReports {
     /** An error of the disk ends the command without passing through the rollout's status. */
     private volatile Optional<String> diskFailure = Optional.empty();
 
-    /** Only the watcher uses this until it has ended. */
+    /** This future says whether the latest report has arrived. Other threads read it only after the watcher has ended. */
     private CompletableFuture<Boolean> sending = CompletableFuture.completedFuture(true);
 
     private boolean warned;

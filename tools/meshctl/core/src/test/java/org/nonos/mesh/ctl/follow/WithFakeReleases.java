@@ -45,7 +45,7 @@ abstract class WithFakeReleases {
 
     private final Map<String, Published> capsules = new HashMap<>();
     final Set<String> proved = new HashSet<>();
-    /** What the folder held at each run of the hook. */
+    /** Each run of the hook adds the content of the folder to this list. */
     final List<String> hooked = new ArrayList<>();
 
     private String label = "";
