@@ -39,6 +39,7 @@
     <module>trust-service</module>
     <module>routing-service</module>
     <module>gossip-service</module>
+    <module>state-service/diff</module>
     <module>state-service/core</module>
     <module>state-service</module>
     <module>gateway-service/core</module>
@@ -213,6 +214,11 @@
       <dependency>
         <groupId>org.nonos.mesh</groupId>
         <artifactId>gossip-service</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>state-diff</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

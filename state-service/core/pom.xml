@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
+      <artifactId>state-diff</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-proof</artifactId>
     </dependency>
     <!-- Keys that are worth nothing. -->
