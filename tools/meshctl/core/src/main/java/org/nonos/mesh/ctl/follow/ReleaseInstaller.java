@@ -97,10 +97,7 @@ final class ReleaseInstaller implements Installer {
             checkBareFile(capsule, content);
         }
         // Only a fetch compares a capsule with its proof.
-        boolean reused = required.isEmpty()
-                && content.tree()
-                && files instanceof AtomicFolder atomic
-                && atomic.stagePrevious(reads.apply(release));
+        boolean reused = required.isEmpty() && content.tree() && files.stagePrevious(reads.apply(release));
         if (!reused) {
             files.stage(reads.apply(release), content.files());
         }
@@ -183,8 +180,7 @@ final class ReleaseInstaller implements Installer {
 
     @Override
     public boolean restorePrevious() throws IOException {
-        return files instanceof AtomicFolder atomic
-                && atomic.restorePrevious(required.isEmpty() ? Optional.empty() : Optional.of(this::isProved));
+        return files.restorePrevious(required.isEmpty() ? Optional.empty() : Optional.of(this::isProved));
     }
 
     private boolean isProved(String capsuleId) {

@@ -82,7 +82,7 @@ public final class AtomicFolder implements ReleaseFiles {
         }
     }
 
-    /** Stages the previous release's folder if it holds this capsule, unpacked and unedited, so that an undo needs no download. */
+    @Override
     public boolean stagePrevious(ReadJson read) throws IOException {
         discardUnless("");
         folder.admit(read);
@@ -233,11 +233,7 @@ public final class AtomicFolder implements ReleaseFiles {
         return new FollowOutcome(true, added, changed, removed, Set.of(), Set.of(), Optional.empty(), 0, Set.of());
     }
 
-    /**
-     * Puts back what the output path held before the last switch, and returns false if there is nothing that may come back.
-     *
-     * @param proved is present if a proof is required, and says whether a capsule has one; its folder must then be unedited too
-     */
+    @Override
     public boolean restorePrevious(Optional<Predicate<String>> proved) throws IOException {
         Optional<Path> previous = link.previous();
         if (previous.isEmpty()) {

@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.get;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 
@@ -24,6 +25,9 @@ public interface ReleaseFiles {
      */
     void stage(ReadJson read, VersionSource source) throws IOException, InterruptedException;
 
+    /** Stages the previous release if it was kept and holds this capsule, unpacked and unedited, so that an undo needs no download. */
+    boolean stagePrevious(ReadJson read) throws IOException;
+
     /** Returns the folder in which the staged release can be tried, or nothing if the installed release has the same files. */
     Optional<Path> candidate();
 
@@ -32,6 +36,13 @@ public interface ReleaseFiles {
 
     /** Makes the staged release the installed one. */
     FollowOutcome commit() throws IOException;
+
+    /**
+     * Puts back what the output path held before the last switch, and returns false if there is nothing that may come back.
+     *
+     * @param proved is present if a proof is required, and says whether a capsule has one; its folder must then be unedited too
+     */
+    boolean restorePrevious(Optional<Predicate<String>> proved) throws IOException;
 
     /** Deletes a staged release unless it is this one. */
     void discardUnless(String contentId) throws IOException;

@@ -142,6 +142,17 @@ public final class ReleaseFolder implements ReleaseFiles {
         return folder.tree().listing().entries().size() == 1;
     }
 
+    /** An installation in place overwrites the previous release. */
+    @Override
+    public boolean stagePrevious(ReadJson read) {
+        return false;
+    }
+
+    @Override
+    public boolean restorePrevious(Optional<Predicate<String>> proved) {
+        return false;
+    }
+
     @Override
     public void discardUnless(String contentId) throws IOException {
         if (staged.filter(it -> !it.contentId().equals(contentId)).isPresent()) {
