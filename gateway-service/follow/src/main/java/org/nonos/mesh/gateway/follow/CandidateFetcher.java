@@ -6,6 +6,7 @@ import java.util.function.BooleanSupplier;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
 
@@ -64,7 +65,7 @@ final class CandidateFetcher {
 
     /** For a capsule that the node holds, this only checks the requirement again. */
     private boolean fetch(Bytes32 capsule, BooleanSupplier wanted) {
-        String subject = "the announced capsule " + capsule.hex().substring(0, 8);
+        String subject = "the announced capsule " + ShortId.print(capsule);
         try {
             host.fetch(follow.spec(), capsule, wanted);
             logOnce(capsule, "held", "keeps a copy of " + subject);
