@@ -99,6 +99,7 @@
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
     <springdoc.version>3.2.1</springdoc.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <xz.version>1.12</xz.version>
     <zxing.version>3.5.4</zxing.version>
     <axe-core.version>4.11.1</axe-core.version>
     <!-- The page's index.html has these two in its paths. -->
@@ -436,6 +437,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tukaani</groupId>
+        <artifactId>xz</artifactId>
+        <version>${xz.version}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.jgit</groupId>

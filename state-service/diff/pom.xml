@@ -21,5 +21,9 @@
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-protocol</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.tukaani</groupId>
+      <artifactId>xz</artifactId>
+    </dependency>
   </dependencies>
 </project>
