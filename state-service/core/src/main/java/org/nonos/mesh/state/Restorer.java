@@ -117,6 +117,8 @@ final class Restorer {
                 catalogue.marks().restore(Bytes32.of(key), value[0]);
                 yield "";
             }
+            case Tables.UNBOUND_PUBLISHER ->
+                catalogue.proofs().unboundPublishers().restore(key) ? "" : "bad-publisher";
             case Tables.CLAIM -> catalogue.claims().restore(key, value) ? "" : "bad-claim";
             case Tables.CACHE -> catalogue.cache().restore(key, value) ? "" : "bad-cache-entry";
             case Tables.DENIED ->

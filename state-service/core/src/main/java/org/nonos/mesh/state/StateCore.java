@@ -18,6 +18,7 @@ import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.FailureCause;
 import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateEffect.Advertise;
 import org.nonos.mesh.state.api.StateEffect.Answer;
@@ -396,6 +397,14 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     }
 
     private void fetch(StateInput.Fetch fetch, long nowMillis, Effects<StateEffect> out) {
+        if (fetch.unlisted() && fetch.options().direct()) {
+            out.add(new Answer<>(
+                    fetch.ask(),
+                    Reply.refused(
+                            Reply.Why.BAD_REQUEST,
+                            "An unlisted fetch cannot be direct, because its sources would see this node.")));
+            return;
+        }
         retention.fetching(fetch, nowMillis, out);
         out.add(new Answer<>(fetch.ask(), transfers.fetch(fetch, nowMillis, out)));
         // Somebody waits for it: it begins now, if it is its turn.

@@ -76,6 +76,7 @@ public final class CapsuleApi {
                 .query("legs", options.legs(), 0)
                 .query("profile", options.profile(), FetchOptions.DEFAULT.profile())
                 .query("unlisted", options.unlisted(), false)
+                .query("direct", options.direct(), false)
                 .repeatable();
     }
 

@@ -21,7 +21,7 @@ public enum CircuitPurpose {
     DIRECTORY("directory"),
     /** To a mirror of a zone. */
     MIRROR("mirror"),
-    /** One hop to a mirror, which sees the origin. Only by the choice of the origin's user. */
+    /** Has one hop to a mirror or to a capsule's source, which sees the origin. Only the origin's user can choose it. */
     DIRECT("direct");
 
     private final String code;

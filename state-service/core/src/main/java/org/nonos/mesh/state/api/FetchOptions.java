@@ -7,8 +7,9 @@ import org.nonos.mesh.protocol.fee.FareOrder;
  *
  * @param legs over how many circuits, 1 to {@value #MAX_LEGS}; 0: as many as the capsule's coding is made for
  * @param fare what its circuits are to pay; not stored
+ * @param direct whether the legs skip the relays where they can, which only a listed fetch may ask for
  */
-public record FetchOptions(int legs, Profile profile, FareOrder fare) {
+public record FetchOptions(int legs, Profile profile, FareOrder fare, boolean direct) {
 
     public static final int MAX_LEGS = 4;
 
@@ -29,16 +30,25 @@ public record FetchOptions(int legs, Profile profile, FareOrder fare) {
         }
     }
 
+    /** Fetches through relays. */
+    public FetchOptions(int legs, Profile profile, FareOrder fare) {
+        this(legs, profile, fare, false);
+    }
+
     /** At the usual fare. */
     public FetchOptions(int legs, Profile profile) {
         this(legs, profile, FareOrder.USUAL);
     }
 
     public FetchOptions paying(FareOrder other) {
-        return new FetchOptions(legs, profile, other);
+        return new FetchOptions(legs, profile, other, direct);
     }
 
     public FetchOptions over(int number) {
-        return new FetchOptions(number, profile, fare);
+        return new FetchOptions(number, profile, fare, direct);
+    }
+
+    public FetchOptions withDirect(boolean chosen) {
+        return new FetchOptions(legs, profile, fare, chosen);
     }
 }

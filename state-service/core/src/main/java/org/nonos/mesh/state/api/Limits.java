@@ -70,7 +70,7 @@ public record Limits(
     /** What a node at home carries easily: about 300 MB at the very most. */
     public static Limits defaults() {
         return new Limits(
-                5L << 29, 100_000, 100_000, 200_000, 32, 256, 4, 64, 256, 16, 32, 2, 4_096, 1_024, 64, 4,
+                64L << 30, 100_000, 100_000, 200_000, 32, 256, 4, 64, 256, 16, 32, 2, 4_096, 1_024, 64, 4,
                 512, // a third of a core; 500 receipts a second, or 100 from rings of 64
                 2_048);
     }

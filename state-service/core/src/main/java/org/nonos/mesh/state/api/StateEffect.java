@@ -53,8 +53,16 @@ public sealed interface StateEffect {
         }
     }
 
-    /** One of them: its session, and where it ends. */
-    record LegOpening(long session, NodeId holder) {}
+    /**
+     * Names one leg's session and the node at which it ends.
+     *
+     * @param direct whether the leg must have no relays; it ends if that is impossible
+     */
+    record LegOpening(long session, NodeId holder, boolean direct) {
+        public LegOpening(long session, NodeId holder) {
+            this(session, holder, false);
+        }
+    }
 
     record SendRequest(long session, byte[] message) implements StateEffect {}
 

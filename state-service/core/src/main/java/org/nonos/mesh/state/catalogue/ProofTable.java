@@ -40,9 +40,14 @@ public final class ProofTable {
     private final Map<Bytes32, Optional<KnownProof>> cache = new BoundedMap<>(MAX_CACHED);
     private final Set<Bytes32> hashing = new HashSet<>();
     private final Map<Bytes32, Manifest> lacking = new LinkedHashMap<>();
+    private final UnboundPublishers unboundPublishers = new UnboundPublishers();
 
     ProofTable(WriteBuffer rows) {
         this.rows = rows;
+    }
+
+    public UnboundPublishers unboundPublishers() {
+        return unboundPublishers;
     }
 
     /** Returns the proof that this node uses, which may be private. */

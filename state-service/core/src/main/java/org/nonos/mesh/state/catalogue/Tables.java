@@ -42,6 +42,9 @@ public final class Tables {
     /** Capsule id → {@code binding u8 | receipt}, for the capsules that this node reads or holds. */
     public static final String PRIVATE_PROOF = "private_proof";
 
+    /** Maps the id of each node in {@link UnboundPublishers} to the byte 1. */
+    public static final String UNBOUND_PUBLISHER = "unbound_publisher";
+
     /** Ring root → its members, read when needed. */
     static final String RING = "ring";
     /** Ring root → {@code last cycle in which a receipt needs it i64 | bytes charged i32}. */
@@ -137,6 +140,7 @@ public final class Tables {
             CACHE,
             DENIED,
             OUTBOX,
+            UNBOUND_PUBLISHER,
             RING_USE);
 
     private static final byte[] ANCHOR_KEY = "anchor".getBytes(StandardCharsets.US_ASCII);
@@ -306,7 +310,7 @@ public final class Tables {
 
     /**
      * {@code capsule 32 | legs u8 | profile text | state text | done u63 | total u63 | readable u63 | verified u32 |
-     * rebuilt u32 | refused u32 | failure text | started i64 | ended i64 | anonymity text | holders u8, 32 each}.
+     * rebuilt u32 | refused u32 | failure text | started i64 | ended i64 | anonymity text | holders u8, 32 each}. A direct fetch appends the byte 1.
      */
     public static Write transfer(TransferInfo info) {
         List<NodeId> holders =
@@ -329,6 +333,9 @@ public final class Tables {
                 .text(storable(info.anonymity()))
                 .u8(holders.size());
         holders.forEach(holder -> writer.bytes32(holder.key()));
+        if (info.options().direct()) {
+            writer.u8(1);
+        }
         return Write.put(TRANSFER, info.transferId().getBytes(StandardCharsets.US_ASCII), writer.toArray());
     }
 
@@ -360,11 +367,12 @@ public final class Tables {
         for (int i = 0; i < count && !reader.failed(); i++) {
             holders.add(new NodeId(reader.bytes32()));
         }
+        boolean direct = reader.remaining() > 0 && reader.flag();
         String id = new String(key, StandardCharsets.US_ASCII);
         return reader.finish(() -> new TransferInfo(
                 id,
                 capsuleId,
-                options,
+                options.withDirect(direct),
                 state,
                 progress,
                 failure,

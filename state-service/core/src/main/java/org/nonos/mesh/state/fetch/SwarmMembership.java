@@ -1,9 +1,9 @@
 package org.nonos.mesh.state.fetch;
 
 import java.util.Optional;
-import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.message.SwarmOffer;
@@ -20,6 +20,7 @@ final class SwarmMembership {
 
     private final String transferId;
     private final Bytes32 capsuleId;
+    private final NodeId publisher;
     private final Transfer.Parts parts;
     private final boolean willing;
     private Optional<SwarmOffer> offer = Optional.empty();
@@ -30,18 +31,33 @@ final class SwarmMembership {
     SwarmMembership(String transferId, Manifest manifest, boolean whole, Transfer.Parts parts) {
         this.transferId = transferId;
         this.capsuleId = manifest.capsuleId();
+        this.publisher = manifest.description().publisher();
         this.parts = parts;
         // A fetch that began unlisted never joins, even if it is made public later, because its circuits must not name
         // this node.
         this.willing = whole
                 && manifest.description().length() > SwarmFetch.MAX_SMALL_BYTES
                 && parts.timing().serveWhileFetching()
-                && parts.catalogue().mayServe(capsuleId)
-                && !ProvedReceipt.isRequiredBy(manifest);
+                && mayServe();
     }
 
     boolean isSharing() {
-        return willing && parts.catalogue().mayServe(capsuleId);
+        return willing && mayServe();
+    }
+
+    private boolean mayServe() {
+        return parts.catalogue().mayServe(capsuleId) && !isPublisherUnbound();
+    }
+
+    private boolean isPublisherUnbound() {
+        return parts.catalogue().proofs().unboundPublishers().contains(publisher);
+    }
+
+    /** Stops serving if another capsule of the same publisher has contradicted its proof since this fetch began. */
+    void review() {
+        if (willing && isPublisherUnbound()) {
+            parts.swarms().fetchEnded(capsuleId, false);
+        }
     }
 
     /** Lets other nodes read from the copy, if this fetch shares. */

@@ -151,7 +151,7 @@ public final class Transfer implements Leg.User {
                 manifest,
                 whole,
                 membership.isSharing(),
-                options.legs(),
+                options,
                 options.fare()
                         .sharedBy(Hashes.sha256(id.getBytes(StandardCharsets.US_ASCII))
                                 .start()),
@@ -191,11 +191,18 @@ public final class Transfer implements Leg.User {
             out.add(new FindGenerations(id, capsuleId, layout));
             membership.begin(copy);
         }
+        membership.review();
         patience.tick(nowMillis, out);
         goOn(nowMillis, out);
     }
 
     private void goOn(long nowMillis, Effects<StateEffect> out) {
+        if (options.direct() && parts.catalogue().marks().isUnlisted(capsuleId)) {
+            fail(
+                    "The direct fetch was cancelled, because no listed follow needs the capsule any more. Fetch it again.",
+                    nowMillis,
+                    out);
+        }
         if (state == TransferState.RUNNING
                 && !(window.allArrived() && parts.catalogue().isProven(manifest))) {
             keepConnected(nowMillis, out);
@@ -257,6 +264,9 @@ public final class Transfer implements Leg.User {
     }
 
     private void keepConnected(long nowMillis, Effects<StateEffect> out) {
+        if (turn.mayOpenLegs()) {
+            legs.maintainDirect(nowMillis, out);
+        }
         if (turn.mayOpenLegs() && swarm.isActive()) {
             swarm.maintain(nowMillis, out);
         }

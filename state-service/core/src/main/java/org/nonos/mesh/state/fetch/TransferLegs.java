@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.LegInfo;
 import org.nonos.mesh.state.api.LegState;
 import org.nonos.mesh.state.api.StateEffect;
@@ -50,6 +51,7 @@ final class TransferLegs {
     private final boolean whole;
     private final boolean named;
     private final int wanted;
+    private final DirectLegs direct;
     private final FareOrder fare;
     private final Transfer.Parts parts;
     private final Leg.User user;
@@ -79,15 +81,16 @@ final class TransferLegs {
             Manifest manifest,
             boolean whole,
             boolean named,
-            int wanted,
+            FetchOptions options,
             FareOrder fare,
             Transfer.Parts parts,
             Leg.User user) {
         this.fare = fare;
         this.manifest = manifest;
         this.whole = whole;
-        this.named = named;
-        this.wanted = wanted;
+        this.named = named || options.direct();
+        this.wanted = options.legs();
+        this.direct = new DirectLegs(options.direct(), parts.links());
         this.parts = parts;
         this.user = user;
     }
@@ -132,10 +135,24 @@ final class TransferLegs {
         return true;
     }
 
+    /** Replaces direct legs that do not open with relayed ones, and relayed legs with direct ones once their source is linked. */
+    void maintainDirect(long nowMillis, Effects<StateEffect> out) {
+        if (direct.isChosen()) {
+            direct.overdue(nowMillis).forEach(leg -> lost(leg, "a holder could not be dialled", nowMillis, out));
+            direct.takeDue(live()).stream()
+                    .filter(node -> !isExcluded(node))
+                    .forEach(node -> openTo(List.of(node), Set.of(), false, nowMillis, out));
+        }
+    }
+
     void drainExpiring(long nowMillis) {
-        legs.stream()
-                .filter(leg -> leg.isOpen() && nowMillis >= leg.drainAtMillis())
-                .forEach(Leg::drain);
+        for (Leg leg : legs) {
+            if (leg.isOpen() && nowMillis >= leg.drainAtMillis()) {
+                leg.drain();
+                // It may be the only leg, so its successor must not wait for a pause to end.
+                attemptAtMillis = Math.min(attemptAtMillis, nowMillis);
+            }
+        }
     }
 
     private boolean isHeldByNobody() {
@@ -222,17 +239,27 @@ final class TransferLegs {
         openTo(chosen, avoid, !avoid.isEmpty(), nowMillis, out);
     }
 
-    /** Opens one leg to each node. A leg that is kept apart is closed again if avoiding nodes has cost it a hop. */
+    /** Opens one leg to each node that has no direct leg. A leg that is kept apart is closed again if avoiding nodes has cost it a hop. */
     void openTo(List<NodeId> nodes, Set<NodeId> avoid, boolean keptApart, long nowMillis, Effects<StateEffect> out) {
         List<LegOpening> openings = new ArrayList<>();
         for (NodeId holder : nodes) {
+            if (direct.reaches(holder)) {
+                continue;
+            }
+            boolean skipsRelays = direct.mayTry(holder);
             opened++;
-            Leg leg = new Leg(opened, holder, keptApart, user, parts.sessions(), parts.time(), nowMillis);
+            Leg leg =
+                    new Leg(opened, holder, keptApart && !skipsRelays, user, parts.sessions(), parts.time(), nowMillis);
             legs.add(leg);
-            openings.add(new LegOpening(leg.session(), holder));
+            if (skipsRelays) {
+                direct.add(leg);
+            }
+            openings.add(new LegOpening(leg.session(), holder, skipsRelays));
         }
         forgetOldest();
-        out.add(new OpenLegs(openings, List.copyOf(avoid), fare, isAnnounced()));
+        if (!openings.isEmpty()) {
+            out.add(new OpenLegs(openings, List.copyOf(avoid), fare, isAnnounced()));
+        }
     }
 
     private boolean isAnnounced() {
@@ -273,6 +300,11 @@ final class TransferLegs {
             leg.close(LegState.CLOSED, out);
             return false;
         }
+        if (direct.contains(leg)) {
+            endingAt(leg.holder()).stream()
+                    .filter(other -> !direct.contains(other))
+                    .forEach(Leg::drain);
+        }
         out.add(new Counted(Happening.LEG_OPENED, 1));
         return true;
     }
@@ -292,6 +324,11 @@ final class TransferLegs {
     /** A leg is gone; another takes its place, soon if this one was of use, and at once if there is none but it. */
     void lost(Leg leg, String reason, long nowMillis, Effects<StateEffect> out) {
         trouble = reason;
+        if (direct.lost(leg)) {
+            leg.close(LegState.LOST, out);
+            attemptAtMillis = nowMillis;
+            return;
+        }
         boolean neverOpened = leg.way().path().isEmpty();
         unopened |= neverOpened;
         if (!neverOpened) {
@@ -371,6 +408,9 @@ final class TransferLegs {
 
     /** What the circuits hide, and what reduces it: fewer legs than wanted, relays in common, few nodes. */
     String anonymity(boolean done) {
+        if (direct.isChosen()) {
+            return DirectLegs.anonymity(legs);
+        }
         List<Leg> known = legs.stream()
                 .filter(leg -> !leg.way().path().isEmpty() && (leg.isLive() || live().isEmpty()))
                 .toList();

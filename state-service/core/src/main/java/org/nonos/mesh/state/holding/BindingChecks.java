@@ -15,7 +15,7 @@ import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.fetch.Transfers;
 
-/** Keeps a capsule's bytes from every reader until they are known to be the bytes that its attached proof is about. */
+/** Keeps a capsule's bytes from every local reader until they are known to be the bytes that its attached proof is about. */
 public record BindingChecks(Catalogue catalogue, Transfers transfers, Retention retention) {
 
     static final String DIFFERS =
@@ -43,6 +43,12 @@ public record BindingChecks(Catalogue catalogue, Transfers transfers, Retention 
         Bytes32 id = manifest.capsuleId();
         catalogue.proofs().compare(manifest, hashed.contentHash());
         if (differs(manifest)) {
+            if (transfers.isFetching(id) && !catalogue.marks().isUnlisted(id)) {
+                out.add(new StateEffect.Persist(catalogue
+                        .proofs()
+                        .unboundPublishers()
+                        .add(manifest.description().publisher())));
+            }
             transfers.abort(id, DIFFERS, nowMillis, out);
             retention.delete(id, "capsule-removed", out);
             out.add(new StateEffect.Counted(StateEffect.Happening.PROOF_UNBOUND, 1));

@@ -6,14 +6,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.nonos.mesh.proof.attached.TrapdoorKey;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.FetchOptions;
@@ -71,6 +74,68 @@ class SwarmTest {
                     .contains(publisher.id());
             assertThat(effects(node, StateEffect.Observe.class)).isEmpty();
         });
+    }
+
+    @Test
+    void aProvedCapsuleAlsoCostsAboutOneCopy() {
+        publishProved(Hashes.sha256(content));
+        fetch(crowd);
+
+        assertCompleteWithin(crowd, 14_000);
+        assertThat(copies()).isBetween(1.0, 1.3);
+    }
+
+    @Test
+    void aProofOfOtherBytesEndsTheOffersAndIsBlamedOnThePublisherAlone() {
+        publishProved(Bytes32.ZERO);
+        fetch(crowd.subList(1, 8));
+        for (int tick = 0; tick < 300; tick++) {
+            if (tick == 40) {
+                // This node is still asking the others when they find out.
+                fetch(crowd.subList(0, 1));
+                crowd.forEach(node -> node.uplink = new SharedLine(mesh.time, SEED, 10, 50));
+            }
+            mesh.run(200);
+            assertThat(crowd).allMatch(node -> node.known(capsule).readableBytes() == 0 && !node.holds(capsule));
+        }
+
+        assertThat(crowd.getLast().transfer().servedBytes()).isPositive();
+        assertThat(bystander.known(capsule).holders()).containsExactly(publisher.id());
+        assertThat(crowd).allSatisfy(node -> {
+            assertThat(node.transfer().failure()).contains("proof is about other bytes");
+            assertThat(node.disk).isEmpty();
+            assertThat(probe(node)).isEqualTo(probe(bystander));
+            assertThat(effects(node, StateEffect.Observe.class).map(StateEffect.Observe::peer))
+                    .containsExactly(publisher.id());
+            assertThat(node.complaints()).isEmpty();
+        });
+    }
+
+    @Test
+    void onlyANodeThatFoundTheMismatchInPublicStopsServingThatPublisherEarly() {
+        publishProved(Bytes32.ZERO);
+        Node listed = crowd.get(0);
+        Node unlisted = crowd.get(1);
+        fetch(List.of(listed));
+        unlisted.step(new StateInput.Fetch(capsule, FetchOptions.DEFAULT, true, _ -> true));
+        mesh.run(60_000);
+        assertThat(List.of(listed, unlisted)).allMatch(node -> node.observed("proof-unbound") == 1);
+        listed.restart();
+        listed.seen.clear();
+
+        publishProved(Hashes.sha256(content));
+        fetch(crowd.subList(0, 3));
+
+        assertCompleteWithin(crowd.subList(0, 3), 30_000);
+        assertThat(questions(listed)).isNotEmpty().allMatch(asked -> asked.offer().length == 0);
+        assertThat(listed.transfer().servedBytes()).isZero();
+        assertThat(unlisted.transfer().servedBytes()).isPositive();
+    }
+
+    private void publishProved(Bytes32 contentHash) {
+        publisher.attaches = Optional.of(TrapdoorKey.fromSeed(1, 14).prove(contentHash));
+        capsule = publisher.publish("proved", content);
+        mesh.run(5_000);
     }
 
     @Test

@@ -466,7 +466,8 @@ public final class StateRpc extends StateGrpc.StateImplBase {
         return new FetchOptions(
                 request.getLegs(),
                 fast ? FetchOptions.Profile.FAST : FetchOptions.Profile.FRUGAL,
-                FeeViews.order(request.getFare()));
+                FeeViews.order(request.getFare()),
+                request.getDirect());
     }
 
     private static int limit(PageRequest request) {

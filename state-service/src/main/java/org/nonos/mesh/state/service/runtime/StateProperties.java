@@ -78,7 +78,7 @@ public record StateProperties(
 
     /** {@code mesh.state.limits.*}; reasons stand at {@link Limits}. */
     public record LimitSettings(
-            @DefaultValue("2684354560") long maxCapsuleBytes,
+            @DefaultValue("68719476736") long maxCapsuleBytes,
             @DefaultValue("100000") int maxManifests,
             @DefaultValue("100000") int maxReceipts,
             @DefaultValue("200000") int maxHolders,

@@ -43,6 +43,12 @@ public final class FarStreams {
 
     private static final String SERVICE = "state";
 
+    /** This purpose makes routing build a circuit of one hop. */
+    private static final String DIRECT_PURPOSE = "direct";
+
+    /** Routing has this long for a dial and one handshake. */
+    private static final long DIRECT_MILLIS = 5_000;
+
     private final LocalChannels channels;
     private final Consumer<StateInput> inbox;
     private final Consumer<StateInput> later;
@@ -71,7 +77,18 @@ public final class FarStreams {
     }
 
     public void openLegs(OpenLegs open) {
-        List<LegOpening> legs = open.legs();
+        // Each direct leg has a request of its own, so that it does not wait while another source is dialled.
+        open.legs().stream()
+                .filter(LegOpening::direct)
+                .forEach(leg -> acquire(open, List.of(leg), DIRECT_PURPOSE, DIRECT_MILLIS));
+        List<LegOpening> relayed =
+                open.legs().stream().filter(leg -> !leg.direct()).toList();
+        if (!relayed.isEmpty()) {
+            acquire(open, relayed, "", acquireMillis);
+        }
+    }
+
+    private void acquire(OpenLegs open, List<LegOpening> legs, String purpose, long timeoutMillis) {
         List<FarStream> waiting = new ArrayList<>();
         for (LegOpening leg : legs) {
             FarStream stream = new FarStream(leg.session(), leg.holder());
@@ -82,12 +99,13 @@ public final class FarStreams {
                 .addAllDestinations(
                         legs.stream().map(leg -> bytes(leg.holder())).toList())
                 .setLegs(legs.size())
+                .setPurpose(purpose)
                 .setFare(FeeViews.view(open.fare()))
                 .setAnnounced(open.announced())
                 .addAllAvoid(open.avoid().stream().map(FarStreams::bytes).toList())
                 .build();
         RoutingGrpc.RoutingStub routing =
-                RoutingGrpc.newStub(channels.to(Layer.ROUTING)).withDeadlineAfter(acquireMillis, TimeUnit.MILLISECONDS);
+                RoutingGrpc.newStub(channels.to(Layer.ROUTING)).withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
         Runnable allAtOnce = () -> routing.acquireCircuits(request, new Acquired(waiting, Optional.empty()));
         routing.streamCircuits(request, new Acquired(waiting, Optional.of(allAtOnce)));
     }

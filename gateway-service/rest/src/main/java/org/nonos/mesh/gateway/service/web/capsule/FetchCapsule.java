@@ -31,7 +31,8 @@ import reactor.core.publisher.Mono;
                         + " requests them). `fare` is the priority class, from 0 to 3, and defaults to that of"
                         + " ordinary circuits. These three apply only to a new fetch. `atMost` limits the units"
                         + " that the circuits spend together, after which they continue without paying. With"
-                        + " `unlisted`, the copy is not offered to other nodes. With `postpone` as well, a fetch that would exceed the monthly traffic limit fails before it downloads.")
+                        + " `unlisted`, the copy is not offered to other nodes. With `postpone` as well, a fetch that would exceed the monthly traffic limit fails before it downloads."
+                        + " With `direct`, a new fetch skips the relays where it can, which shows this node's id and address to each source; it cannot be `unlisted`.")
 final class FetchCapsule {
 
     private static final int MAX_LEGS = 4;
@@ -52,6 +53,7 @@ final class FetchCapsule {
             @RequestParam(defaultValue = "frugal") String profile,
             @RequestParam(defaultValue = "false") boolean unlisted,
             @RequestParam(defaultValue = "false") boolean postpone,
+            @RequestParam(defaultValue = "false") boolean direct,
             @RequestParam(required = false) @Nullable Integer fare,
             @RequestParam(required = false) @Nullable Long atMost,
             @RequestParam(required = false) @Nullable List<String> require) {
@@ -67,10 +69,16 @@ final class FetchCapsule {
             throw CallFailure.badRequest(
                     ErrorCodes.BAD_REQUEST, "postpone applies only to an unlisted fetch; add unlisted=true.");
         }
+        if (direct && unlisted) {
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_REQUEST,
+                    "direct shows this node to the capsule's sources, so the fetch cannot be unlisted. Leave out one of the two.");
+        }
         FetchRequest.Builder request = FetchRequest.newBuilder()
                 .setCapsuleId(Params.id(id, "capsule"))
                 .setLegs(legs)
                 .setUnlisted(unlisted)
+                .setDirect(direct)
                 .setForFollow(postpone)
                 .setProfile(profile.equals("fast") ? FetchProfile.FAST : FetchProfile.FRUGAL);
         if (fare != null || atMost != null) {
