@@ -55,13 +55,16 @@ final class Recommendations {
     }
 
     void tick(long steadyMillis, Effects<RoutingEffect> out) {
+        if (steadyMillis < Math.min(dueAtMillis(), askAtMillis) && asked.size() >= FIRST_PEERS) {
+            return;
+        }
         List<NodeId> peers = nodes.linked().stream()
                 .filter(Relay::dials)
                 .map(Relay::id)
                 .collect(Collectors.toCollection(ArrayList::new));
         if (!untold.isEmpty() && steadyMillis >= tellAtMillis) {
             tellAtMillis = steadyMillis + BATCH_MILLIS;
-            peers.forEach(peer -> tell(peer, untold.values().stream(), out));
+            tell(peers, untold.values().stream(), out);
             untold.clear();
         }
         if (asked.size() < FIRST_PEERS) {
@@ -82,7 +85,7 @@ final class Recommendations {
         }
         VerifiedNodes proven = roll.proven();
         tell(
-                peer.id(),
+                List.of(peer.id()),
                 Stream.concat(proven.drawOnePerNetwork(_ -> true, random).stream(), proven.networks().keySet().stream())
                         .distinct()
                         .limit(MAX_LINES)
@@ -90,10 +93,11 @@ final class Recommendations {
                 out);
     }
 
-    private static void tell(NodeId peer, Stream<RollLine> lines, Effects<RoutingEffect> out) {
+    private static void tell(List<NodeId> peers, Stream<RollLine> lines, Effects<RoutingEffect> out) {
         lines.map(RollLine::encode)
                 .gather(Gatherers.windowFixed(RollMessage.Slices.MOST_LINES))
-                .forEach(some -> out.add(new RoutingEffect.Send(peer, new RollMessage.Proven(some))));
+                .map(RollMessage.Proven::new)
+                .forEach(message -> peers.forEach(peer -> out.add(new RoutingEffect.Send(peer, message))));
     }
 
     void toldBy(Relay peer, List<byte[]> lines, long nowMillis) {

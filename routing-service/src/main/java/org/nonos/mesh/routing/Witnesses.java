@@ -83,7 +83,12 @@ final class Witnesses {
     }
 
     private boolean confirms(RollLine line) {
-        return byNetwork.values().stream().filter(summary -> summary.has(line)).count() >= QUORUM;
+        return byNetwork.size() >= QUORUM
+                && byNetwork.values().stream()
+                                .filter(summary -> summary.has(line))
+                                .limit(QUORUM)
+                                .count()
+                        == QUORUM;
     }
 
     /** A line has become proven here. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.protocol.wire.SharedValues;
 
 /** Checks that a shard is the one that a capsule's root commits to. */
 public final class ShardProofs {
@@ -28,7 +29,7 @@ public final class ShardProofs {
             return Optional.empty();
         }
         List<Bytes32> hashes = new ArrayList<>(neighbours);
-        hashes.add(shard, Hashes.sha256(content));
+        hashes.add(shard, SharedValues.of(content, Hashes::sha256));
         return ShardTree.rootFrom(generation, layout.generations(), ShardTree.leaf(hashes), path)
                 .filter(capsule.shardRoot()::equals)
                 .map(_ -> List.copyOf(hashes));

@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -26,8 +25,6 @@ public record Endpoint(String host, int port) {
 
     public static final int MAX_NAME_CHARS = 64;
     static final Endpoint NONE = new Endpoint("", 1);
-
-    private static final Pattern DOTTED = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}");
 
     private static final int SOURCE = 0;
     private static final int NAME = 1;
@@ -211,15 +208,38 @@ public record Endpoint(String host, int port) {
 
     /** Bytes of a literal address, or none: a name is never looked up. */
     static byte[] addressBytes(String host) {
-        boolean literal = host.indexOf(':') >= 0 || DOTTED.matcher(host).matches();
-        if (!literal) {
-            return new byte[0];
+        byte[] dotted = dottedBytes(host);
+        if (dotted.length > 0 || host.indexOf(':') < 0) {
+            return dotted;
         }
+
         try {
             return InetAddress.ofLiteral(host).getAddress();
         } catch (IllegalArgumentException e) {
             return new byte[0];
         }
+    }
+
+    /** Reads four decimal numbers of up to three digits. Routing does this very often, and a regular expression is slow. */
+    private static byte[] dottedBytes(String host) {
+        byte[] address = new byte[4];
+        int parts = 0;
+        int digits = 0;
+        int value = 0;
+        for (int at = 0; at <= host.length(); at++) {
+            char next = at < host.length() ? host.charAt(at) : '.';
+            if (next >= '0' && next <= '9' && digits < 3) {
+                value = 10 * value + next - '0';
+                digits++;
+            } else if (next == '.' && digits > 0 && value <= 255 && parts < address.length) {
+                address[parts++] = (byte) value;
+                digits = 0;
+                value = 0;
+            } else {
+                return new byte[0];
+            }
+        }
+        return parts == address.length ? address : new byte[0];
     }
 
     private static boolean isZero(byte[] bytes) {

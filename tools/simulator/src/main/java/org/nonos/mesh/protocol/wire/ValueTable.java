@@ -32,7 +32,7 @@ public final class ValueTable implements SharedValues.Table {
     @Override
     @SuppressWarnings("unchecked")
     public <T> T of(byte[] bytes, Function<byte[], T> maker) {
-        int place = (int) FastHash.of(maker.hashCode(), bytes) & (PLACES - 1);
+        int place = (int) FastHash.ofBlock(maker.hashCode(), bytes, 0, bytes.length) & (PLACES - 1);
         @Nullable Entry[] page = pages[place / PAGE_PLACES];
         if (page == null) {
             page = new Entry[PAGE_PLACES];

@@ -27,14 +27,33 @@ public final class FastHash {
         long hash = mixed(seed + to - from);
         int at = from;
         for (; at + Long.BYTES <= to; at += Long.BYTES) {
-            hash = (hash ^ (long) LONGS.get(bytes, at)) * FIRST;
-            hash ^= hash >>> 32;
+            hash = absorb(hash, read(bytes, at));
         }
         for (; at < to; at++) {
-            hash = (hash ^ bytes[at]) * FIRST;
-            hash ^= hash >>> 32;
+            hash = absorb(hash, bytes[at]);
         }
         return mixed(hash);
+    }
+
+    /** Hashes cells and shards in four independent lanes, which the processor computes side by side. */
+    public static long ofBlock(long seed, byte[] bytes, int from, int to) {
+        long first = seed;
+        long second = seed;
+        long third = seed;
+        long fourth = seed;
+        int at = from;
+        for (; at <= to - 4 * Long.BYTES; at += 4 * Long.BYTES) {
+            first = absorb(first, read(bytes, at));
+            second = absorb(second, read(bytes, at + Long.BYTES));
+            third = absorb(third, read(bytes, at + 2 * Long.BYTES));
+            fourth = absorb(fourth, read(bytes, at + 3 * Long.BYTES));
+        }
+        return of(absorb(absorb(absorb(absorb(to - from, first), second), third), fourth), bytes, at, to);
+    }
+
+    private static long absorb(long hash, long word) {
+        long product = (hash ^ word) * FIRST;
+        return product ^ product >>> 32;
     }
 
     /** Splitmix64's finisher. */

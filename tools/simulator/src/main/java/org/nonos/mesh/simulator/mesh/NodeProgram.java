@@ -25,7 +25,6 @@ import org.nonos.mesh.gossip.GossipEffect;
 import org.nonos.mesh.gossip.GossipInput;
 import org.nonos.mesh.gossip.GossipLimits;
 import org.nonos.mesh.gossip.ItemVerifiers;
-import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.HopRenewal;
 import org.nonos.mesh.onion.handshake.OnionKeys;
@@ -294,7 +293,7 @@ final class NodeProgram {
                 high > 0,
                 settings.cryptography().relays(),
                 settings.cycles(),
-                new CellArena(64),
+                node.network().cells(),
                 node.random());
     }
 

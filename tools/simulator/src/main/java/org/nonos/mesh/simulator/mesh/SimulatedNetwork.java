@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.gateway.admission.ReferralBudget;
+import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
@@ -33,6 +34,9 @@ final class SimulatedNetwork {
     /** About what each end sends in a hybrid TLS handshake. */
     private static final int HANDSHAKE_BYTES = 3_000;
 
+    private static final int SPARE_CELLS = 16_384;
+
+    private final CellArena cells = new CellArena(SPARE_CELLS);
     private final VirtualTime time;
     private final RandomGenerator random;
     private final double loss;
@@ -58,6 +62,11 @@ final class SimulatedNetwork {
     /** Returns every capsule that a node has published, by its id. */
     Map<Bytes32, CodedCapsule> capsules() {
         return capsules;
+    }
+
+    /** All nodes share these buffers, so that a cell crosses a link without being copied. */
+    CellArena cells() {
+        return cells;
     }
 
     Tap tap() {

@@ -104,10 +104,11 @@ final class SimulatedPlane {
         public void send(NodeId peer, byte[][] cells, int count) {
             SimulatedLink link = links.get(peer);
             if (link != null) {
-                // The plane uses the buffers again.
-                byte[][] copies = new byte[count][];
-                Arrays.setAll(copies, i -> cells[i].clone());
-                link.cells(copies);
+                byte[][] sent = Arrays.copyOf(cells, count);
+                for (int i = 0; i < count; i++) {
+                    cells[i] = link.from().network().cells().take();
+                }
+                link.cells(sent);
             }
         }
     }

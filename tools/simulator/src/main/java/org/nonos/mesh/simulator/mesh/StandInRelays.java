@@ -88,7 +88,7 @@ final class StandInRelays implements RelayCryptography {
         }
 
         private long payload(CellCommand command, byte[] cell) {
-            return FastHash.of(key + command.wireNumber(), cell, Cell.PAYLOAD_OFFSET, cell.length);
+            return FastHash.ofBlock(key + command.wireNumber(), cell, Cell.PAYLOAD_OFFSET, cell.length);
         }
     }
 
