@@ -7,9 +7,11 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.nonos.mesh.discovery.DiscoveryLimits;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.time.ProofCycles;
@@ -28,6 +30,8 @@ final class Crowd {
 
     private static final long JOIN_GAP_MILLIS = 200;
     private static final long STEP_MILLIS = 100;
+    private static final long PROGRESS_MILLIS = 2_000;
+    private static final int PROGRESS_NODES = 100;
     private static final long ANNOUNCEMENT_TIMEOUT_MILLIS = 60_000;
     private static final long FETCH_TIMEOUT_MILLIS = 600_000;
 
@@ -37,6 +41,7 @@ final class Crowd {
     private static final long MAX_PROBED_BYTES_PER_SECOND = 4_000_000;
 
     private final CrowdPlan plan;
+    private final Consumer<String> progress;
     private final VirtualTime time = new VirtualTime();
     private final SplittableRandom random;
     private final Population population;
@@ -60,7 +65,8 @@ final class Crowd {
             double copiesPerFetcher,
             boolean publisherLeft) {}
 
-    private Crowd(CrowdPlan plan) {
+    private Crowd(CrowdPlan plan, Consumer<String> progress) {
+        this.progress = progress;
         this.plan = plan;
         this.random = new SplittableRandom(plan.seed());
         MeshSettings settings = new MeshSettings(
@@ -78,8 +84,12 @@ final class Crowd {
     }
 
     static Outcome run(CrowdPlan plan) {
+        return run(plan, _ -> {});
+    }
+
+    static Outcome run(CrowdPlan plan, Consumer<String> progress) {
         return Cryptography.STAND_IN.within(() -> {
-            Crowd crowd = new Crowd(plan);
+            Crowd crowd = new Crowd(plan, progress);
             crowd.formMesh();
             return crowd.fetchAll(crowd.prepareCapsule());
         });
@@ -111,6 +121,9 @@ final class Crowd {
             SimulatedNode node = population.join(arrival.conduct(), arrival.acceptsLinks());
             node.limitUplink(uplinkBytesPerSecond(node));
             time.passMillis(JOIN_GAP_MILLIS);
+            if (population.all().size() % PROGRESS_NODES == 0) {
+                progress.accept(population.all().size() + " nodes have joined.");
+            }
         }
         long halfMillis = 1_000L * plan.settleSeconds() / 2;
         time.passMillis(halfMillis);
@@ -198,10 +211,14 @@ final class Crowd {
         List<SimulatedNode> honest =
                 fetchers().stream().filter(SimulatedNode::isHonest).toList();
         fetching.addAll(honest);
+        UplinkAccount account = publisher().traffic().openAccount();
         fetchers().forEach(node -> begin(node, capsule));
         while (!fetching.isEmpty() && time.nowMillis() - beganMillis < FETCH_TIMEOUT_MILLIS) {
             honest.stream().filter(fetching::contains).forEach(node -> poll(node, capsule, beganMillis));
             time.passMillis(STEP_MILLIS);
+            if (fetching.isEmpty() || (time.nowMillis() - beganMillis) % PROGRESS_MILLIS == 0) {
+                report(time.nowMillis() - beganMillis, account);
+            }
             if (plan.publisherLeaves() && publisher().isAlive() && holdTogether(honest, capsule)) {
                 population.leave(publisher());
             }
@@ -215,6 +232,18 @@ final class Crowd {
                 (sentBytes(List.of(publisher())) - publisherBefore) / size,
                 (sentBytes(population.all()) - allBefore) / size / fetchers().size(),
                 !publisher().isAlive());
+    }
+
+    private void report(long elapsedMillis, UplinkAccount account) {
+        progress.accept(String.format(
+                Locale.ROOT,
+                "After %.1f s, %d fetches have content and %d are complete. The publisher has sent, in MB: %s.",
+                elapsedMillis / 1e3,
+                transfers.values().stream()
+                        .filter(it -> !it.holders().isEmpty())
+                        .count(),
+                successMillis.count(),
+                account.describe()));
     }
 
     private void begin(SimulatedNode node, Bytes32 capsule) {

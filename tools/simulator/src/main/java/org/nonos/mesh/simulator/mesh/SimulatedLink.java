@@ -68,6 +68,7 @@ final class SimulatedLink {
         for (byte[] cell : cells) {
             bytes += cell.length;
         }
+        from.traffic().account().ifPresent(it -> it.cells(cells));
         send(bytes, Layer.GATEWAY, 0, () -> to.cellsIn(from.id(), dropsCells ? new byte[0][] : cells));
         long busyMicros = Math.max(queuedMicros, capBytesPerSecond > 0 ? 1_000_000L * bytes / capBytesPerSecond : 0);
         if (busyMicros > 0) {

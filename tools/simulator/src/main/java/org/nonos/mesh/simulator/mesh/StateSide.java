@@ -326,6 +326,7 @@ final class StateSide {
         return new SimulatedStream.Listener() {
             @Override
             public void message(byte[] message) {
+                node.traffic().account().ifPresent(it -> it.asked(stream, message));
                 loop.tell(new StateInput.ServeRequest(stream, message));
             }
 
@@ -337,15 +338,20 @@ final class StateSide {
     }
 
     private void reply(long stream, StreamMessage answer) {
-        node.conduct().answers(node, answer).ifPresent(it -> program.plane().reply(stream, StreamCodec.encode(it)));
+        node.conduct().answers(node, answer).ifPresent(it -> transmit(stream, StreamCodec.encode(it)));
     }
 
     private void reply(long stream, byte[] answer) {
         if (node.isHonest()) {
-            program.plane().reply(stream, answer);
+            transmit(stream, answer);
         } else {
             reply(stream, decode(answer));
         }
+    }
+
+    private void transmit(long stream, byte[] answer) {
+        node.traffic().account().ifPresent(it -> it.answered(stream, answer));
+        program.plane().reply(stream, answer);
     }
 
     private static StreamMessage decode(byte[] own) {

@@ -1,7 +1,10 @@
 package org.nonos.mesh.simulator.mesh;
 
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.nonos.mesh.protocol.layer.Layer;
 
@@ -32,21 +35,34 @@ final class Traffic {
 
     private final Map<Layer, Count[]> counts = new EnumMap<>(Layer.class);
 
+    private Optional<UplinkAccount> account = Optional.empty();
+
     Traffic() {
         for (Layer layer : Layer.values()) {
             Count[] kinds = new Count[KINDS];
-            java.util.Arrays.setAll(kinds, kind -> new Count());
+            Arrays.setAll(kinds, kind -> new Count());
             counts.put(layer, kinds);
         }
     }
 
+    /** Begins to divide the bytes by purpose, which is too slow to do for every node. */
+    UplinkAccount openAccount() {
+        account = Optional.of(new UplinkAccount());
+        return account.get();
+    }
+
+    Optional<UplinkAccount> account() {
+        return account;
+    }
+
     private Count[] of(Layer layer) {
-        return java.util.Objects.requireNonNull(counts.get(layer));
+        return Objects.requireNonNull(counts.get(layer));
     }
 
     /** @param message its number in its layer; those beyond {@value #KINDS} count together */
     void sent(Layer layer, int message, long bytes) {
         of(layer)[Math.min(message, KINDS - 1)].add(1, bytes);
+        account.ifPresent(it -> it.sent(layer, bytes));
     }
 
     void add(Traffic other) {
