@@ -141,8 +141,8 @@ public class GatewayAutoConfiguration {
     }
 
     @Bean
-    LayerCalls gatewayLayerCalls(LocalChannels channels) {
-        return new LayerCalls(channels);
+    LayerCalls gatewayLayerCalls(LocalChannels channels, Attachments gatewayAttachments) {
+        return new LayerCalls(channels, gatewayAttachments::isAttached);
     }
 
     @Bean
@@ -291,8 +291,11 @@ public class GatewayAutoConfiguration {
 
     /** Its name is that of the contributor in the readiness group. */
     @Bean
-    LayersHealth layers(Attachments gatewayAttachments, RoutingHandler gatewayRoutingLines) {
-        return new LayersHealth(gatewayAttachments, gatewayRoutingLines);
+    LayersHealth layers(Attachments gatewayAttachments, RoutingHandler gatewayRoutingLines, LocalChannels channels) {
+        return new LayersHealth(
+                layer -> gatewayAttachments.isAttached(layer)
+                        && (layer != Layer.ROUTING || gatewayRoutingLines.isAttached()),
+                channels::isConnected);
     }
 
     @Bean

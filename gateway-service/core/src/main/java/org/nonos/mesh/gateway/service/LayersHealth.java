@@ -2,30 +2,29 @@ package org.nonos.mesh.gateway.service;
 
 import java.util.EnumSet;
 import java.util.Set;
-import org.nonos.mesh.gateway.service.attach.Attachments;
-import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
+import java.util.function.Predicate;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * Part of readiness: whether every layer has attached since the start. A layer that goes later does not make the node
+ * The node is ready once every layer has attached, and the gateway can call it. A layer that goes later does not make the node
  * unready: the others go on answering, and the status says which one is missing.
  */
 public final class LayersHealth implements HealthIndicator {
 
-    private final Attachments attachments;
-    private final RoutingHandler routing;
+    private final Predicate<Layer> attached;
+    private final Predicate<Layer> callable;
     private volatile boolean complete;
 
-    LayersHealth(Attachments attachments, RoutingHandler routing) {
-        this.attachments = attachments;
-        this.routing = routing;
+    LayersHealth(Predicate<Layer> attached, Predicate<Layer> callable) {
+        this.attached = attached;
+        this.callable = callable;
     }
 
     @Override
     public Health health() {
-        Set<Layer> missing = complete ? EnumSet.noneOf(Layer.class) : missing();
+        Set<Layer> missing = complete ? EnumSet.noneOf(Layer.class) : allBut(attached.and(callable));
         complete = missing.isEmpty();
         return complete
                 ? Health.up().build()
@@ -36,11 +35,12 @@ public final class LayersHealth implements HealthIndicator {
 
     /** Returns the layers that are not attached at this moment. */
     public Set<Layer> missing() {
+        return allBut(attached);
+    }
+
+    private static Set<Layer> allBut(Predicate<Layer> present) {
         Set<Layer> missing = EnumSet.complementOf(EnumSet.of(Layer.GATEWAY));
-        missing.removeIf(attachments::isAttached);
-        if (!routing.isAttached()) {
-            missing.add(Layer.ROUTING);
-        }
+        missing.removeIf(present);
         return missing;
     }
 }

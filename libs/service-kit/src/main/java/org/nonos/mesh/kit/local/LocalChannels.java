@@ -57,6 +57,12 @@ public final class LocalChannels implements AutoCloseable {
         return transport instanceof LocalTransport.Network && !here.contains(layer);
     }
 
+    /** Returns whether this layer runs in this process, or the connection to it is established. */
+    public synchronized boolean isConnected(Layer layer) {
+        return !isRemote(layer)
+                || channels.computeIfAbsent(layer, this::open).getState(true) == ConnectivityState.READY;
+    }
+
     /** Of the node that these channels lead to. */
     public NodeClock clock() {
         return clock;

@@ -12,6 +12,7 @@ import java.security.Security;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.protocol.layer.Layer;
 
 /**
@@ -54,6 +55,9 @@ public sealed interface LocalTransport {
         /** Nothing may answer at a container's former address, and Netty would wait there for 30 seconds. */
         private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
+        /** By default, gRPC closes a connection after 30 minutes without a call. It takes this value to mean never. */
+        private static final int NEVER_IDLE_DAYS = 30;
+
         /**
          * A layer has one address, so nothing is balanced. But the default, pick_first, gives up its connection after a
          * failed lookup, and adopts that connection again if it becomes ready before it is shut down. Every later call
@@ -88,6 +92,7 @@ public sealed interface LocalTransport {
             return NettyChannelBuilder.forTarget("dns:///" + properties.target(layer))
                     .usePlaintext()
                     .defaultLoadBalancingPolicy(BALANCER)
+                    .idleTimeout(NEVER_IDLE_DAYS, TimeUnit.DAYS)
                     .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                     .executor(executor)
                     .maxInboundMessageSize(MAX_MESSAGE_BYTES);

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.nonos.mesh.kit.local.Calls;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.ceremony.CeremonyGrpc;
@@ -27,7 +28,7 @@ import reactor.core.publisher.Mono;
 public final class LayerCalls {
 
     /**
-     * For everything that a page shows. A layer that has received the call may take this long, as it does on a busy machine; one
+     * For everything that a page shows. A layer that is connected may take this long, as it does on a busy machine; one
      * that cannot be reached is reported within a second.
      */
     public static final Duration QUICK = Duration.ofSeconds(10);
@@ -44,6 +45,7 @@ public final class LayerCalls {
     private static final Duration QUICK_CONNECT = Duration.ofMillis(800);
 
     private final Function<Layer, Channel> channels;
+    private final Predicate<Layer> connected;
     private final LayerReach.Timer timer;
 
     /** A call of a stub: {@code StateGrpc.StateStub::roots}. */
@@ -51,21 +53,24 @@ public final class LayerCalls {
         void call(S stub, A request, StreamObserver<B> answer);
     }
 
-    public LayerCalls(LocalChannels channels) {
+    /** @param attached says whether a layer has connected to the gateway, which shows that it is alive */
+    public LayerCalls(LocalChannels channels, Predicate<Layer> attached) {
         this(
                 channels::to,
+                attached.or(channels::isConnected),
                 (millis, action) -> CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS)
                         .execute(action));
     }
 
-    LayerCalls(Function<Layer, Channel> channels, LayerReach.Timer timer) {
+    LayerCalls(Function<Layer, Channel> channels, Predicate<Layer> connected, LayerReach.Timer timer) {
         this.channels = channels;
+        this.connected = connected;
         this.timer = timer;
     }
 
     /** To that layer; a failure of a call ends as a {@link CallFailure}. */
     public Channel channel(Layer layer) {
-        return ClientInterceptors.intercept(channels.apply(layer), new LayerReach(layer, timer));
+        return ClientInterceptors.intercept(channels.apply(layer), new LayerReach(layer, connected, timer));
     }
 
     /** Asks the state layer. */

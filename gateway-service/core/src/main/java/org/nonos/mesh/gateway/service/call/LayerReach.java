@@ -11,16 +11,20 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.time.Duration;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.layer.Layer;
 
 /**
  * Tells a layer that is slow from one that is gone. Both end a call with much the same status, so what counts is how far
  * the call came. The status then has the {@link CallFailure} to answer with as its cause.
+ *
+ * <p>A call that has not been sent proves nothing by itself, because a busy machine or a garbage collection can hold up this
+ * process's own network thread. The layer counts as gone only if there is also no connection with it.
  */
 final class LayerReach implements ClientInterceptor {
 
-    /** Ends a unary call that has not been sent after so long, whatever its deadline. */
+    /** Ends a unary call that has not been sent after so long, whatever its deadline, unless its layer is connected. */
     static final CallOptions.Key<Duration> CONNECT_TIMEOUT = CallOptions.Key.create("connect-timeout");
 
     interface Timer {
@@ -28,9 +32,11 @@ final class LayerReach implements ClientInterceptor {
     }
 
     private final Layer layer;
+    private final Predicate<Layer> connected;
     private final Timer timer;
 
-    LayerReach(Layer layer, Timer timer) {
+    LayerReach(Layer layer, Predicate<Layer> connected, Timer timer) {
+        this.connected = connected;
         this.layer = layer;
         this.timer = timer;
     }
@@ -46,6 +52,7 @@ final class LayerReach implements ClientInterceptor {
                         new SimpleForwardingClientCallListener<>(listener) {
                             @Override
                             public void onClose(Status status, Metadata trailers) {
+                                way.closed = true;
                                 super.onClose(explained(status, way), trailers);
                             }
                         },
@@ -57,20 +64,29 @@ final class LayerReach implements ClientInterceptor {
             public void halfClose() {
                 super.halfClose();
                 Duration timeout = options.getOption(CONNECT_TIMEOUT);
-                if (timeout != null && !way.sent) {
-                    timer.afterMillis(timeout.toMillis(), () -> {
-                        if (!way.sent) {
-                            cancel("no connection", away());
-                        }
-                    });
+                if (timeout != null && way.isWaiting()) {
+                    checkAfter(timeout);
                 }
+            }
+
+            private void checkAfter(Duration timeout) {
+                timer.afterMillis(timeout.toMillis(), () -> {
+                    if (!way.isWaiting()) {
+                        return;
+                    }
+                    if (connected.test(layer)) {
+                        checkAfter(timeout);
+                    } else {
+                        cancel("no connection", away());
+                    }
+                });
             }
         };
     }
 
     private Status explained(Status status, Way way) {
         return switch (status.getCode()) {
-            case DEADLINE_EXCEEDED -> status.withCause(way.sent ? busy("") : away());
+            case DEADLINE_EXCEEDED -> status.withCause(way.sent || connected.test(layer) ? busy("") : away());
             case UNAVAILABLE -> status.withCause(way.answered ? busy(status.getDescription()) : away());
             case UNIMPLEMENTED -> status.withCause(away());
             default -> status;
@@ -94,6 +110,11 @@ final class LayerReach implements ClientInterceptor {
 
         private volatile boolean sent;
         private volatile boolean answered;
+        private volatile boolean closed;
+
+        boolean isWaiting() {
+            return !sent && !closed;
+        }
 
         @Override
         public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.ConnectivityState;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
@@ -12,6 +13,10 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -37,6 +42,8 @@ class LayerCallsTest {
     private final CompletableFuture<StreamObserver<LayerStatus>> received = new CompletableFuture<>();
     private final CompletableFuture<Deadline> deadline = new CompletableFuture<>();
 
+    private volatile boolean attached;
+
     @AfterEach
     void close() throws Exception {
         for (AutoCloseable it : opened) {
@@ -45,19 +52,30 @@ class LayerCallsTest {
     }
 
     private CompletableFuture<LayerStatus> ask(ManagedChannelBuilder<?> builder, Duration timeout) {
+        return ask(open(builder), timeout);
+    }
+
+    private ManagedChannel open(ManagedChannelBuilder<?> builder) {
         ManagedChannel channel = builder.directExecutor().build();
         opened.push(channel::shutdownNow);
-        return new LayerCalls(_ -> channel, time::afterMillis)
+        return channel;
+    }
+
+    private CompletableFuture<LayerStatus> ask(ManagedChannel channel, Duration timeout) {
+        return new LayerCalls(
+                        _ -> channel,
+                        _ -> attached || channel.getState(false) == ConnectivityState.READY,
+                        time::afterMillis)
                 .state(StateGrpc.StateStub::status, EMPTY, timeout)
                 .toFuture();
     }
 
-    private static ManagedChannelBuilder<?> to(int port) {
+    private static NettyChannelBuilder to(int port) {
         return NettyChannelBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                 .usePlaintext();
     }
 
-    private ManagedChannelBuilder<?> busyLayer() throws IOException {
+    private NettyChannelBuilder busyLayer() throws IOException {
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(new StateGrpc.StateImplBase() {
                     @Override
@@ -97,6 +115,58 @@ class LayerCallsTest {
         layer.onNext(LayerStatus.newBuilder().setLayer("state").build());
         layer.onCompleted();
         assertThat(answer.join().getLayer()).isEqualTo("state");
+    }
+
+    @Test
+    void aConnectedLayerAnswersAlthoughTheGatewaysNetworkThreadWasHeldUp() throws Exception {
+        EventLoopGroup network = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        opened.push(network::shutdownGracefully);
+        ManagedChannel channel = open(busyLayer().eventLoopGroup(network).channelType(NioSocketChannel.class));
+        awaitConnection(channel);
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        network.execute(resumed::join);
+        received.thenAccept(layer -> {
+            layer.onNext(LayerStatus.newBuilder().setLayer("state").build());
+            layer.onCompleted();
+        });
+
+        CompletableFuture<LayerStatus> answer = ask(channel, LayerCalls.QUICK);
+        time.passMillis(5_000);
+        resumed.complete(null);
+
+        assertThat(answer.join().getLayer()).isEqualTo("state");
+    }
+
+    private static void awaitConnection(ManagedChannel channel) {
+        for (ConnectivityState state = channel.getState(true);
+                state != ConnectivityState.READY;
+                state = channel.getState(true)) {
+            CompletableFuture<Void> changed = new CompletableFuture<>();
+            channel.notifyWhenStateChanged(state, () -> changed.complete(null));
+            changed.join();
+        }
+    }
+
+    @Test
+    void aSlowConnectionIsAwaitedOnlyWhileTheLayerIsAttached() throws IOException {
+        attached = true;
+        CompletableFuture<LayerStatus> answer = ask(silentHost(), LayerCalls.QUICK);
+        time.passMillis(5_000);
+        assertThat(answer).isNotDone();
+        attached = false;
+        time.passMillis(800);
+        assertThat(Status.fromThrowable(assertNamedAsDown(answer)).getCode()).isEqualTo(Status.Code.CANCELLED);
+    }
+
+    @Test
+    void anAttachedLayerIsBusyIfTheDeadlinePassesBeforeTheCallIsSent() throws IOException {
+        attached = true;
+        Throwable thrown = ask(silentHost(), Duration.ofMillis(1))
+                .handle((_, failure) -> failure)
+                .join();
+        assertThat(CallFailure.of(thrown).code()).isEqualTo(ErrorCodes.LAYER_BUSY);
+        time.passMillis(800);
+        assertThat(time.planned()).isZero();
     }
 
     @Test

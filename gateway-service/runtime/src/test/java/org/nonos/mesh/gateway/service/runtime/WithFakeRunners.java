@@ -59,7 +59,7 @@ abstract class WithFakeRunners {
     private final LocalServer server =
             new LocalServer(transport, List.of(new LocalService(Layer.STATE, new EmptyCapsules())));
     final SandboxPool pool = new SandboxPool(
-            new CapsuleClient(new LayerCalls(channels)),
+            new CapsuleClient(new LayerCalls(channels, _ -> false)),
             this::startRunner,
             findings,
             new ProofPolicy(new ProofProperties(List.of(), null)));
