@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.SelfFacts;
 import org.nonos.mesh.local.shared.Empty;
@@ -33,7 +34,8 @@ final class EvidenceRootClient {
     }
 
     void start() {
-        worker.scheduleWithFixedDelay(this::tell, TOLD_AGAIN_MILLIS, TOLD_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+        worker.scheduleWithFixedDelay(
+                new PeriodicTask(this::tell), TOLD_AGAIN_MILLIS, TOLD_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     void changed(AdvertiseRoot newest) {

@@ -17,6 +17,7 @@ import org.nonos.mesh.gateway.service.link.LinkListener;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.network.NetworkWatch;
 import org.nonos.mesh.kit.local.LocalServer;
+import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,10 +79,12 @@ final class GatewayLifecycle implements SmartLifecycle {
         }
         ScheduledExecutorService every = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name("mesh-gateway-quality").daemon(true).factory());
-        every.scheduleAtFixedRate(() -> attachments.quality(links), QUALITY_SECONDS, QUALITY_SECONDS, TimeUnit.SECONDS);
-        every.scheduleWithFixedDelay(circuits::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
+        every.scheduleAtFixedRate(
+                new PeriodicTask(() -> attachments.quality(links)), QUALITY_SECONDS, QUALITY_SECONDS, TimeUnit.SECONDS);
+        every.scheduleWithFixedDelay(new PeriodicTask(circuits::sweep), SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
         network.start();
-        every.scheduleWithFixedDelay(network::look, 0, NetworkWatch.LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        every.scheduleWithFixedDelay(
+                new PeriodicTask(network::look), 0, NetworkWatch.LOOK_MILLIS, TimeUnit.MILLISECONDS);
         timer = every;
         running = true;
         LOG.info(

@@ -22,6 +22,7 @@ import org.nonos.mesh.gateway.service.link.LinkListener;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.Watch;
+import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
@@ -126,7 +127,7 @@ public final class OperatorEventService implements LinkListener, AutoCloseable {
     /** Made at first use, so that the start does not wait for stored events to be verified. */
     private synchronized EventExchange exchange() {
         if (exchange == null) {
-            worker.scheduleWithFixedDelay(() -> step(EventExchange::tick), 1, 1, TimeUnit.SECONDS);
+            worker.scheduleWithFixedDelay(new PeriodicTask(() -> step(EventExchange::tick)), 1, 1, TimeUnit.SECONDS);
             exchange = new EventExchange(new EventLog(identity, new EventFiles(folder)), this::send, refusals);
         }
         return exchange;

@@ -18,6 +18,7 @@ import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.link.ClockVote;
 import org.nonos.mesh.gateway.link.ProbeBudget;
+import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -99,10 +100,10 @@ public final class Links implements AutoCloseable {
         node.probes().open();
         executor()
                 .scheduleWithFixedDelay(
-                        () -> table.standing().stream()
+                        new PeriodicTask(() -> table.standing().stream()
                                 .filter(NettyLink::isProbeDue)
                                 .findFirst()
-                                .ifPresent(NettyLink::askForProbe),
+                                .ifPresent(NettyLink::askForProbe)),
                         ProbeBudget.GAP_MILLIS,
                         ProbeBudget.GAP_MILLIS,
                         TimeUnit.MILLISECONDS);

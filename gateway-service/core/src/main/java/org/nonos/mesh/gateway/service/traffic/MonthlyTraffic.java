@@ -23,6 +23,7 @@ import org.nonos.mesh.gateway.traffic.TrafficPlan;
 import org.nonos.mesh.gateway.traffic.TrafficStage;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.text.ByteSizes;
 import org.slf4j.Logger;
@@ -74,7 +75,8 @@ public final class MonthlyTraffic implements FindingSource, AutoCloseable {
                 .description("The monthly traffic limit, or 0 if there is none")
                 .register(registry);
         if (plan.hasLimit()) {
-            traffic.timer.scheduleWithFixedDelay(traffic::update, UPDATE_MILLIS, UPDATE_MILLIS, TimeUnit.MILLISECONDS);
+            traffic.timer.scheduleWithFixedDelay(
+                    new PeriodicTask(traffic::update), UPDATE_MILLIS, UPDATE_MILLIS, TimeUnit.MILLISECONDS);
         }
         return traffic;
     }

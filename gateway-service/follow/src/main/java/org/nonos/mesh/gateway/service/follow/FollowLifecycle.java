@@ -1,15 +1,15 @@
 package org.nonos.mesh.gateway.service.follow;
 
-import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.admin.event.NodeEvent;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.service.event.EventBus;
 import org.nonos.mesh.kit.local.LocalServer;
+import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.zone.rollout.Release;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.Disposable;
-import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 
 /** Runs the follows while the zones run, and tells them of the manifests that gossip spreads. */
@@ -37,8 +37,8 @@ final class FollowLifecycle implements SmartLifecycle {
     public void start() {
         follows.start();
         if (!follows.isDormant()) {
-            sweeps = Flux.interval(Duration.ofMinutes(1), Schedulers.boundedElastic())
-                    .subscribe(_ -> folders.sweep());
+            sweeps = Schedulers.boundedElastic()
+                    .schedulePeriodically(new PeriodicTask(folders::sweep), 1, 1, TimeUnit.MINUTES);
         }
         subscription = events.since(0)
                 .filter(event -> GOSSIPED.contains(event.type()))

@@ -1,30 +1,38 @@
 package org.nonos.mesh.gateway.service.follow;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.nonos.mesh.gateway.follow.FollowReporter;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.kit.local.LocalServer;
+import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
+import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /** Ticks the reports of sites and seeds while the follows run. */
 final class ReportLifecycle implements SmartLifecycle {
-    private final FollowTable follows;
-    private final FollowReporter reporter;
+    private final BooleanSupplier dormant;
+    private final Runnable tick;
+    private final Scheduler scheduler;
     private volatile Disposable ticks = Disposables.disposed();
 
     ReportLifecycle(FollowTable follows, FollowReporter reporter) {
-        this.follows = follows;
-        this.reporter = reporter;
+        this(follows::isDormant, () -> reporter.tick(follows.statuses()), Schedulers.boundedElastic());
+    }
+
+    ReportLifecycle(BooleanSupplier dormant, Runnable tick, Scheduler scheduler) {
+        this.dormant = dormant;
+        this.tick = tick;
+        this.scheduler = scheduler;
     }
 
     @Override
     public void start() {
-        if (!follows.isDormant()) {
-            ticks = Schedulers.boundedElastic()
-                    .schedulePeriodically(() -> reporter.tick(follows.statuses()), 1, 1, TimeUnit.SECONDS);
+        if (!dormant.getAsBoolean()) {
+            ticks = scheduler.schedulePeriodically(new PeriodicTask(tick), 1, 1, TimeUnit.SECONDS);
         }
     }
 

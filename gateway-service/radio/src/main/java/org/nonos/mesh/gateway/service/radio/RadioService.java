@@ -41,6 +41,7 @@ import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.protocol.air.AirFrame;
 import org.nonos.mesh.protocol.air.Cargo;
 import org.nonos.mesh.protocol.air.FrameFile;
@@ -150,7 +151,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
 
     private RadioPort add(PortAddress address) {
         if (ports.isEmpty()) {
-            upkeep.scheduleWithFixedDelay(this::keepUp, 1, UPKEEP_SECONDS, TimeUnit.SECONDS);
+            upkeep.scheduleWithFixedDelay(new PeriodicTask(this::keepUp), 1, UPKEEP_SECONDS, TimeUnit.SECONDS);
         }
         String name = address.prefix()
                 + ports.stream()

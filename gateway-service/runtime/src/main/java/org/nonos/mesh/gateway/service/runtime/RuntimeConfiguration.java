@@ -26,6 +26,7 @@ import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.gateway.service.site.SiteServer;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -154,10 +155,11 @@ public class RuntimeConfiguration {
             HostedCapsules hosted) {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("mesh-gateway-runtime").factory());
-        timer.scheduleWithFixedDelay(tree::follow, 1, 1, TimeUnit.SECONDS);
-        timer.scheduleWithFixedDelay(sandboxes::sweep, 1, 1, TimeUnit.MINUTES);
-        timer.scheduleWithFixedDelay(sites::sweep, 1, 1, TimeUnit.MINUTES);
-        timer.scheduleWithFixedDelay(new DenialSweep(capsules, sandboxes, hosted), 5, 5, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(new PeriodicTask(tree::follow), 1, 1, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(new PeriodicTask(sandboxes::sweep), 1, 1, TimeUnit.MINUTES);
+        timer.scheduleWithFixedDelay(new PeriodicTask(sites::sweep), 1, 1, TimeUnit.MINUTES);
+        timer.scheduleWithFixedDelay(
+                new PeriodicTask(new DenialSweep(capsules, sandboxes, hosted)), 5, 5, TimeUnit.SECONDS);
         return timer::shutdownNow;
     }
 }

@@ -23,6 +23,7 @@ import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -58,7 +59,7 @@ public class ServicesConfiguration {
     Disposable gatewayTargetProbes(TargetDialer dialer, ExposeHandler exposed) {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("mesh-gateway-targets").factory());
-        timer.scheduleWithFixedDelay(() -> dialer.probe(exposed.stored()), 10, 10, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(new PeriodicTask(() -> dialer.probe(exposed.stored())), 10, 10, TimeUnit.SECONDS);
         return timer::shutdownNow;
     }
 

@@ -9,6 +9,7 @@ import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.local.LocalServer;
+import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -40,7 +41,7 @@ final class ServicesLifecycle implements SmartLifecycle {
     public void start() {
         ScheduledExecutorService every = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name("mesh-gateway-services").daemon(true).factory());
-        every.scheduleWithFixedDelay(this::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
+        every.scheduleWithFixedDelay(new PeriodicTask(this::sweep), SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
         timer = every;
         if (properties.socksEnabled()) {
             listen();

@@ -8,6 +8,7 @@ import org.nonos.mesh.admin.node.TrafficJson;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.kit.loop.PeriodicTask;
 
 /** The last hour of this node's traffic, in memory. */
 public final class TrafficHistory {
@@ -20,7 +21,10 @@ public final class TrafficHistory {
     public TrafficHistory(Links links, ForwardingLoop plane) {
         links.executor()
                 .scheduleWithFixedDelay(
-                        () -> sample(links, plane.counts().figures()), 0, EVERY_SECONDS, TimeUnit.SECONDS);
+                        new PeriodicTask(() -> sample(links, plane.counts().figures())),
+                        0,
+                        EVERY_SECONDS,
+                        TimeUnit.SECONDS);
     }
 
     private synchronized void sample(Links links, ForwardingCore.Figures now) {
