@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.run.FreePorts;
@@ -31,6 +32,7 @@ final class NodeCluster implements AutoCloseable {
     static final String HOST_NAME = "mirror.example";
 
     private static final Duration START_LIMIT = Duration.ofMinutes(8);
+    private static final int LOG_LINES = 4;
 
     private final Startable compose;
     private final Function<String, Optional<ContainerState>> containers;
@@ -145,6 +147,33 @@ final class NodeCluster implements AutoCloseable {
 
     void startAgain(String service) {
         docker().startContainerCmd(container(service).getContainerId()).exec();
+    }
+
+    /** Says for each service whether it was restarted or ran out of memory, and what it logged last. */
+    String describe() {
+        return DockerHere.SERVICES.stream().map(this::describe).collect(Collectors.joining("\n"));
+    }
+
+    private String describe(String service) {
+        try {
+            InspectContainerResponse container = inspect(service);
+            var state = container.getState();
+            List<String> log = container(service)
+                    .getLogs()
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("\t"))
+                    .toList();
+            return "%s: %s since %s, %s restarts, out of memory: %s%n  %s"
+                    .formatted(
+                            container.getName(),
+                            state.getStatus(),
+                            state.getStartedAt(),
+                            container.getRestartCount(),
+                            state.getOOMKilled(),
+                            String.join("\n  ", log.subList(Math.max(0, log.size() - LOG_LINES), log.size())));
+        } catch (RuntimeException | AssertionError e) {
+            return service + " cannot be inspected: " + e;
+        }
     }
 
     private static DockerClient docker() {

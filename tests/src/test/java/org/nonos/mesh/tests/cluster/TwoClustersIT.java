@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.TransferJson;
@@ -75,6 +77,9 @@ class TwoClustersIT {
     private static ClusterPrometheus prometheus;
     private static NodeClient blueClient;
     private static NodeClient greenClient;
+
+    @RegisterExtension
+    static final ClusterEvidence EVIDENCE = new ClusterEvidence(() -> Stream.of(blue, green));
 
     @BeforeAll
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
