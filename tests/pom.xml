@@ -15,7 +15,6 @@
   <properties>
     <!-- Coverage counts only unit tests, so whole nodes run at their usual speed. -->
     <jacoco.skip>true</jacoco.skip>
-    <mesh.test.jit>-XX:TieredStopAtLevel=1</mesh.test.jit>
   </properties>
 
   <dependencies>

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.nonos.mesh.tests.acceptance.Uses.Resource;
+import org.nonos.mesh.tests.cluster.DockerHere;
 
 /**
  * Runs test classes side by side: one more than there are processors, since all of them also wait, and
@@ -26,8 +27,9 @@ public final class ClassScheduler implements ExecutionCondition {
     private static final int MAX_CLASSES = Integer.getInteger(
             "it.parallelism", Math.min(4, Runtime.getRuntime().availableProcessors() + 1));
 
-    private final Set<Class<?>> waiting =
-            new TreeSet<>(Comparator.comparing(ClassScheduler::resource).thenComparing(Class::getName));
+    private final Set<Class<?>> waiting = new TreeSet<>(Comparator.comparing(ClassScheduler::resource)
+            .thenComparing(ClassScheduler::browsesSharedMesh)
+            .thenComparing(Class::getName));
     private final Set<Class<?>> running = new HashSet<>();
 
     static {
@@ -46,6 +48,9 @@ public final class ClassScheduler implements ExecutionCondition {
             context.getStore(ExtensionContext.Namespace.create(ClassScheduler.class))
                     .put(test, release);
             enqueue(test);
+            if (resource(test) == Resource.IMAGES) {
+                DockerHere.beginBuilding();
+            }
             try {
                 QuickStarts.prepare();
                 awaitTurn(test);
@@ -82,7 +87,18 @@ public final class ClassScheduler implements ExecutionCondition {
         boolean resourceFree = wanted == Resource.NOTHING || users(running, wanted) == 0;
         boolean processorFree = running.size() < MAX_CLASSES;
         boolean undisturbed = running.stream().noneMatch(other -> disturbs(test, other) || disturbs(other, test));
-        return resourceFree && undisturbed && processorFree;
+        // The shared nodes would otherwise idle for as long as containers keep their browser tests waiting.
+        boolean due = wanted != Resource.SHARED_MESH || isFinished(Resource.IMAGES);
+        return resourceFree && undisturbed && processorFree && due;
+    }
+
+    /** These classes come last, because they change the shared nodes the most. */
+    private static boolean browsesSharedMesh(Class<?> test) {
+        return resource(test) == Resource.SHARED_MESH && test.isAnnotationPresent(UsesBrowser.class);
+    }
+
+    private boolean isFinished(Resource resource) {
+        return users(waiting, resource) + users(running, resource) == 0;
     }
 
     private static boolean disturbs(Class<?> test, Class<?> other) {
@@ -97,7 +113,7 @@ public final class ClassScheduler implements ExecutionCondition {
         waiting.remove(test);
         running.remove(test);
         notifyAll();
-        if (users(waiting, Resource.SHARED_MESH) + users(running, Resource.SHARED_MESH) == 0) {
+        if (isFinished(Resource.SHARED_MESH)) {
             SharedMesh.stop(context);
         }
     }
