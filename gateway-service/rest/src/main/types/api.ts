@@ -88,7 +88,7 @@ declare namespace Api {
   interface Transfer {
     transferId: string; capsuleId: string; state: string; doneBytes: number; totalBytes: number; startedAtMillis: number;
     legs: (Path & { shards: number })[]; endedAtMillis?: number; failure?: string; waitingFor?: 'slot' | 'holder' | 'room';
-    holders: string[]; reusedBytes: number; servedBytes: number;
+    holders: string[]; reusedBytes: number; patchBytes: number; servedBytes: number;
   }
   interface FollowedVersion { capsuleId: string; version: string }
   interface Follow {

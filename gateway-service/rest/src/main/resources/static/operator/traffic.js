@@ -41,10 +41,10 @@ function chart(samples) {
 }
 
 /** @param {Api.Transfer} transfer */
-function exchange({ holders, reusedBytes, servedBytes }) {
+function exchange({ holders, reusedBytes, patchBytes, servedBytes }) {
   return [
     holders.length > 0 && `${holders.length} ${holders.length === 1 ? 'source' : 'sources'}`,
-    reusedBytes > 0 && `${size(reusedBytes)} reused`,
+    patchBytes > 0 ? `from a patch of ${size(patchBytes)}` : reusedBytes > 0 && `${size(reusedBytes)} reused`,
     servedBytes > 0 && `${size(servedBytes)} served to others`,
   ].filter(Boolean).join(', ');
 }

@@ -266,6 +266,10 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 retention.written(id, out);
                 transfers.reused(id, chunks, nowMillis, out);
             }
+            case StateInput.OfPatches report -> {
+                retention.written(report.transferId(), out);
+                transfers.patched(report, nowMillis, out);
+            }
             case StateInput.RoomAnswered answer -> transfers.roomAnswered(answer, nowMillis, out);
             case StateInput.GenerationsStored(String id, List<Integer> generations) -> {
                 retention.written(id, out);

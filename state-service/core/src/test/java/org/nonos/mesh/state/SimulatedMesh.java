@@ -1,6 +1,9 @@
 package org.nonos.mesh.state;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -58,6 +61,8 @@ import org.nonos.mesh.state.api.Way;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.message.StreamCodec;
 import org.nonos.mesh.state.message.StreamMessage;
+import org.nonos.mesh.state.patch.PatchDecoder;
+import org.nonos.mesh.state.patch.RandomBytes;
 import org.nonos.mesh.state.reuse.ChunkFinder;
 import org.nonos.mesh.state.reuse.IndexPage;
 import org.nonos.mesh.state.reuse.PreviousVersions;
@@ -157,9 +162,12 @@ public final class SimulatedMesh {
         public final List<Object> answers = new ArrayList<>();
         public UnaryOperator<byte[]> liar = UnaryOperator.identity();
         public boolean silent;
+        /** The node gives this version to its publications. */
+        public String version = "1";
+
         public Uplink uplink = (_, _, sent) -> sent.run();
 
-        /** How long the search of a previous version takes. */
+        /** Searching a previous version, or applying patches, takes this long. */
         public long searchMillis = 100;
 
         public Predicate<Bytes32> hasRoom = _ -> true;
@@ -411,6 +419,7 @@ public final class SimulatedMesh {
                 case StateEffect.ServeReply(long stream, byte[] message) -> reply(stream, message);
                 case StateEffect.ServeShard wanted -> later(() -> serveShard(wanted));
                 case StateEffect.ServeIndex wanted -> later(() -> serveIndex(wanted));
+                case StateEffect.ApplyPatches wanted -> process.after(1_000 * searchMillis, () -> step(apply(wanted)));
                 case StateEffect.ReuseChunks wanted -> reuse(wanted);
                 case StateEffect.FindGenerations(String transfer, Bytes32 capsule, ShardLayout layout) -> {
                     BitSet present = new BitSet();
@@ -542,6 +551,41 @@ public final class SimulatedMesh {
                     wanted.stream(),
                     StreamCodec.encode(
                             page.answer(wanted.request(), hashes, checksums, tree(capsule, wanted.layout()))));
+        }
+
+        private StateInput apply(StateEffect.ApplyPatches wanted) {
+            byte[] content = wanted.baseId().map(this::content).orElse(new byte[0]);
+            for (StateEffect.PatchStep step : wanted.steps()) {
+                ByteArrayOutputStream result = new ByteArrayOutputStream();
+                try {
+                    if (PatchDecoder.apply(
+                                    RandomBytes.of(content),
+                                    new ByteArrayInputStream(content(step.patchId())),
+                                    step.layout().length(),
+                                    result)
+                            .isPresent()) {
+                        return new StateInput.PatchesFailed(wanted.transferId(), "malformed");
+                    }
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+                content = result.toByteArray();
+            }
+            Bytes32 target = wanted.steps().getLast().resultId();
+            ShardLayout layout = wanted.steps().getLast().layout();
+            for (int i = 0; i < layout.generations(); i++) {
+                int from = (int) layout.offsetOf(i);
+                disk.put(
+                        new Place(target, i),
+                        layout.split(i, Arrays.copyOfRange(content, from, from + layout.bytesOf(i))));
+            }
+            return new StateInput.PatchesApplied(
+                    wanted.transferId(), hashesOnDisk(known(target).manifest()));
+        }
+
+        /** Returns all that the disk has of a capsule. */
+        public byte[] content(Bytes32 capsule) {
+            return content(capsule, files().getOrDefault(capsule, 0L).intValue());
         }
 
         private void reuse(StateEffect.ReuseChunks wanted) {
@@ -731,7 +775,7 @@ public final class SimulatedMesh {
                                     ? List.of(FakeReceipts.PUBLISHED)
                                     : List.of(FakeReceipts.PUBLISHED, ReceiptKind.PROVED.wireNumber()),
                             name,
-                            "1"),
+                            version),
                     key);
         }
 

@@ -87,7 +87,7 @@ record FolderSource(Follower follower) implements FollowSource {
     }
 
     @Override
-    public CapsuleFiles files(CapsuleJson capsule, List<String> required) {
+    public CapsuleFiles files(CapsuleJson capsule, Optional<String> installedId, List<String> required) {
         boolean tree = capsule.name().endsWith(FolderCapsule.ENDING);
         return new CapsuleFiles(tree, () -> !tree, new VersionSource() {
             @Override

@@ -101,7 +101,7 @@ final class StateHost implements CapsuleHost {
     }
 
     @Override
-    public void fetch(FollowSpec spec, Bytes32 capsule, BooleanSupplier wanted) {
+    public void fetch(FollowSpec spec, Bytes32 capsule, Optional<Bytes32> running, BooleanSupplier wanted) {
         if (!spec.terms().required().isEmpty()) {
             find(capsule, spec.terms().required(), spec.terms().listed());
         }

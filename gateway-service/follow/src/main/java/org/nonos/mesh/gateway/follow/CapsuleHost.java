@@ -36,9 +36,10 @@ public interface CapsuleHost {
     /**
      * Fetches a capsule. If a proof is required, it is checked first.
      *
+     * @param running the follow's own version, on which patches may build
      * @param wanted turns false when the fetch is to be given up
      */
-    void fetch(FollowSpec spec, Bytes32 capsule, BooleanSupplier wanted);
+    void fetch(FollowSpec spec, Bytes32 capsule, Optional<Bytes32> running, BooleanSupplier wanted);
 
     /** Offers a held capsule to other nodes, if it was fetched unlisted. */
     void offer(Bytes32 capsule);

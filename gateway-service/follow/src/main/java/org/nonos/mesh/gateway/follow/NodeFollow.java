@@ -7,6 +7,7 @@ import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneSignals;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutDriver;
@@ -61,6 +62,10 @@ final class NodeFollow implements RolloutHost {
     /** Returns the reader for the signals of the key that this follow has last seen. */
     Optional<ZoneSignals> signals() {
         return signals;
+    }
+
+    Optional<Bytes32> runningCapsule() {
+        return driver.status().state().running().map(Release::capsule);
     }
 
     FollowRow row() {
@@ -147,7 +152,7 @@ final class NodeFollow implements RolloutHost {
 
     @Override
     public Release.Details prepare(Release release, BooleanSupplier wanted) {
-        host.fetch(spec, release.capsule(), wanted);
+        host.fetch(spec, release.capsule(), runningCapsule(), wanted);
         Release.Details details = host.judge(spec, release.capsule())
                 .orElseThrow(() -> new RolloutFailure(
                         RolloutFailure.Kind.TRANSIENT,

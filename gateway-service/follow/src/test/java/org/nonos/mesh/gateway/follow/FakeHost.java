@@ -78,7 +78,7 @@ final class FakeHost implements CapsuleHost {
     }
 
     @Override
-    public void fetch(FollowSpec spec, Bytes32 capsule, BooleanSupplier wanted) {
+    public void fetch(FollowSpec spec, Bytes32 capsule, Optional<Bytes32> running, BooleanSupplier wanted) {
         requireProof(spec, capsule);
         if (!copies.contains(capsule)) {
             beforeStep.accept("fetch " + capsule.hex());

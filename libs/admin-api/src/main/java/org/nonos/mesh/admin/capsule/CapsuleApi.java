@@ -88,6 +88,14 @@ public final class CapsuleApi {
         return fetch(capsuleId, FetchOptions.UNLISTED).query("postpone", true);
     }
 
+    /**
+     * Does the same, but may fetch only the patches from an earlier version. Their holders learn that the anonymous reader has that
+     * version. Nodes without patches refuse this call with {@code unknown-parameter}.
+     */
+    public static Call<TransferJson> fetchUpdate(String capsuleId, String baseId) {
+        return fetchWithinTrafficLimit(capsuleId).query("base", baseId);
+    }
+
     /** Ends a fetch; received data is kept. */
     public static Call<NoContent> cancelFetch(String capsuleId) {
         return Call.delete("capsules/{id}/fetch", capsuleId);

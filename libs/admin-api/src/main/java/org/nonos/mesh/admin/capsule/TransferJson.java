@@ -19,6 +19,7 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param waitingFor slot, holder or room; null unless it waits
  * @param reusedBytes content that was copied from a previous version instead of being fetched
  * @param servedBytes content that this node served to others during the fetch
+ * @param patchBytes the size of the patches that are fetched instead of the capsule, or 0
  */
 public record TransferJson(
         String transferId,
@@ -42,9 +43,60 @@ public record TransferJson(
         String fare,
         @Nullable String waitingFor,
         long reusedBytes,
-        long servedBytes) {
+        long servedBytes,
+        long patchBytes) {
 
     private static final Pattern PAID = Pattern.compile("fare (\\d)\\b");
+
+    /** Creates a transfer as release 0.4.0 describes it. */
+    public TransferJson(
+            String transferId,
+            String capsuleId,
+            String state,
+            long doneBytes,
+            long totalBytes,
+            long readableBytes,
+            int verifiedChunks,
+            int rebuiltChunks,
+            int refusedShards,
+            @Nullable String failure,
+            List<String> holders,
+            long startedAtMillis,
+            @Nullable Long endedAtMillis,
+            String anonymity,
+            String profile,
+            int legsWanted,
+            List<LegJson> legs,
+            List<String> path,
+            String fare,
+            @Nullable String waitingFor,
+            long reusedBytes,
+            long servedBytes) {
+        this(
+                transferId,
+                capsuleId,
+                state,
+                doneBytes,
+                totalBytes,
+                readableBytes,
+                verifiedChunks,
+                rebuiltChunks,
+                refusedShards,
+                failure,
+                holders,
+                startedAtMillis,
+                endedAtMillis,
+                anonymity,
+                profile,
+                legsWanted,
+                legs,
+                path,
+                fare,
+                waitingFor,
+                reusedBytes,
+                servedBytes,
+                0);
+    }
 
     /** As of release 0.3.0, which reuses nothing. */
     public TransferJson(

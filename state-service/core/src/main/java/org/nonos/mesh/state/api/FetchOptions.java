@@ -1,6 +1,8 @@
 package org.nonos.mesh.state.api;
 
+import java.util.Optional;
 import org.nonos.mesh.protocol.fee.FareOrder;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
  * How a capsule is to be fetched.
@@ -8,8 +10,9 @@ import org.nonos.mesh.protocol.fee.FareOrder;
  * @param legs over how many circuits, 1 to {@value #MAX_LEGS}; 0: as many as the capsule's coding is made for
  * @param fare what its circuits are to pay; not stored
  * @param direct whether the legs skip the relays where they can, which only a listed fetch may ask for
+ * @param base the version that the asking follow runs; an unlisted fetch applies patches to no other copy
  */
-public record FetchOptions(int legs, Profile profile, FareOrder fare, boolean direct) {
+public record FetchOptions(int legs, Profile profile, FareOrder fare, boolean direct, Optional<Bytes32> base) {
 
     public static final int MAX_LEGS = 4;
 
@@ -32,7 +35,7 @@ public record FetchOptions(int legs, Profile profile, FareOrder fare, boolean di
 
     /** Fetches through relays. */
     public FetchOptions(int legs, Profile profile, FareOrder fare) {
-        this(legs, profile, fare, false);
+        this(legs, profile, fare, false, Optional.empty());
     }
 
     /** At the usual fare. */
@@ -41,14 +44,18 @@ public record FetchOptions(int legs, Profile profile, FareOrder fare, boolean di
     }
 
     public FetchOptions paying(FareOrder other) {
-        return new FetchOptions(legs, profile, other, direct);
+        return new FetchOptions(legs, profile, other, direct, base);
     }
 
     public FetchOptions over(int number) {
-        return new FetchOptions(number, profile, fare, direct);
+        return new FetchOptions(number, profile, fare, direct, base);
     }
 
     public FetchOptions withDirect(boolean chosen) {
-        return new FetchOptions(legs, profile, fare, chosen);
+        return new FetchOptions(legs, profile, fare, chosen, base);
+    }
+
+    public FetchOptions withBase(Optional<Bytes32> running) {
+        return new FetchOptions(legs, profile, fare, direct, running);
     }
 }

@@ -1,5 +1,6 @@
 package org.nonos.mesh.state.api;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,6 +103,18 @@ public sealed interface StateEffect {
             long previousBytes,
             List<MissingChunk> missing)
             implements StateEffect {}
+
+    /**
+     * Applies held patches, each to the result of the one before, and keeps only the last result. The shell reserves the room for each
+     * result, answers with {@link StateInput.OfPatches}, and stops at {@link ReleaseRoom}.
+     *
+     * @param stored the generations of the last result that are verified already, and must not be overwritten
+     */
+    record ApplyPatches(String transferId, Optional<Bytes32> baseId, List<PatchStep> steps, BitSet stored)
+            implements StateEffect {}
+
+    /** Names a patch, the file to which its result is written, and the layout of that result. */
+    record PatchStep(Bytes32 patchId, Bytes32 resultId, ShardLayout layout) {}
 
     /** Finds out which generations of a capsule are on the disk, content checked. */
     record FindGenerations(String transferId, Bytes32 capsuleId, ShardLayout layout) implements StateEffect {}
@@ -220,6 +233,8 @@ public sealed interface StateEffect {
         SHARD_SERVED,
         CHUNK_REBUILT,
         CHUNK_REUSED,
+        PATCH_APPLIED,
+        PATCH_FAILED,
         SHARD_DECLINED,
         SWARM_ENTERED,
         SWARM_TOO_SLOW,

@@ -287,6 +287,19 @@ public sealed interface StateInput {
     /** These chunks, counted over all generations, were copied from a previous version. They are verified and durable. */
     record ChunksReused(String transferId, BitSet chunks) implements StateInput {}
 
+    /** Reports on {@link StateEffect.ApplyPatches}. */
+    sealed interface OfPatches extends StateInput {
+        String transferId();
+    }
+
+    /** The patches have produced this many bytes so far, including intermediate versions. */
+    record PatchesProgressed(String transferId, long writtenBytes) implements OfPatches {}
+
+    /** The result is durable and has these shard hashes, which have not yet been compared with the manifest. */
+    record PatchesApplied(String transferId, List<List<Bytes32>> generations) implements OfPatches {}
+
+    record PatchesFailed(String transferId, String reason) implements OfPatches {}
+
     /** @param reserved false: the room is taken by content that is in use, so asking again may help */
     record RoomAnswered(String transferId, boolean reserved) implements StateInput {}
 

@@ -10,6 +10,7 @@ package org.nonos.mesh.state.api;
  * @param refusedShards answers that did not prove what they should have
  * @param reusedBytes content copied from a previous version since the node started; it is not stored
  * @param servedBytes counts the shards that others got from this fetch before it was complete; it is not stored
+ * @param patchBytes the size of the patches that are fetched instead of the content; it is not stored
  */
 public record TransferProgress(
         long doneBytes,
@@ -19,4 +20,5 @@ public record TransferProgress(
         int rebuiltChunks,
         int refusedShards,
         long reusedBytes,
-        long servedBytes) {}
+        long servedBytes,
+        long patchBytes) {}

@@ -18,6 +18,7 @@ import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.Storers;
@@ -389,6 +390,23 @@ public final class Catalogue {
 
     public DenyList denied() {
         return denied;
+    }
+
+    /** A patch counts as denied with its target, because it contains some or all of that content. */
+    public boolean isDenied(Bytes32 capsuleId) {
+        return denied.contains(capsuleId)
+                || patchTarget(capsuleId).filter(denied::contains).isPresent();
+    }
+
+    public PatchTable patches() {
+        return manifests.patches();
+    }
+
+    /** Returns the capsule that this one claims to produce, if it is a patch. */
+    public Optional<Bytes32> patchTarget(Bytes32 capsuleId) {
+        return Optional.ofNullable(manifest(capsuleId))
+                .flatMap(known -> PatchName.of(known.manifest().description()))
+                .map(PatchName::target);
     }
 
     /** May name a capsule twice. */

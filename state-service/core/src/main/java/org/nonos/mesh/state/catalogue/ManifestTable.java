@@ -29,6 +29,7 @@ public final class ManifestTable {
     private final FairShare<NodeId, Manifest> shared = new FairShare<>(OLDEST_FIRST);
     private final PrefixTree tree = new PrefixTree("manifests");
     private final TreeMap<Bytes32, Manifest> notShared = new TreeMap<>();
+    private final PatchTable patches = new PatchTable();
     private long learned;
 
     ManifestTable(int mostShared) {
@@ -39,6 +40,7 @@ public final class ManifestTable {
     void put(StoredManifest stored) {
         if (known.put(stored.manifest().capsuleId(), stored) == null) {
             learned++;
+            patches.add(stored.manifest());
             notShared.put(stored.manifest().capsuleId(), stored.manifest());
         }
     }
@@ -47,6 +49,7 @@ public final class ManifestTable {
     void remove(Manifest manifest) {
         unshare(manifest);
         known.remove(manifest.capsuleId());
+        patches.remove(manifest);
         notShared.remove(manifest.capsuleId());
     }
 
@@ -121,6 +124,10 @@ public final class ManifestTable {
     /** Those that only this node keeps. */
     List<Manifest> notShared() {
         return List.copyOf(notShared.values());
+    }
+
+    PatchTable patches() {
+        return patches;
     }
 
     PrefixTree tree() {

@@ -3,6 +3,7 @@ package org.nonos.mesh.state.catalogue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Write;
@@ -310,7 +311,8 @@ public final class Tables {
 
     /**
      * {@code capsule 32 | legs u8 | profile text | state text | done u63 | total u63 | readable u63 | verified u32 |
-     * rebuilt u32 | refused u32 | failure text | started i64 | ended i64 | anonymity text | holders u8, 32 each}. A direct fetch appends the byte 1.
+     * rebuilt u32 | refused u32 | failure text | started i64 | ended i64 | anonymity text | holders u8, 32 each}. A fetch that is direct or has a base
+     * appends {@code direct u8}, and then the base if it has one.
      */
     public static Write transfer(TransferInfo info) {
         List<NodeId> holders =
@@ -333,8 +335,9 @@ public final class Tables {
                 .text(storable(info.anonymity()))
                 .u8(holders.size());
         holders.forEach(holder -> writer.bytes32(holder.key()));
-        if (info.options().direct()) {
-            writer.u8(1);
+        if (info.options().direct() || info.options().base().isPresent()) {
+            writer.u8(info.options().direct() ? 1 : 0);
+            info.options().base().ifPresent(writer::bytes32);
         }
         return Write.put(TRANSFER, info.transferId().getBytes(StandardCharsets.US_ASCII), writer.toArray());
     }
@@ -357,6 +360,7 @@ public final class Tables {
                 (int) reader.u32(),
                 (int) reader.u32(),
                 0,
+                0,
                 0);
         String failure = reader.text(MAX_FAILURE_BYTES);
         long started = reader.i64();
@@ -368,11 +372,12 @@ public final class Tables {
             holders.add(new NodeId(reader.bytes32()));
         }
         boolean direct = reader.remaining() > 0 && reader.flag();
+        Optional<Bytes32> base = reader.remaining() > 0 ? Optional.of(reader.bytes32()) : Optional.empty();
         String id = new String(key, StandardCharsets.US_ASCII);
         return reader.finish(() -> new TransferInfo(
                 id,
                 capsuleId,
-                options.withDirect(direct),
+                options.withDirect(direct).withBase(base),
                 state,
                 progress,
                 failure,

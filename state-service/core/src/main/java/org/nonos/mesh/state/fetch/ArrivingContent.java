@@ -114,6 +114,7 @@ final class ArrivingContent {
                 rebuiltChunks,
                 refusedShards,
                 window.reusedBytes(),
-                copy.servedBytes());
+                copy.servedBytes(),
+                0);
     }
 }

@@ -86,7 +86,7 @@ final class Reuse {
             decide();
         }
         if (stage == Stage.INDEX && missingPages.isEmpty()) {
-            previousVersion().ifPresentOrElse(previous -> search(previous, out), this::end);
+            previousVersion(manifest, catalogue).ifPresentOrElse(previous -> search(previous, out), this::end);
         } else if (stage == Stage.INDEX
                 && lackIndex(legs.open())
                 && (lackIndex(legs.live()) || nowMillis - refusedAtMillis > LATE_MILLIS)) {
@@ -99,7 +99,7 @@ final class Reuse {
         boolean mayPay = pages <= MAX_PAGES && window.missingGenerations() > pages;
         if (mayPay
                 && !catalogue.marks().isUnlisted(manifest.capsuleId())
-                && previousVersion().isPresent()) {
+                && previousVersion(manifest, catalogue).isPresent()) {
             stage = Stage.INDEX;
             missingPages.set(0, pages);
         } else {
@@ -111,7 +111,7 @@ final class Reuse {
      * The chunks that a fetch asks for tell the holder what this node has. Only a copy that others may know of can
      * show in that way, and only one of the same publisher, who could otherwise test for any content that it guesses.
      */
-    private Optional<Manifest> previousVersion() {
+    static Optional<Manifest> previousVersion(Manifest manifest, Catalogue catalogue) {
         CapsuleDescription wanted = manifest.description();
         return catalogue
                 .heldOrInUse()

@@ -10,6 +10,7 @@ import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.text.ByteSizes;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -24,6 +25,7 @@ import org.nonos.mesh.state.api.StateEffect.Behaviour;
 import org.nonos.mesh.state.api.StateEffect.FindGenerations;
 import org.nonos.mesh.state.api.StateEffect.Observe;
 import org.nonos.mesh.state.api.StateEffect.Refused;
+import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.Timing;
 import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferPhase;
@@ -49,7 +51,7 @@ import org.nonos.mesh.state.time.AnchorChain;
 import org.nonos.mesh.state.time.TimeOfDay;
 
 /**
- * One fetch over several legs. In this order: what is on the disk already, the proofs that the manifest requires, what a
+ * One fetch over several legs. In this order: what is on the disk already, the publisher's patches, the proofs that the manifest requires, what a
  * previous version has in common with it, then the shards, each checked against the manifest's root before anything is computed from it. A proof that says no more than
  * the manifest's signature is asked for beside the shards, and not waited for. A holder that sends
  * anything false is tallied privately and not asked again in this fetch; a leg that is slow, silent or gone is worked around by the
@@ -68,6 +70,7 @@ public final class Transfer implements Leg.User {
     private final GenerationWindow window;
     private final ArrivingContent content;
     private final ProofRequests proofs;
+    private final PatchStage patches;
     private final Reuse reuse;
     private final TransferLegs legs;
     private final PartialCopy copy;
@@ -78,6 +81,7 @@ public final class Transfer implements Leg.User {
     private final LegPatience patience;
     private TransferState state = TransferState.RUNNING;
     private String failure = "";
+    private boolean begun;
     private boolean searching;
     private boolean searched;
     private FailureCause cause = FailureCause.OTHER;
@@ -146,17 +150,15 @@ public final class Transfer implements Leg.User {
         this.content = new ArrivingContent(range.map(Range::reader).orElse(this::store), manifest, window, copy);
         this.proofs =
                 new ProofRequests(manifest, parts.catalogue(), parts.intake().privately());
-        this.reuse = new Reuse(id, manifest, whole, parts.catalogue(), window, copy);
-        this.legs = new TransferLegs(
-                manifest,
-                whole,
-                membership.isSharing(),
-                options,
-                options.fare()
+        // The fetch of a patch spends from the budget of its target's fetch.
+        FareOrder fare = options.fare().isOrdinary()
+                ? options.fare()
                         .sharedBy(Hashes.sha256(id.getBytes(StandardCharsets.US_ASCII))
-                                .start()),
-                parts,
-                this);
+                                .start())
+                : options.fare();
+        this.patches = new PatchStage(id, new PatchChoice(manifest, options.paying(fare), parts), whole, window);
+        this.reuse = new Reuse(id, manifest, whole, parts.catalogue(), window, copy);
+        this.legs = new TransferLegs(manifest, whole, membership.isSharing(), options, fare, parts, this);
         this.swarm = new SwarmFetch(manifest, whole, window, legs, membership, parts);
         this.patience = new LegPatience(legs, parts.timing(), this);
         this.turn = new TransferTurn(id, manifest, whole ? parts.slots() : new TransferSlots(1), whole);
@@ -177,6 +179,25 @@ public final class Transfer implements Leg.User {
         out.add(new StateEffect.StoreGeneration(id, capsuleId, layout, complete.generation(), complete.chunks()));
     }
 
+    /** Advances the work on patches, and returns whether it is over, so that {@link #advance} may be called. */
+    boolean advancePatches(Transfers transfers, long nowMillis, Effects<StateEffect> out) {
+        if (state == TransferState.RUNNING && !patches.isOver()) {
+            search(out);
+            if (searched) {
+                long allowedBytes = clients > 0 ? Long.MAX_VALUE : trafficLeftBytes;
+                patches.advance(transfers, allowedBytes / trafficBytes(1), nowMillis, out);
+            }
+        }
+        return patches.isOver();
+    }
+
+    private void search(Effects<StateEffect> out) {
+        if (!searching) {
+            searching = true;
+            out.add(new FindGenerations(id, capsuleId, layout));
+        }
+    }
+
     /** Several times a second. */
     void advance(long nowMillis, Effects<StateEffect> out) {
         if (state == TransferState.RUNNING && !turn.tick(legs.knowsHolders(), nowMillis, out)) {
@@ -186,9 +207,9 @@ public final class Transfer implements Leg.User {
                     nowMillis,
                     out);
         }
-        if (state == TransferState.RUNNING && !searching && turn.phase() != TransferPhase.WAITING_FOR_SLOT) {
-            searching = true;
-            out.add(new FindGenerations(id, capsuleId, layout));
+        if (state == TransferState.RUNNING && !begun && turn.phase() != TransferPhase.WAITING_FOR_SLOT) {
+            begun = true;
+            search(out);
             membership.begin(copy);
         }
         membership.review();
@@ -259,7 +280,11 @@ public final class Transfer implements Leg.User {
         long parities = options.profile() == Profile.FAST
                 ? (long) window.missingGenerations() * layout.coding().parityShards()
                 : 0;
-        long bytes = (chunks + parities + paddingLeft) * TransferShape.ANSWER_BYTES;
+        return trafficBytes(chunks + parities + paddingLeft);
+    }
+
+    private static long trafficBytes(long answers) {
+        long bytes = answers * TransferShape.ANSWER_BYTES;
         return bytes + bytes / 10;
     }
 
@@ -455,6 +480,15 @@ public final class Transfer implements Leg.User {
         return writes;
     }
 
+    /** Takes a report on the patches, and returns the records of the generations that they have produced. */
+    List<Write> patched(StateInput.OfPatches report, long nowMillis, Effects<StateEffect> out) {
+        List<Write> writes = patches.take(report, nowMillis, out);
+        if (!writes.isEmpty()) {
+            paddingLeft = 0;
+        }
+        return writes;
+    }
+
     private long paddingFor(long bytes) {
         return bytes == 0
                 ? 0
@@ -547,6 +581,7 @@ public final class Transfer implements Leg.User {
             cause = why;
             state = TransferState.FAILED;
             failure = sentence;
+            patches.end(nowMillis, out);
             endedAtMillis = nowMillis;
             turn.end(out);
             membership.end();
@@ -556,6 +591,10 @@ public final class Transfer implements Leg.User {
 
     void end(Effects<StateEffect> out) {
         legs.closeAll(out);
+    }
+
+    boolean hasClients() {
+        return clients > 0;
     }
 
     /** One more client waits for this fetch. */
@@ -600,6 +639,10 @@ public final class Transfer implements Leg.User {
     }
 
     TransferInfo info() {
+        return patches.describe(ownInfo());
+    }
+
+    private TransferInfo ownInfo() {
         return new TransferInfo(
                 id,
                 capsuleId,

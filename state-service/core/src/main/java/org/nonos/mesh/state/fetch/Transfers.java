@@ -106,6 +106,12 @@ public final class Transfers {
         return Reply.given(begin(manifest, options, nowMillis, out));
     }
 
+    /** Starts or joins the fetch of a patch. Returns nothing if the patch is held, or cannot be fetched now. */
+    Optional<Transfer> fetchPatch(Bytes32 patchId, FetchOptions options, long nowMillis, Effects<StateEffect> out) {
+        Reply<TransferInfo> _ = fetch(patchId, options, nowMillis, out);
+        return ofCapsule(patchId);
+    }
+
     public Reply<Bytes32> cancel(Bytes32 capsuleId, long nowMillis, Effects<StateEffect> out) {
         Optional<Transfer> running = ofCapsule(capsuleId);
         running.ifPresent(it -> it.fail(
@@ -129,7 +135,9 @@ public final class Transfers {
         history.began(id);
         TransferInfo info = transfer.info();
         out.add(new Persist(List.of(Tables.transfer(info))));
-        out.add(new Notify("transfer-started", about(info)));
+        if (isShown(info)) {
+            out.add(new Notify("transfer-started", about(info)));
+        }
         return info;
     }
 
@@ -168,8 +176,10 @@ public final class Transfers {
                         !foundContent.isBeingChecked(transfer.manifest().capsuleId()))
                 .toList();
         for (Transfer transfer : ready) {
-            transfer.advance(nowMillis, out);
-            finish(transfer, nowMillis, out);
+            if (transfer.advancePatches(this, nowMillis, out)) {
+                transfer.advance(nowMillis, out);
+                finish(transfer, nowMillis, out);
+            }
         }
         padding.forEach(transfer -> transfer.advance(nowMillis, out));
         padding.removeIf(Transfer::isOver);
@@ -247,6 +257,10 @@ public final class Transfers {
         persist(transferId, transfer -> transfer.reused(chunks, nowMillis, out), nowMillis, out);
     }
 
+    public void patched(StateInput.OfPatches report, long nowMillis, Effects<StateEffect> out) {
+        persist(report.transferId(), transfer -> transfer.patched(report, nowMillis, out), nowMillis, out);
+    }
+
     private void persist(
             String transferId, Function<Transfer, List<Write>> records, long nowMillis, Effects<StateEffect> out) {
         Transfer transfer = live.get(transferId);
@@ -276,8 +290,10 @@ public final class Transfers {
         if (!parts.catalogue().marks().isUnlisted(transfer.manifest().capsuleId())) {
             out.add(new StateEffect.KeepManifest(transfer.manifest()));
         }
-        out.add(new Counted(Happening.CAPSULE_FETCHED, 1));
-        out.add(new Notify("transfer-done", about(transfer.info())));
+        if (isShown(transfer.info())) {
+            out.add(new Counted(Happening.CAPSULE_FETCHED, 1));
+            out.add(new Notify("transfer-done", about(transfer.info())));
+        }
         retire(transfer.info(), out);
         padding.add(transfer);
         if (padding.size() > parts.limits().maxTransfers()) {
@@ -294,8 +310,10 @@ public final class Transfers {
             if (transfer.state() == TransferState.FAILED) {
                 TransferInfo info = transfer.info();
                 out.add(new Persist(List.of(Tables.transfer(info))));
-                out.add(new Counted(Happening.FETCH_FAILED, 1));
-                out.add(new Notify("transfer-failed", about(info)));
+                if (isShown(info)) {
+                    out.add(new Counted(Happening.FETCH_FAILED, 1));
+                    out.add(new Notify("transfer-failed", about(info)));
+                }
                 retire(info, out);
             }
         }
@@ -326,8 +344,17 @@ public final class Transfers {
                 "failure", info.failure());
     }
 
-    /** Newest first. */
-    public List<TransferInfo> list() {
+    /** The fetch of a patch shows only as the progress of its target's fetch. */
+    private boolean isShown(TransferInfo info) {
+        return parts.catalogue().patchTarget(info.capsuleId()).isEmpty();
+    }
+
+    /** Returns the fetches that users see, newest first. */
+    public List<TransferInfo> shown() {
+        return list().stream().filter(this::isShown).toList();
+    }
+
+    private List<TransferInfo> list() {
         return history.newestFirst(this::liveInfo);
     }
 

@@ -25,7 +25,7 @@ public record Denials(Catalogue catalogue, Transfers transfers, RangeReads range
             catalogue.denied().remove(change.hashes(), writes);
         } else if (catalogue.denied().add(change.hashes(), writes)) {
             Stream.concat(catalogue.heldOrInUse(), change.onDisk().stream())
-                    .filter(catalogue.denied()::contains)
+                    .filter(catalogue::isDenied)
                     .distinct()
                     .toList()
                     .forEach(id -> purge(id, nowMillis, out));
@@ -66,7 +66,7 @@ public record Denials(Catalogue catalogue, Transfers transfers, RangeReads range
     }
 
     private <A> boolean refuses(Bytes32 id, Ask<Reply<A>> ask, Effects<StateEffect> out) {
-        boolean denied = catalogue.denied().contains(id);
+        boolean denied = catalogue.isDenied(id);
         if (denied) {
             out.add(new StateEffect.Answer<>(ask, DenyList.refusal()));
         }
@@ -84,7 +84,7 @@ public record Denials(Catalogue catalogue, Transfers transfers, RangeReads range
     }
 
     private boolean deletes(Bytes32 id, Effects<StateEffect> out) {
-        boolean denied = catalogue.denied().contains(id);
+        boolean denied = catalogue.isDenied(id);
         if (denied) {
             out.add(new StateEffect.DeleteContent(id));
         }

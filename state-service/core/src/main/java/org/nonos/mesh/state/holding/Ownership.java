@@ -15,6 +15,7 @@ import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.catalogue.ClaimTable;
 import org.nonos.mesh.state.catalogue.ClaimTable.Claim;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
+import org.nonos.mesh.state.fetch.Transfers;
 
 /**
  * Decides who owns each copy. Follows and labels own a copy by claiming it. Apart from them, the copy has a {@link BaseOwner}, which
@@ -25,8 +26,10 @@ final class Ownership {
     private final Catalogue catalogue;
     private final CapsuleMarks marks;
     private final ClaimTable claims;
+    private final Transfers transfers;
 
-    Ownership(Catalogue catalogue) {
+    Ownership(Catalogue catalogue, Transfers transfers) {
+        this.transfers = transfers;
         this.catalogue = catalogue;
         this.marks = catalogue.marks();
         this.claims = catalogue.claims();
@@ -111,7 +114,22 @@ final class Ownership {
 
     /** Returns whether the copy has lost its last owner. */
     boolean isOrphan(Bytes32 id) {
-        return catalogue.baseOwner(id) == BaseOwner.NOBODY && !claims.isClaimed(id);
+        return catalogue.baseOwner(id) == BaseOwner.NOBODY
+                && !claims.isClaimed(id)
+                && !catalogue.patches().isNeeded(id)
+                && catalogue
+                        .patchTarget(id)
+                        .filter(target -> keepsPatch(target, id))
+                        .isEmpty();
+    }
+
+    /** A listed patch is offered for as long as its target. Any other patch stays only so that the target's fetch can resume. */
+    private boolean keepsPatch(Bytes32 target, Bytes32 patch) {
+        if (catalogue.isListed(patch)) {
+            return catalogue.isListed(target) || (transfers.isFetching(target) && !marks.isUnlisted(target));
+        }
+        return !catalogue.holds(target)
+                && (transfers.isFetching(target) || transfers.latest(target).isPresent());
     }
 
     /** Returns whether the cache is the copy's only owner. */

@@ -48,6 +48,7 @@ public final class Retention {
     private enum Rank {
         ORPHAN,
         UNFINISHED,
+        PATCH,
         CACHED,
         SPARE,
         FETCHED_BY_OPERATOR,
@@ -82,7 +83,7 @@ public final class Retention {
         this.transfers = transfers;
         this.cycles = cycles;
         this.random = random;
-        this.ownership = new Ownership(catalogue);
+        this.ownership = new Ownership(catalogue, transfers);
         this.cache = new CachePolicy(catalogue, ownership);
     }
 
@@ -130,7 +131,8 @@ public final class Retention {
     private long changes() {
         return catalogue.holdChanges()
                 + catalogue.claims().changes()
-                + catalogue.cache().changes();
+                + catalogue.cache().changes()
+                + catalogue.patches().changes();
     }
 
     public void tick(long nowMillis, Effects<StateEffect> out) {
@@ -227,7 +229,9 @@ public final class Retention {
         // The publisher of a hidden site chooses when its follower needs room, and could watch which node withdraws an
         // offer.
         boolean hidden = wanted.wantedFor()
-                .filter(id -> marks.isUnlisted(id) && catalogue.claims().isFollowed(id))
+                .filter(id -> marks.isUnlisted(id)
+                        && (catalogue.claims().isFollowed(id)
+                                || catalogue.patches().isNeeded(id)))
                 .isPresent();
         List<StoredContent> copies = wanted.files().stream()
                 .filter(file -> mayGo(file.capsuleId(), wanted.anyCopy()))
@@ -253,7 +257,8 @@ public final class Retention {
                 .leases()
                 .at(nowMillis)
                 .or(catalogue.running()::contains)
-                .or(id -> catalogue.isInUse(id) && !suspended.contains(id));
+                .or(id -> catalogue.isInUse(id) && !suspended.contains(id))
+                .or(catalogue.patches()::isNeeded);
         return copies.stream()
                 .filter(file -> !used.test(file.capsuleId()))
                 .sorted(Comparator.comparing((StoredContent file) ->
@@ -269,6 +274,10 @@ public final class Retention {
         }
         if (!catalogue.holds(id)) {
             return Rank.UNFINISHED;
+        }
+        if (catalogue.baseOwner(id) == BaseOwner.NOBODY
+                && catalogue.patchTarget(id).isPresent()) {
+            return Rank.PATCH;
         }
         if (catalogue.baseOwner(id) == BaseOwner.OPERATOR) {
             return Rank.FETCHED_BY_OPERATOR;
@@ -298,6 +307,7 @@ public final class Retention {
     void delete(Bytes32 id, String event, Effects<StateEffect> out) {
         Optional<Manifest> manifest =
                 Optional.ofNullable(catalogue.manifest(id)).map(StoredManifest::manifest);
+        manifest.filter(it -> catalogue.patchTarget(id).isEmpty()).ifPresent(it -> deletePatches(it, event, out));
         List<Write> writes = new ArrayList<>();
         // A fetch that begins anew keeps its marks.
         if (!catalogue.isInUse(id)) {
@@ -310,6 +320,22 @@ public final class Retention {
         transfers.latest(id).ifPresent(transferId -> lastFetchOfDeleted.put(id, transferId));
         out.add(new Persist(writes));
         out.add(new StateEffect.DeleteContent(id));
-        manifest.ifPresent(it -> out.add(new StateEffect.Notify(event, RecordIntake.about(it))));
+        manifest.filter(_ -> catalogue.patchTarget(id).isEmpty())
+                .ifPresent(it -> out.add(new StateEffect.Notify(event, RecordIntake.about(it))));
+    }
+
+    /** Patches go with their target. An unlisted target takes no listed patch along, because the withdrawal would reveal it. */
+    private void deletePatches(Manifest target, String event, Effects<StateEffect> out) {
+        catalogue
+                .patches()
+                .leadingTo(target)
+                .map(Manifest::capsuleId)
+                .filter(id -> catalogue.holds(id) || marks.baseOwner(id) == BaseOwner.NOBODY)
+                .filter(id -> marks.isUnlisted(id) || !marks.isUnlisted(target.capsuleId()))
+                .filter(id -> !catalogue.isInUse(id)
+                        && !catalogue.patches().isNeeded(id)
+                        && !marks.isPinned(id)
+                        && !catalogue.claims().isFollowed(id))
+                .forEach(id -> delete(id, event, out));
     }
 }

@@ -106,7 +106,7 @@ public final class StateQuestions {
                 new Answer<>(ask, catalogue.denied().hashes());
             case StateInput.AskAllowed(Bytes32 id, var ask) ->
                 new Answer<>(ask, catalogue.denied().contains(id) ? DenyList.refusal() : Reply.given(id));
-            case StateInput.AskTransfers(var ask) -> new Answer<>(ask, transfers.list());
+            case StateInput.AskTransfers(var ask) -> new Answer<>(ask, transfers.shown());
             case StateInput.AskTransfer(String id, var ask) -> new Answer<>(ask, transfers.one(id));
             case StateInput.AskRunning(var ask) ->
                 new Answer<>(ask, List.copyOf(catalogue.running().all()));

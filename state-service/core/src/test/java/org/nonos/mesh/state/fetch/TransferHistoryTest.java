@@ -23,7 +23,7 @@ class TransferHistoryTest {
                 Bytes32.ZERO,
                 FetchOptions.DEFAULT,
                 state,
-                new TransferProgress(0, 1, 0, 0, 0, 0, 0, 0),
+                new TransferProgress(0, 1, 0, 0, 0, 0, 0, 0, 0),
                 "",
                 FailureCause.OTHER,
                 List.of(),

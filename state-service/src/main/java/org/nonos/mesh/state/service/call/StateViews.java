@@ -134,6 +134,7 @@ public final class StateViews {
                 .setTotalBytes(info.progress().totalBytes())
                 .setReadableBytes(info.progress().readableBytes())
                 .setVerifiedChunks(info.progress().verifiedChunks())
+                .setPatchBytes(info.progress().patchBytes())
                 .setReusedBytes(info.progress().reusedBytes())
                 .setServedBytes(info.servedBytes())
                 .setRebuiltChunks(info.progress().rebuiltChunks())

@@ -467,7 +467,8 @@ public final class StateRpc extends StateGrpc.StateImplBase {
                 request.getLegs(),
                 fast ? FetchOptions.Profile.FAST : FetchOptions.Profile.FRUGAL,
                 FeeViews.order(request.getFare()),
-                request.getDirect());
+                request.getDirect(),
+                request.getBase().isEmpty() ? Optional.empty() : Optional.of(id(request.getBase())));
     }
 
     private static int limit(PageRequest request) {

@@ -88,6 +88,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
             case StateEffect.ServeReply reply -> servedStreams.reply(reply);
             case StateEffect.ServeShard shard -> servedStreams.shard(shard);
             case StateEffect.ServeIndex index -> servedStreams.index(index);
+            case StateEffect.ApplyPatches patches -> content.apply(patches);
             case StateEffect.ReuseChunks reuse -> content.reuse(reuse);
             case StateEffect.FindGenerations find -> content.find(find);
             case StateEffect.ReserveRoom wanted -> content.reserve(wanted);

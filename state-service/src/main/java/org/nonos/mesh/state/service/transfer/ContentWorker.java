@@ -47,6 +47,7 @@ public final class ContentWorker implements AutoCloseable {
     private final Consumer<StateInput> inbox;
     private final StateMetrics metrics;
     private final ScheduledExecutorService threads;
+    private final PatchWorker patches;
     private final int groupSize;
     private final Map<String, List<Integer>> written = new HashMap<>();
 
@@ -66,6 +67,7 @@ public final class ContentWorker implements AutoCloseable {
         this.shards = shards;
         this.inbox = inbox;
         this.metrics = metrics;
+        this.patches = new PatchWorker(storage.content(), inbox, metrics);
         findings.watch(storage.content().room());
         this.threads = Executors.newScheduledThreadPool(
                 threadCount,
@@ -202,6 +204,10 @@ public final class ContentWorker implements AutoCloseable {
         threads.execute(new ContentHasher(manifest, shards, threads, inbox));
     }
 
+    public void apply(StateEffect.ApplyPatches effect) {
+        patches.apply(effect);
+    }
+
     public void reserve(StateEffect.ReserveRoom effect) {
         run(effect.transferId(), () -> {
             StoredContent whole = new StoredContent(effect.capsuleId(), effect.bytes(), System.currentTimeMillis());
@@ -211,6 +217,7 @@ public final class ContentWorker implements AutoCloseable {
     }
 
     public void release(String transferId) {
+        patches.cancel(transferId);
         searches.remove(transferId);
         storage.content().room().endReservation(transferId);
     }
@@ -257,6 +264,7 @@ public final class ContentWorker implements AutoCloseable {
 
     @Override
     public void close() {
+        patches.close();
         threads.shutdownNow();
     }
 }

@@ -181,6 +181,8 @@ final class StateSide {
             case StateEffect.FindGenerations it ->
                 loop.tell(new StateInput.GenerationsFound(
                         it.transferId(), node.content().present(it.capsuleId())));
+            case StateEffect.ApplyPatches it ->
+                loop.tell(new StateInput.PatchesFailed(it.transferId(), "simulated nodes make and apply no patches"));
             case StateEffect.ReuseChunks it ->
                 loop.tell(new StateInput.ChunksReused(
                         it.transferId(), node.content().reuse(it)));

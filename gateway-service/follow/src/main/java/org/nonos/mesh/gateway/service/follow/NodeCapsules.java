@@ -120,16 +120,17 @@ final class NodeCapsules implements CapsuleHost {
     }
 
     @Override
-    public void fetch(FollowSpec spec, Bytes32 capsule, BooleanSupplier wanted) {
+    public void fetch(FollowSpec spec, Bytes32 capsule, Optional<Bytes32> running, BooleanSupplier wanted) {
         run(() -> {
             requireProof(spec.terms(), capsule);
-            startFetch(capsule, spec.terms().listed()).ifPresent(transfer -> capsules.awaitFetch(transfer, wanted));
+            startFetch(capsule, running, spec.terms().listed())
+                    .ifPresent(transfer -> capsules.awaitFetch(transfer, wanted));
         });
     }
 
     @Override
     public void offer(Bytes32 capsule) {
-        run(() -> startFetch(capsule, true));
+        run(() -> startFetch(capsule, Optional.empty(), true));
     }
 
     private void requireProof(FollowSpec.Terms terms, Bytes32 capsule) {
@@ -143,13 +144,15 @@ final class NodeCapsules implements CapsuleHost {
     }
 
     /** The state layer refuses to fetch a held capsule, but a listed request still makes it offer the copy. */
-    private Optional<TransferView> startFetch(Bytes32 capsule, boolean listed) {
+    private Optional<TransferView> startFetch(Bytes32 capsule, Optional<Bytes32> base, boolean listed) {
         try {
             return Optional.of(capsules.state()
                     .fetch(FetchRequest.newBuilder()
                             .setCapsuleId(ByteString.copyFrom(capsule.toArray()))
                             .setUnlisted(!listed)
                             .setForFollow(true)
+                            .setBase(base.map(it -> ByteString.copyFrom(it.toArray()))
+                                    .orElse(ByteString.EMPTY))
                             .build()));
         } catch (StatusRuntimeException e) {
             boolean refused = CallFailure.of(e).kind() != CallFailure.Kind.UNAVAILABLE;

@@ -2,6 +2,7 @@ package org.nonos.mesh.ctl.follow;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.zone.ReadJson;
@@ -30,6 +31,6 @@ public interface FollowSource {
     /** Describes a capsule if it has a proof under one of the names, or if there are no names. */
     CapsuleJson find(String capsuleId, List<String> required);
 
-    /** Returns the files of a capsule, which is fetched when they are needed. */
-    CapsuleFiles files(CapsuleJson capsule, List<String> required);
+    /** Returns the files of a capsule, which is fetched when they are needed. Patches may build on the installed capsule. */
+    CapsuleFiles files(CapsuleJson capsule, Optional<String> installedId, List<String> required);
 }

@@ -92,7 +92,8 @@ final class ReleaseInstaller implements Installer {
     @Override
     public Release.Details prepare(Release release, BooleanSupplier wanted) throws IOException, InterruptedException {
         CapsuleJson capsule = source.find(release.capsule().hex(), required);
-        FollowSource.CapsuleFiles content = source.files(capsule, required);
+        FollowSource.CapsuleFiles content =
+                source.files(capsule, folder.installed().map(FollowedFolder.Installed::contentId), required);
         if (!content.tree()) {
             checkBareFile(capsule, content);
         }

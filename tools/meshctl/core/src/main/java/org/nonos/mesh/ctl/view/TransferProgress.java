@@ -79,8 +79,14 @@ public final class TransferProgress {
 
     private static String sources(TransferJson transfer) {
         int holders = transfer.holders().size();
-        return (holders == 0 ? "" : ", " + holders + (holders == 1 ? " source" : " sources"))
-                + (transfer.reusedBytes() == 0 ? "" : ", " + Sizes.bytes(transfer.reusedBytes()) + " reused");
+        return (holders == 0 ? "" : ", " + holders + (holders == 1 ? " source" : " sources")) + saving(transfer);
+    }
+
+    private static String saving(TransferJson transfer) {
+        if (transfer.patchBytes() > 0) {
+            return ", from a patch of " + Sizes.bytes(transfer.patchBytes());
+        }
+        return transfer.reusedBytes() == 0 ? "" : ", " + Sizes.bytes(transfer.reusedBytes()) + " reused";
     }
 
     /** A whole sentence says already what failed. */

@@ -144,7 +144,7 @@ abstract class WithFakeReleases {
         }
 
         @Override
-        public CapsuleFiles files(CapsuleJson capsule, List<String> required) {
+        public CapsuleFiles files(CapsuleJson capsule, Optional<String> installedId, List<String> required) {
             boolean tree = unpack || capsule.name().endsWith(FolderCapsule.ENDING);
             return new CapsuleFiles(tree, () -> capsule.name().endsWith(".zip"), new VersionSource() {
                 @Override

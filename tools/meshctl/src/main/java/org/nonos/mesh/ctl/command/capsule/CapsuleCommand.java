@@ -169,12 +169,19 @@ public final class CapsuleCommand {
             return "verified " + Sizes.chunks(transfer.verifiedChunks()) + ", rebuilt "
                     + transfer.rebuiltChunks() + " of them from parities, refused "
                     + transfer.refusedShards() + " shards"
-                    + (transfer.reusedBytes() == 0
-                            ? ""
-                            : ", reused " + Sizes.bytes(transfer.reusedBytes()) + " of the previous version")
+                    + saving(transfer)
                     + (transfer.servedBytes() == 0
                             ? ""
                             : ", served " + Sizes.bytes(transfer.servedBytes()) + " to other nodes meanwhile");
+        }
+
+        private static String saving(TransferJson transfer) {
+            if (transfer.patchBytes() > 0) {
+                return ", built the capsule from a patch of " + Sizes.bytes(transfer.patchBytes());
+            }
+            return transfer.reusedBytes() == 0
+                    ? ""
+                    : ", reused " + Sizes.bytes(transfer.reusedBytes()) + " of the previous version";
         }
 
         private static void save(NodeClient client, String id, Target target, boolean terminal) {

@@ -64,14 +64,24 @@ public final class CapsuleFetch {
     }
 
     /** Fetches a follow's release unlisted, unless that would take the node beyond its traffic limit. */
-    public void runForFollow(ProgressBar bar) {
+    public void runForFollow(Optional<String> installedId, ProgressBar bar) {
         try {
-            run(CapsuleApi.fetchWithinTrafficLimit(capsuleId), 0, bar, () -> {});
+            run(
+                    installedId
+                            .map(base -> CapsuleApi.fetchUpdate(capsuleId, base))
+                            .orElseGet(() -> CapsuleApi.fetchWithinTrafficLimit(capsuleId)),
+                    0,
+                    bar,
+                    () -> {});
         } catch (NodeRefusal e) {
             if (!NodeRefusal.hasCode(e, RefusalCode.UNKNOWN_PARAMETER)) {
                 throw e;
             }
-            run(FetchOptions.UNLISTED, 0, bar);
+            if (installedId.isPresent()) {
+                runForFollow(Optional.empty(), bar);
+            } else {
+                run(FetchOptions.UNLISTED, 0, bar);
+            }
         }
     }
 

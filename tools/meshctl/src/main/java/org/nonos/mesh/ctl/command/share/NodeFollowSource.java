@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.command.share;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
@@ -80,14 +81,14 @@ final class NodeFollowSource implements FollowSource {
     }
 
     @Override
-    public CapsuleFiles files(CapsuleJson capsule, List<String> required) {
+    public CapsuleFiles files(CapsuleJson capsule, Optional<String> installedId, List<String> required) {
         NodeClient client = session.client();
         AtomicBoolean fetched = new AtomicBoolean();
         CapsuleVersion version = new CapsuleVersion(client, capsule, unpack, () -> {
             // The fetch describes the proof, which is worth reading only once.
             if (!fetched.getAndSet(true)) {
                 new CapsuleFetch(client, capsule.capsuleId(), System.err, RequireOption.of(required))
-                        .runForFollow(ProgressBar.logging(showsBars, "fetching"));
+                        .runForFollow(installedId, ProgressBar.logging(showsBars, "fetching"));
             }
         });
         return new CapsuleFiles(version.isTree(), version::isBareArchive, version);

@@ -32,6 +32,7 @@ import reactor.core.publisher.Mono;
                         + " ordinary circuits. These three apply only to a new fetch. `atMost` limits the units"
                         + " that the circuits spend together, after which they continue without paying. With"
                         + " `unlisted`, the copy is not offered to other nodes. With `postpone` as well, a fetch that would exceed the monthly traffic limit fails before it downloads."
+                        + " `base` names a held capsule to which an unlisted fetch may apply patches; their holders then learn that the reader has it."
                         + " With `direct`, a new fetch skips the relays where it can, which shows this node's id and address to each source; it cannot be `unlisted`.")
 final class FetchCapsule {
 
@@ -54,6 +55,7 @@ final class FetchCapsule {
             @RequestParam(defaultValue = "false") boolean unlisted,
             @RequestParam(defaultValue = "false") boolean postpone,
             @RequestParam(defaultValue = "false") boolean direct,
+            @RequestParam(required = false) @Nullable String base,
             @RequestParam(required = false) @Nullable Integer fare,
             @RequestParam(required = false) @Nullable Long atMost,
             @RequestParam(required = false) @Nullable List<String> require) {
@@ -81,6 +83,9 @@ final class FetchCapsule {
                 .setDirect(direct)
                 .setForFollow(postpone)
                 .setProfile(profile.equals("fast") ? FetchProfile.FAST : FetchProfile.FRUGAL);
+        if (base != null) {
+            request.setBase(Params.id(base, "base"));
+        }
         if (fare != null || atMost != null) {
             request.setFare(choice(fare, atMost));
         }

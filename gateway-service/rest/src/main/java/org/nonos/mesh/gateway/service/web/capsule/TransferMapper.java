@@ -43,6 +43,7 @@ public final class TransferMapper {
                 transfer.getFare(),
                 transfer.getWaitingFor().isEmpty() ? null : transfer.getWaitingFor(),
                 transfer.getReusedBytes(),
-                transfer.getServedBytes());
+                transfer.getServedBytes(),
+                transfer.getPatchBytes());
     }
 }
