@@ -270,6 +270,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 retention.written(report.transferId(), out);
                 transfers.patched(report, nowMillis, out);
             }
+            case StateInput.ContentRead read -> transfers.contentRead(read, out);
             case StateInput.RoomAnswered answer -> transfers.roomAnswered(answer, nowMillis, out);
             case StateInput.GenerationsStored(String id, List<Integer> generations) -> {
                 retention.written(id, out);

@@ -20,6 +20,8 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param reusedBytes content that was copied from a previous version instead of being fetched
  * @param servedBytes content that this node served to others during the fetch
  * @param patchBytes the size of the patches that are fetched instead of the capsule, or 0
+ * @param direct whether the fetch skips the relays where it can
+ * @param checkedBytes grows while the fetch checks or searches stored content, and is otherwise 0
  */
 public record TransferJson(
         String transferId,
@@ -44,11 +46,13 @@ public record TransferJson(
         @Nullable String waitingFor,
         long reusedBytes,
         long servedBytes,
-        long patchBytes) {
+        long patchBytes,
+        boolean direct,
+        long checkedBytes) {
 
     private static final Pattern PAID = Pattern.compile("fare (\\d)\\b");
 
-    /** Creates a transfer as release 0.4.0 describes it. */
+    /** Describes a fetch through relays that is checking nothing, as release 0.4.0 does. */
     public TransferJson(
             String transferId,
             String capsuleId,
@@ -95,6 +99,8 @@ public record TransferJson(
                 waitingFor,
                 reusedBytes,
                 servedBytes,
+                0,
+                false,
                 0);
     }
 

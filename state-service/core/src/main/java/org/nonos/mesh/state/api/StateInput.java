@@ -248,6 +248,9 @@ public sealed interface StateInput {
     /** Lists the copies, whole or still being fetched, that other nodes may know of. */
     record AskListed(Ask<Set<Bytes32>> ask) implements Asked {}
 
+    /** Asks whether a range may use what an unfinished fetch has stored. */
+    record AskPartsReadable(Bytes32 capsuleId, Ask<Boolean> ask) implements Asked {}
+
     record AskDenied(Ask<List<Bytes32>> ask) implements Asked {}
 
     /** Refused if the capsule is denied. */
@@ -283,6 +286,9 @@ public sealed interface StateInput {
 
     /** Which of a transfer's generations are on the disk already. */
     record GenerationsFound(String transferId, BitSet present) implements StateInput {}
+
+    /** Reports how far a long pass over stored content has come: the check of a resumed fetch, a search, or the hash for a proof. */
+    record ContentRead(Bytes32 capsuleId, long bytes) implements StateInput {}
 
     /** These chunks, counted over all generations, were copied from a previous version. They are verified and durable. */
     record ChunksReused(String transferId, BitSet chunks) implements StateInput {}

@@ -11,6 +11,7 @@ package org.nonos.mesh.state.api;
  * @param reusedBytes content copied from a previous version since the node started; it is not stored
  * @param servedBytes counts the shards that others got from this fetch before it was complete; it is not stored
  * @param patchBytes the size of the patches that are fetched instead of the content; it is not stored
+ * @param checkedBytes grows while the fetch checks or searches stored content, and is otherwise 0; it is not stored
  */
 public record TransferProgress(
         long doneBytes,
@@ -21,4 +22,44 @@ public record TransferProgress(
         int refusedShards,
         long reusedBytes,
         long servedBytes,
-        long patchBytes) {}
+        long patchBytes,
+        long checkedBytes) {
+
+    /** Describes a fetch that is checking nothing. */
+    public TransferProgress(
+            long doneBytes,
+            long totalBytes,
+            long readableBytes,
+            int verifiedChunks,
+            int rebuiltChunks,
+            int refusedShards,
+            long reusedBytes,
+            long servedBytes,
+            long patchBytes) {
+        this(
+                doneBytes,
+                totalBytes,
+                readableBytes,
+                verifiedChunks,
+                rebuiltChunks,
+                refusedShards,
+                reusedBytes,
+                servedBytes,
+                patchBytes,
+                0);
+    }
+
+    public TransferProgress checking(long bytes) {
+        return new TransferProgress(
+                doneBytes,
+                totalBytes,
+                readableBytes,
+                verifiedChunks,
+                rebuiltChunks,
+                refusedShards,
+                reusedBytes,
+                servedBytes,
+                patchBytes,
+                bytes);
+    }
+}

@@ -18,11 +18,28 @@ public final class CapsuleMarks {
     private static final int LISTED_CACHE = 8;
     private static final int KEEPING = UNLISTED | ONLY_CLAIMED | LISTED_CACHE;
 
+    private static final int ORIGINS = PartsOrigin.UNLISTED.bit | PartsOrigin.DIRECT.bit;
+
     /** Stands for all capsules that others have published. */
     static final Bytes32 OF_OTHERS = Bytes32.ZERO;
 
     private final Map<Bytes32, Integer> marks = new HashMap<>();
     private long changes;
+
+    /**
+     * Says how the parts of an unfinished copy have come. A fetch that resumes asks only for the rest, so a holder can link it to the
+     * fetch before. A direct fetch and an unlisted one therefore never use each other's parts.
+     */
+    public enum PartsOrigin {
+        UNLISTED(16),
+        DIRECT(32);
+
+        private final int bit;
+
+        PartsOrigin(int bit) {
+            this.bit = bit;
+        }
+    }
 
     public void restore(Bytes32 capsuleId, int bits) {
         marks.put(capsuleId, bits);
@@ -71,7 +88,20 @@ public final class CapsuleMarks {
     }
 
     List<Write> clear(Bytes32 capsuleId) {
-        return set(capsuleId, PINNED | KEEPING, 0);
+        return set(capsuleId, PINNED | KEEPING | ORIGINS, 0);
+    }
+
+    public boolean hasParts(Bytes32 capsuleId, PartsOrigin origin) {
+        return (marks.getOrDefault(capsuleId, 0) & origin.bit) != 0;
+    }
+
+    public List<Write> noteParts(Bytes32 capsuleId, PartsOrigin origin) {
+        return set(capsuleId, origin.bit, origin.bit);
+    }
+
+    /** Forgets the origin of a copy that is now complete or empty. */
+    public List<Write> forgetParts(Bytes32 capsuleId) {
+        return set(capsuleId, ORIGINS, 0);
     }
 
     long changes() {

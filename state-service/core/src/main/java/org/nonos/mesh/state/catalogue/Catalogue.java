@@ -345,6 +345,7 @@ public final class Catalogue {
 
     public void hold(Bytes32 capsuleId, long offeredUntilCycle, List<Write> writes) {
         held.put(capsuleId, offeredUntilCycle);
+        writes.addAll(marks.forgetParts(capsuleId));
         holdChanges++;
         firstOfferEndCycle = Math.min(firstOfferEndCycle, offeredUntilCycle);
         writes.add(Tables.held(capsuleId, offeredUntilCycle));
@@ -438,7 +439,11 @@ public final class Catalogue {
         if (!listed && isListed(capsuleId)) {
             reviews.add(capsuleId);
         }
-        List<Write> writes = new ArrayList<>(marks.keep(capsuleId, baseOwner, listed));
+        List<Write> writes = new ArrayList<>();
+        if (listed && marks.isUnlisted(capsuleId) && !holds(capsuleId)) {
+            writes.addAll(marks.noteParts(capsuleId, CapsuleMarks.PartsOrigin.UNLISTED));
+        }
+        writes.addAll(marks.keep(capsuleId, baseOwner, listed));
         if (baseOwner != BaseOwner.CACHE) {
             writes.addAll(cache.remove(capsuleId));
         }

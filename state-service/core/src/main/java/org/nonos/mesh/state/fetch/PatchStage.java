@@ -211,7 +211,7 @@ final class PatchStage {
                 parts.stream().flatMap(it -> it.holders().stream()).distinct().toList(),
                 own.startedAtMillis(),
                 own.endedAtMillis(),
-                first.anonymity(),
+                own.options().direct() && !first.options().direct() ? own.anonymity() : first.anonymity(),
                 first.legs(),
                 first.fare(),
                 stage == Stage.DOWNLOADING ? first.phase() : TransferPhase.ACTIVE);
@@ -234,6 +234,10 @@ final class PatchStage {
                 parts.stream().mapToInt(TransferProgress::refusedShards).sum(),
                 Math.max(0, doneBytes - fetchedBytes),
                 parts.stream().mapToLong(TransferProgress::servedBytes).sum(),
-                chain.patchBytes());
+                chain.patchBytes(),
+                own.checkedBytes()
+                        + parts.stream()
+                                .mapToLong(TransferProgress::checkedBytes)
+                                .sum());
     }
 }

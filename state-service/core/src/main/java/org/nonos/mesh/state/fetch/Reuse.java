@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
@@ -19,6 +20,8 @@ import org.nonos.mesh.protocol.capsule.ShardTree;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.Limits;
 import org.nonos.mesh.state.api.MissingChunk;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.catalogue.Catalogue;
@@ -34,8 +37,11 @@ import org.nonos.mesh.state.swarm.PartialCopy;
  */
 final class Reuse {
 
-    /** The index stays in memory until the search is over. This many pages describe 8 GiB or more. */
-    private static final int MAX_PAGES = 256;
+    /**
+     * The index is fetched and searched in batches, so that its memory does not grow with the capsule. A batch has this many pages for
+     * each generation that a fetch may keep open. By default it describes 8 GiB or more, and takes about 40 MB.
+     */
+    private static final int BATCH_PAGES_PER_GENERATION = 8;
 
     /** After this time a page is asked of another leg too, and legs that are still opening are not waited for. */
     private static final long LATE_MILLIS = 2_000;
@@ -60,7 +66,10 @@ final class Reuse {
     private final Map<Integer, Long> askedAtMillis = new HashMap<>();
     private final Map<Integer, IndexPage.Entry> entries = new TreeMap<>();
     private final Set<NodeId> withoutIndex = new HashSet<>();
+    private final int batchPages;
     private Stage stage;
+    private int nextPage;
+    private long indexedBytes;
     private long refusedAtMillis;
 
     /** @param whole false for a range, which stores nothing and so reuses nothing */
@@ -69,9 +78,11 @@ final class Reuse {
             Manifest manifest,
             boolean whole,
             Catalogue catalogue,
+            Limits limits,
             GenerationWindow window,
             PartialCopy copy) {
         this.copy = copy;
+        this.batchPages = BATCH_PAGES_PER_GENERATION * limits.maxGenerations();
         this.transferId = transferId;
         this.manifest = manifest;
         this.layout = manifest.description().layout();
@@ -95,16 +106,27 @@ final class Reuse {
     }
 
     private void decide() {
-        int pages = IndexPage.count(layout);
-        boolean mayPay = pages <= MAX_PAGES && window.missingGenerations() > pages;
+        boolean mayPay = window.missingGenerations() > IndexPage.count(layout);
         if (mayPay
                 && !catalogue.marks().isUnlisted(manifest.capsuleId())
                 && previousVersion(manifest, catalogue).isPresent()) {
-            stage = Stage.INDEX;
-            missingPages.set(0, pages);
+            beginBatch();
         } else {
             end();
         }
+    }
+
+    /** Skips the pages whose generations are all stored, and ends if no other page is left. */
+    private void beginBatch() {
+        end();
+        while (missingPages.isEmpty() && nextPage < IndexPage.count(layout)) {
+            for (int end = Math.min(IndexPage.count(layout), nextPage + batchPages); nextPage < end; nextPage++) {
+                missingPages.set(
+                        nextPage,
+                        !new IndexPage(layout, nextPage).generations().stream().allMatch(window::isStored));
+            }
+        }
+        stage = missingPages.isEmpty() ? Stage.OVER : Stage.INDEX;
     }
 
     /**
@@ -171,22 +193,37 @@ final class Reuse {
         IndexPage page = new IndexPage(layout, number);
         Optional<List<IndexPage.Entry>> proved =
                 page.check(answer, manifest.description().shardRoot());
-        if (proved.isPresent() && stage == Stage.INDEX) {
+        if (proved.isPresent() && stage == Stage.INDEX && missingPages.get(number)) {
             missingPages.clear(number);
-            for (int i = 0; i < proved.get().size(); i++) {
-                entries.put(page.firstGeneration() + i, proved.get().get(i));
-            }
+            keep(page, proved.get(), answer.path());
         }
         return proved.isPresent();
     }
 
+    private void keep(IndexPage page, List<IndexPage.Entry> proved, List<Bytes32> pathOfPage) {
+        ShardTree subtree = new ShardTree(
+                proved.stream().map(entry -> ShardTree.leaf(entry.hashes())).toList());
+        for (int i = 0; i < proved.size(); i++) {
+            int generation = page.firstGeneration() + i;
+            indexedBytes += layout.bytesOf(generation);
+            if (!window.isStored(generation)) {
+                entries.put(generation, proved.get(i));
+                copy.proved(
+                        generation,
+                        Stream.concat(subtree.path(i).stream(), pathOfPage.stream())
+                                .toList());
+            }
+        }
+    }
+
+    /** Returns how much content the holders have read for the index, while a batch of it is arriving. */
+    long indexedBytes() {
+        return stage == Stage.INDEX ? indexedBytes : 0;
+    }
+
     private void search(Manifest previous, Effects<StateEffect> out) {
         stage = Stage.SEARCH;
-        ShardTree tree = new ShardTree(entries.values().stream()
-                .map(entry -> ShardTree.leaf(entry.hashes()))
-                .toList());
-        entries.keySet().removeIf(window::isStored);
-        entries.keySet().forEach(generation -> copy.proved(generation, tree.path(generation)));
+
         List<MissingChunk> missing = new ArrayList<>();
         entries.forEach((generation, entry) -> IntStream.range(0, layout.chunksOf(generation))
                 .forEach(shard -> missing.add(new MissingChunk(
@@ -215,7 +252,7 @@ final class Reuse {
                 .map(entry -> Tables.generation(
                         manifest.capsuleId(), entry.getKey(), entry.getValue().hashes()))
                 .toList();
-        end();
+        beginBatch();
         return writes;
     }
 

@@ -31,6 +31,8 @@ import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferPhase;
 import org.nonos.mesh.state.api.TransferShape;
 import org.nonos.mesh.state.api.TransferState;
+import org.nonos.mesh.state.catalogue.CapsuleMarks;
+import org.nonos.mesh.state.catalogue.CapsuleMarks.PartsOrigin;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.fetch.GenerationWindow.Place;
 import org.nonos.mesh.state.fetch.Leg.Want;
@@ -67,6 +69,7 @@ public final class Transfer implements Leg.User {
     private final long startedAtMillis;
     private final Parts parts;
     private final boolean whole;
+    private final boolean beganOffered;
     private final GenerationWindow window;
     private final ArrivingContent content;
     private final ProofRequests proofs;
@@ -89,13 +92,14 @@ public final class Transfer implements Leg.User {
     /** Counts the clients that wait for the capsule. Follows are not among them, because their claims keep the copy. */
     private int clients;
 
-    /** Counts the follows that wait for the capsule without a claim, as {@code mesh follow --once} does. */
+    /** Counts the follows that wait for the capsule without a claim, as {@code mesh follow --once} does, and the unlisted requests that wait for a direct fetch. */
     private int unclaimedFollows;
 
     /** Holds what the node may still download, until it has been compared with what is missing. */
     private long trafficLeftBytes = Long.MAX_VALUE;
 
     private long paddingLeft;
+    private long checkedBytes;
     private long endedAtMillis;
 
     /** What a fetch needs of its node. */
@@ -142,6 +146,7 @@ public final class Transfer implements Leg.User {
         this.options = wanted.legs() == 0 ? wanted.over(layout.coding().legs()) : wanted;
         this.startedAtMillis = startedAtMillis;
         this.parts = parts;
+        this.beganOffered = whole && parts.catalogue().mayServe(capsuleId);
         boolean ahead = options.profile() == Profile.FAST;
         this.window = new GenerationWindow(
                 layout, range.map(Range::window).orElse(parts.limits().maxGenerations()), ahead, parts.random());
@@ -157,7 +162,7 @@ public final class Transfer implements Leg.User {
                                 .start())
                 : options.fare();
         this.patches = new PatchStage(id, new PatchChoice(manifest, options.paying(fare), parts), whole, window);
-        this.reuse = new Reuse(id, manifest, whole, parts.catalogue(), window, copy);
+        this.reuse = new Reuse(id, manifest, whole, parts.catalogue(), parts.limits(), window, copy);
         this.legs = new TransferLegs(manifest, whole, membership.isSharing(), options, fare, parts, this);
         this.swarm = new SwarmFetch(manifest, whole, window, legs, membership, parts);
         this.patience = new LegPatience(legs, parts.timing(), this);
@@ -181,6 +186,7 @@ public final class Transfer implements Leg.User {
 
     /** Advances the work on patches, and returns whether it is over, so that {@link #advance} may be called. */
     boolean advancePatches(Transfers transfers, long nowMillis, Effects<StateEffect> out) {
+        failIfNoLongerListed(nowMillis, out);
         if (state == TransferState.RUNNING && !patches.isOver()) {
             search(out);
             if (searched) {
@@ -217,13 +223,19 @@ public final class Transfer implements Leg.User {
         goOn(nowMillis, out);
     }
 
-    private void goOn(long nowMillis, Effects<StateEffect> out) {
-        if (options.direct() && parts.catalogue().marks().isUnlisted(capsuleId)) {
+    /** Only hidden owners want the copy now. Going on, even through relays, would tie their wish to the direct fetch. */
+    private void failIfNoLongerListed(long nowMillis, Effects<StateEffect> out) {
+        CapsuleMarks marks = parts.catalogue().marks();
+        if (whole && marks.isUnlisted(capsuleId) && marks.hasParts(capsuleId, PartsOrigin.DIRECT)) {
             fail(
                     "The direct fetch was cancelled, because no listed follow needs the capsule any more. Fetch it again.",
                     nowMillis,
                     out);
         }
+    }
+
+    private void goOn(long nowMillis, Effects<StateEffect> out) {
+        failIfNoLongerListed(nowMillis, out);
         if (state == TransferState.RUNNING
                 && !(window.allArrived() && parts.catalogue().isProven(manifest))) {
             keepConnected(nowMillis, out);
@@ -280,7 +292,7 @@ public final class Transfer implements Leg.User {
         long parities = options.profile() == Profile.FAST
                 ? (long) window.missingGenerations() * layout.coding().parityShards()
                 : 0;
-        return trafficBytes(chunks + parities + paddingLeft);
+        return trafficBytes(chunks + parities + paddingDue());
     }
 
     private static long trafficBytes(long answers) {
@@ -289,6 +301,9 @@ public final class Transfer implements Leg.User {
     }
 
     private void keepConnected(long nowMillis, Effects<StateEffect> out) {
+        if (!searched && checkedBytes > 0) {
+            return;
+        }
         if (turn.mayOpenLegs()) {
             legs.maintainDirect(nowMillis, out);
         }
@@ -326,8 +341,13 @@ public final class Transfer implements Leg.User {
         return shard.<Want>map(Want.Shard::new).or(() -> padding(leg));
     }
 
+    /** Padding hides which capsule a node fetches. That is pointless if the node will announce its copy, or has chosen a direct fetch. */
+    private long paddingDue() {
+        return options.direct() || (beganOffered && parts.catalogue().mayServe(capsuleId)) ? 0 : paddingLeft;
+    }
+
     private Optional<Want> padding(Leg leg) {
-        return paddingLeft > 0 && swarm.mayPad(leg) ? Optional.of(new Want.Padding()) : Optional.empty();
+        return paddingDue() > 0 && swarm.mayPad(leg) ? Optional.of(new Want.Padding()) : Optional.empty();
     }
 
     private Optional<Place> nextShard(Leg leg, long nowMillis) {
@@ -450,10 +470,19 @@ public final class Transfer implements Leg.User {
         goOn(nowMillis, out);
     }
 
+    /** Holders close idle streams, which would use up the fetch's tries. A fetch therefore has no legs during a long check of its disk. */
+    void contentRead(long bytes, Effects<StateEffect> out) {
+        if (!searched) {
+            legs.suspend(out);
+        }
+        checkedBytes = bytes;
+    }
+
     /** What the disk holds already is not asked for. */
     public void found(BitSet present, long nowMillis, Effects<StateEffect> out) {
         if (!searched && state == TransferState.RUNNING) {
             searched = true;
+            checkedBytes = 0;
             window.restore(present);
             goOn(nowMillis, out);
         }
@@ -461,6 +490,7 @@ public final class Transfer implements Leg.User {
 
     /** These generations are durable; the records that say so. */
     List<Write> stored(List<Integer> generations, long nowMillis, Effects<StateEffect> out) {
+        checkedBytes = 0;
         List<Write> writes = content.stored(generations);
         goOn(nowMillis, out);
         return writes;
@@ -471,6 +501,7 @@ public final class Transfer implements Leg.User {
         if (!reuse.isSearching()) {
             return List.of();
         }
+        checkedBytes = 0;
         List<Write> writes = reuse.copied(chunks);
         if (!chunks.isEmpty()) {
             paddingLeft = paddingFor(layout.length() - window.reusedBytes());
@@ -597,6 +628,17 @@ public final class Transfer implements Leg.User {
         return clients > 0;
     }
 
+    /** An unlisted request only waits for a direct fetch, and has no say in whether that fetch is postponed. */
+    void wantedBy(StateInput.Fetch request) {
+        if (request.unlisted() && options.direct()) {
+            unclaimedFollows++;
+        } else if (request.forFollow()) {
+            wantedByFollow(request.trafficLeftBytes());
+        } else {
+            joined();
+        }
+    }
+
     /** One more client waits for this fetch. */
     void joined() {
         clients++;
@@ -648,7 +690,7 @@ public final class Transfer implements Leg.User {
                 capsuleId,
                 options,
                 state,
-                content.progress(),
+                content.progress().checking(state == TransferState.RUNNING ? checkedBytes + reuse.indexedBytes() : 0),
                 failure,
                 cause,
                 content.holders(),

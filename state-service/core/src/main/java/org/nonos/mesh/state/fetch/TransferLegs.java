@@ -186,6 +186,11 @@ final class TransferLegs {
         all.addAll(
                 parts.catalogue().offering(manifest.capsuleId(), parts.cycles().current()));
         all.removeIf(this::isExcluded);
+        if (direct.isChosen()) {
+            // A storer could name a holder to one anonymous reader alone, and wait to see who dials that holder.
+            all.removeIf(node ->
+                    !node.equals(publisher) && !parts.intake().privately().isKnownInPublic(manifest.capsuleId(), node));
+        }
         return all;
     }
 

@@ -29,6 +29,8 @@ import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferState;
 import org.nonos.mesh.state.catalogue.BaseOwner;
+import org.nonos.mesh.state.catalogue.CapsuleMarks;
+import org.nonos.mesh.state.catalogue.CapsuleMarks.PartsOrigin;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
 import org.nonos.mesh.state.intake.FoundContent;
@@ -64,11 +66,7 @@ public final class Transfers {
         Bytes32 capsuleId = request.capsuleId();
         Reply<TransferInfo> reply = fetch(capsuleId, request.options(), nowMillis, out);
         if (!parts.catalogue().holds(capsuleId)) {
-            ofCapsule(capsuleId)
-                    .ifPresent(
-                            request.forFollow()
-                                    ? it -> it.wantedByFollow(request.trafficLeftBytes())
-                                    : Transfer::joined);
+            ofCapsule(capsuleId).ifPresent(it -> it.wantedBy(request));
         } else if (!request.forFollow() || !parts.catalogue().claims().isFollowed(capsuleId)) {
             parts.catalogue().leases().awaitPickup(capsuleId, 1, nowMillis);
         }
@@ -128,6 +126,7 @@ public final class Transfers {
     }
 
     private TransferInfo begin(Manifest manifest, FetchOptions options, long nowMillis, Effects<StateEffect> out) {
+        keepPartsApart(manifest, options.direct(), out);
         String id = newId(manifest.capsuleId());
         Transfer transfer = new Transfer(id, manifest, options, parts, nowMillis);
         live.put(id, transfer);
@@ -139,6 +138,22 @@ public final class Transfers {
             out.add(new Notify("transfer-started", about(info)));
         }
         return info;
+    }
+
+    /** Deletes what an earlier fetch has stored, if {@link PartsOrigin} forbids this one to resume from it. */
+    private void keepPartsApart(Manifest manifest, boolean direct, Effects<StateEffect> out) {
+        Bytes32 id = manifest.capsuleId();
+        CapsuleMarks marks = parts.catalogue().marks();
+        if (direct
+                ? marks.hasParts(id, PartsOrigin.UNLISTED)
+                : marks.isUnlisted(id) && marks.hasParts(id, PartsOrigin.DIRECT)) {
+            out.add(new Persist(parts.catalogue().noGenerations(manifest)));
+            out.add(new Persist(marks.forgetParts(id)));
+            out.add(new StateEffect.DeleteContent(id));
+        }
+        if (direct) {
+            out.add(new Persist(marks.noteParts(id, PartsOrigin.DIRECT)));
+        }
     }
 
     /** Of capsule and time of day; a clock that was set back may come by the same time twice. */
@@ -235,6 +250,10 @@ public final class Transfers {
                 .filter(Transfer::isSuspended)
                 .map(transfer -> transfer.manifest().capsuleId())
                 .collect(Collectors.toSet());
+    }
+
+    public void contentRead(StateInput.ContentRead read, Effects<StateEffect> out) {
+        ofCapsule(read.capsuleId()).ifPresent(it -> it.contentRead(read.bytes(), out));
     }
 
     public void evicted(Bytes32 capsuleId) {

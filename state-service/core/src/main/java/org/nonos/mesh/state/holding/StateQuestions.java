@@ -16,6 +16,7 @@ import org.nonos.mesh.state.api.StateEffect.Answer;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.StateInput.Asked;
 import org.nonos.mesh.state.api.StorageInfo;
+import org.nonos.mesh.state.catalogue.CapsuleMarks.PartsOrigin;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.catalogue.DenyList;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
@@ -102,6 +103,7 @@ public final class StateQuestions {
                                 .filter(id -> !catalogue.marks().isUnlisted(id)
                                         && (catalogue.holds(id) || transfers.isFetching(id)))
                                 .collect(Collectors.toSet()));
+            case StateInput.AskPartsReadable(Bytes32 id, var ask) -> new Answer<>(ask, arePartsReadable(id));
             case StateInput.AskDenied(var ask) ->
                 new Answer<>(ask, catalogue.denied().hashes());
             case StateInput.AskAllowed(Bytes32 id, var ask) ->
@@ -122,6 +124,14 @@ public final class StateQuestions {
                         "No manifest of this capsule is known here. Check the id, or try again after its"
                                 + " announcement has arrived.")
                 : Reply.given(info(stored));
+    }
+
+    /** A range that skipped the parts of a direct fetch would show its holder that both come from one node. */
+    private boolean arePartsReadable(Bytes32 id) {
+        StoredManifest stored = catalogue.manifest(id);
+        return stored != null
+                && !catalogue.proofs().isUnchecked(stored.manifest())
+                && !catalogue.marks().hasParts(id, PartsOrigin.DIRECT);
     }
 
     private CapsuleInfo info(StoredManifest stored) {

@@ -1,12 +1,16 @@
 package org.nonos.mesh.state.intake;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
+import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.state.api.StateEffect;
@@ -25,13 +29,18 @@ import org.nonos.mesh.state.time.TimeOfDay;
 /** Verifies the records that a fetch brings, and keeps them {@linkplain PrivateRecords private} until this node offers the capsule. */
 public final class PrivateIntake {
 
+    private static final int MAX_ANNOUNCED = 4_096;
+
     private final Catalogue catalogue;
     private final PrivateRecords records;
     private final RecordIntake intake;
     private final AnchorChain cycles;
     private final ReceiptChecker checker;
     private final TimeOfDay time;
+    private final Set<Offer> announcedOffers = Collections.newSetFromMap(new BoundedMap<>(MAX_ANNOUNCED));
     private long seenHoldChanges;
+
+    private record Offer(Bytes32 capsuleId, NodeId holder) {}
 
     PrivateIntake(
             Catalogue catalogue, RecordIntake intake, AnchorChain cycles, ReceiptChecker checker, TimeOfDay time) {
@@ -52,14 +61,28 @@ public final class PrivateIntake {
         }
     }
 
-    /** An offer of another capsule is left: fetching from it would link two fetches. */
+    /** Takes an offer that an unlisted lookup has brought. */
     public Result holder(Bytes32 capsuleId, byte[] encoded, Effects<StateEffect> out) {
+        return holder(capsuleId, encoded, false, out);
+    }
+
+    /** Returns whether this node would know of the offer without its unlisted lookups. */
+    public boolean isKnownInPublic(Bytes32 capsuleId, NodeId holder) {
+        return announcedOffers.contains(new Offer(capsuleId, holder))
+                || catalogue.holders().offering(capsuleId, cycles.current()).contains(holder);
+    }
+
+    /** An offer of another capsule is left: fetching from it would link two fetches. */
+    public Result holder(Bytes32 capsuleId, byte[] encoded, boolean announced, Effects<StateEffect> out) {
         return switch (Holder.decode(encoded)) {
             case Decoded.Refused<Holder>(String code, String _) ->
                 RecordIntake.refuse(code, RecordIntake.isFalse(code), out);
             case Decoded.Ok<Holder>(Holder offer) when !offer.capsuleId().equals(capsuleId) -> Result.LEFT;
             case Decoded.Ok<Holder>(Holder offer) -> {
                 records.add(offer, cycles.current());
+                if (announced) {
+                    announcedOffers.add(new Offer(capsuleId, offer.holder()));
+                }
                 yield Result.NEW;
             }
         };

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,10 +28,17 @@ public final class ChunkFinder {
     /** The filter has a bit for each value of so many leading bits of a checksum, and takes 128 KiB. */
     private static final int FILTER_BITS = 20;
 
+    /** A capsule of up to this size is looked for in the whole previous version. */
+    private static final long MAX_WHOLE_SEARCH_BYTES = 8L << 30;
+
+    /** A larger one comes in batches, and each is looked for only this far around its own place. That keeps the cost linear. */
+    private static final long MARGIN_BYTES = 1L << 30;
+
     private final Map<Long, List<MissingChunk>> byChecksum = new HashMap<>();
     private final BitSet filter = new BitSet(1 << FILTER_BITS);
     private final ShardLayout layout;
     private final long previousBytes;
+    private final long end;
     private int shortChunkBytes;
     private long offset;
     private int hashes;
@@ -44,6 +52,11 @@ public final class ChunkFinder {
     public ChunkFinder(ShardLayout layout, List<MissingChunk> missing, long previousBytes) {
         this.layout = layout;
         this.previousBytes = previousBytes;
+        boolean whole = layout.length() <= MAX_WHOLE_SEARCH_BYTES;
+        IntSummaryStatistics places =
+                missing.stream().mapToInt(MissingChunk::index).summaryStatistics();
+        this.offset = whole ? 0 : Math.max(0, (long) places.getMin() * WINDOW - MARGIN_BYTES);
+        this.end = whole ? previousBytes : Math.min(previousBytes, (places.getMax() + 1L) * WINDOW + MARGIN_BYTES);
         for (MissingChunk chunk : missing) {
             byChecksum.computeIfAbsent(chunk.checksum(), _ -> new ArrayList<>()).add(chunk);
             filter.set(filterBit(chunk.checksum()));
@@ -59,9 +72,9 @@ public final class ChunkFinder {
         if (shortChunkBytes > 0) {
             return Optional.of(new Block(previousBytes - shortChunkBytes, shortChunkBytes));
         }
-        return byChecksum.isEmpty() || previousBytes - offset < WINDOW
+        return byChecksum.isEmpty() || end - offset < WINDOW
                 ? Optional.empty()
-                : Optional.of(new Block(offset, (int) Math.min(BLOCK_BYTES, previousBytes - offset)));
+                : Optional.of(new Block(offset, (int) Math.min(BLOCK_BYTES, end - offset)));
     }
 
     /** @param block the bytes that {@link #next} has named */

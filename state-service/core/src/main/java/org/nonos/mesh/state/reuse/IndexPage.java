@@ -40,7 +40,11 @@ public record IndexPage(ShardLayout layout, int number) {
      * @param checksums of all its chunks
      */
     public StreamMessage.Index answer(int request, List<List<Bytes32>> hashes, long[] checksums, ShardTree tree) {
-        List<Bytes32> path = tree.path(firstGeneration());
+        return answer(request, hashes, checksums, tree.path(firstGeneration()));
+    }
+
+    /** @param path leads from the page's first generation to the shard root */
+    public StreamMessage.Index answer(int request, List<List<Bytes32>> hashes, long[] checksums, List<Bytes32> path) {
         return new StreamMessage.Index(
                 request,
                 hashes.stream().flatMap(List::stream).toList(),

@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.swarm;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -12,17 +13,28 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
  * Holds what a running public fetch can already serve: the generations that are on the disk, and their Merkle paths.
- * Each path arrived with a verified shard, so serving needs no index. Paths share their hashes, which leaves about two
- * hashes in memory for each generation.
+ * Each path arrived with a verified shard, so serving needs no index. Paths share their hashes, which leaves about
+ * 64 bytes in memory for each generation.
  */
 public final class PartialCopy {
 
+    /** Neighbouring hashes of a level share an array, which is made when the first of them arrives. */
+    private static final int BLOCK_HASHES = 64;
+
     private final ShardLayout layout;
     private final BitSet generations = new BitSet();
-    private final Map<TreePosition, Bytes32> hashes = new HashMap<>();
+    private final Map<TreePosition, byte[]> blocks = new HashMap<>();
     private long servedBytes;
 
-    private record TreePosition(int index, int level) {}
+    private record TreePosition(int index, int level) {
+        TreePosition block() {
+            return new TreePosition(index / BLOCK_HASHES, level);
+        }
+
+        int offset() {
+            return index % BLOCK_HASHES * Bytes32.LENGTH;
+        }
+    }
 
     public PartialCopy(ShardLayout layout) {
         this.layout = layout;
@@ -32,7 +44,9 @@ public final class PartialCopy {
     public void proved(int generation, List<Bytes32> path) {
         List<TreePosition> positions = positionsOf(generation);
         for (int i = 0; i < positions.size(); i++) {
-            hashes.putIfAbsent(positions.get(i), path.get(i));
+            TreePosition position = positions.get(i);
+            byte[] block = blocks.computeIfAbsent(position.block(), _ -> new byte[BLOCK_HASHES * Bytes32.LENGTH]);
+            System.arraycopy(path.get(i).toArray(), 0, block, position.offset(), Bytes32.LENGTH);
         }
     }
 
@@ -52,9 +66,12 @@ public final class PartialCopy {
             return Optional.empty();
         }
         servedBytes += layout.shardLength(generation, shard);
-        return Optional.of(positionsOf(generation).stream()
-                .map(position -> Objects.requireNonNull(hashes.get(position)))
-                .toList());
+        return Optional.of(positionsOf(generation).stream().map(this::hashAt).toList());
+    }
+
+    private Bytes32 hashAt(TreePosition position) {
+        byte[] block = Objects.requireNonNull(blocks.get(position.block()));
+        return Bytes32.of(Arrays.copyOfRange(block, position.offset(), position.offset() + Bytes32.LENGTH));
     }
 
     private List<TreePosition> positionsOf(int generation) {

@@ -100,10 +100,10 @@ class ReuseTest {
 
         assertOnlyTheChangeWasFetched();
         assertThat(fetcher.transfer().progress().verifiedChunks()).isEqualTo(3);
-        // These are one page, three chunks, and one answer that fills their size class.
+        // These are one page and three chunks.
         // Each of the three legs also gets a HAVE of 12 bytes.
         assertThat(line.sentBytes())
-                .isEqualTo(5L * TransferShape.ANSWER_BYTES + 3 * 12)
+                .isEqualTo(4L * TransferShape.ANSWER_BYTES + 3 * 12)
                 .isLessThan(next.length / 50);
     }
 

@@ -10,9 +10,11 @@ import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.capsule.SizeClasses;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.SimulatedMesh;
+import org.nonos.mesh.state.api.FetchOptions;
+import org.nonos.mesh.state.api.StateInput;
 
 /**
- * What someone who watches one link of a fetch learns of the capsule's size by counting: its class, and nothing finer.
+ * What someone who watches one link of an unlisted fetch learns of the capsule's size by counting: its class, and nothing finer.
  * docs/internals/anonymity.md has what this shows.
  */
 class SizeObserverTest {
@@ -89,7 +91,7 @@ class SizeObserverTest {
             }
             return message;
         };
-        asking.step(SimulatedMesh.fetch(capsule));
+        asking.step(new StateInput.Fetch(capsule, FetchOptions.DEFAULT, true, _ -> true));
         mesh.run(60_000);
         assertThat(asking.holds(capsule)).isTrue();
         return answers;

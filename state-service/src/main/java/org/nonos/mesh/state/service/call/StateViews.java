@@ -137,6 +137,8 @@ public final class StateViews {
                 .setPatchBytes(info.progress().patchBytes())
                 .setReusedBytes(info.progress().reusedBytes())
                 .setServedBytes(info.servedBytes())
+                .setCheckedBytes(info.progress().checkedBytes())
+                .setDirect(info.options().direct())
                 .setRebuiltChunks(info.progress().rebuiltChunks())
                 .setRefusedShards(info.progress().refusedShards())
                 .setFailure(info.failure())

@@ -73,7 +73,8 @@ public final class StateFindings {
                         "The disk with the state layer's data folder is full: capsules can be neither published nor"
                                 + " fetched. "
                                 + DiskRoom.text(watched.freeBytes().orElse(0)) + " are free, and "
-                                + DiskRoom.text(watched.reserveBytes()) + " are kept for the node's records.",
+                                + DiskRoom.text(watched.reserveBytes())
+                                + " are kept free (mesh.state.storage.free-floor-bytes).",
                         "Free some disk space. No stored data has been lost, and this finding clears as soon as"
                                 + " there is enough space."));
     }

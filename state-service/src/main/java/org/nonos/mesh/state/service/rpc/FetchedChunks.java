@@ -60,6 +60,9 @@ final class FetchedChunks implements AutoCloseable {
     }
 
     private Optional<byte[]> stored(int index) {
+        if (!engine.core().<Boolean>ask(ask -> new StateInput.AskPartsReadable(capsuleId, ask))) {
+            return Optional.empty();
+        }
         try {
             return engine.shards().chunk(capsuleId, layout, index);
         } catch (IOException unreadable) {

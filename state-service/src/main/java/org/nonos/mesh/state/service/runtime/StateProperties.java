@@ -47,7 +47,7 @@ public record StateProperties(
      * With a quota or a floor, the copies that the operator has fetched are evicted for new content too.
      *
      * @param quotaBytes for the content of all capsules; 0: none
-     * @param freeFloorBytes of the disk that capsules leave free; 0: just enough for the node's records
+     * @param freeFloorBytes of the disk that capsules leave free; 0 means a fiftieth of the disk, but at most 1 GiB
      * @param cacheBytes limits the copies that were only viewed or run; 0 means a tenth of the disk, but at most 1 GiB
      */
     public record StorageSettings(
@@ -56,6 +56,7 @@ public record StateProperties(
             @DefaultValue("0") long cacheBytes) {
 
         private static final long MAX_DEFAULT_CACHE_BYTES = 1L << 30;
+        private static final long MAX_DEFAULT_FLOOR_BYTES = 1L << 30;
 
         public StorageSettings {
             between("storage.quota-bytes", quotaBytes, 0, 1L << 60);
@@ -69,6 +70,11 @@ public record StateProperties(
                 return cacheBytes;
             }
             return diskBytes > 0 ? Math.min(MAX_DEFAULT_CACHE_BYTES, diskBytes / 10) : MAX_DEFAULT_CACHE_BYTES;
+        }
+
+        /** The default floor only refuses new content. Unlike one that the operator has set, it evicts none of her copies. */
+        long floorBytes(long diskBytes) {
+            return freeFloorBytes > 0 ? freeFloorBytes : Math.min(MAX_DEFAULT_FLOOR_BYTES, diskBytes / 50);
         }
 
         boolean evicts() {

@@ -146,6 +146,14 @@ public final class ContentRoom {
         return claim(() -> growth(whole), Optional.of(whole.capsuleId()), () -> reservations.put(transferId, whole));
     }
 
+    /** Refuses a capsule that would not fit even if every other copy were evicted. It reserves and evicts nothing. */
+    public synchronized void requirePossible(Bytes32 capsuleId, long bytes) throws NoRoomException {
+        long wanted = growth(new StoredContent(capsuleId, bytes, 0));
+        if (wanted - usedBytes - expectedBytes() > leftBytes()) {
+            refuseBeyondRoom(wanted);
+        }
+    }
+
     public synchronized void endReservation(String transferId) {
         reservations.remove(transferId);
     }
@@ -261,10 +269,12 @@ public final class ContentRoom {
         long missing = bytes - (free.getAsLong() - reserveBytes - expected);
         if (missing > 0) {
             String others = expected == 0 ? "" : ", for capsules being transferred: " + DiskRoom.text(expected);
-            throw new NoRoomException("The disk is too full: this takes " + DiskRoom.text(bytes) + ", "
-                    + DiskRoom.text(missing) + " more than there is room for (free: "
-                    + DiskRoom.text(free.getAsLong()) + "; kept for the node's records: " + DiskRoom.text(reserveBytes)
-                    + others + "). Free some space and try again.");
+            throw new NoRoomException(
+                    "The disk is too full: this takes " + DiskRoom.text(bytes) + ", "
+                            + DiskRoom.text(missing) + " more than there is room for (free: "
+                            + DiskRoom.text(free.getAsLong()) + "; kept free: " + DiskRoom.text(reserveBytes)
+                            + others
+                            + "). Free some space or remove capsules, and try again. mesh.state.storage.free-floor-bytes sets how much is kept free.");
         }
     }
 

@@ -9,7 +9,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.LongStream;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
-import org.nonos.mesh.protocol.capsule.ShardTree;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.api.StateEffect.ServeIndex;
@@ -27,25 +26,18 @@ import org.nonos.mesh.state.reuse.RollingChecksum;
  */
 public final class ShardSource {
 
-    /** A tree takes about 130 bytes for each generation: half a megabyte for a capsule of 1 GiB. */
-    private static final int KEPT_TREES = 16;
+    /** This holds the trees of about a terabyte of capsules. */
+    private static final long MAX_TREE_BYTES = 8L << 20;
 
     /** A coded generation takes at most 192 KiB. */
     private static final int KEPT_PARITIES = 16;
 
-    /** Generations whose hashes are read together, about 25 KiB: a fetch asks for one after the other. */
-    private static final int PAGE_GENERATIONS = 64;
-
-    private static final int KEPT_PAGES = 32;
-
-    /** The checksums of a page of an index take at most 6 KiB. This many describe 32 GiB or more. */
-    private static final int KEPT_CHECKSUM_PAGES = 1_024;
+    /** The checksums of a page of an index take at most 6 KiB. This many describe 64 GiB or more. */
+    private static final int KEPT_CHECKSUM_PAGES = 2_048;
 
     private final StateStorage storage;
-    private final Map<Bytes32, ShardTree> trees = new BoundedMap<>(KEPT_TREES);
+    private final ShardPaths paths;
     private final Map<Place, List<byte[]>> parities = new BoundedMap<>(KEPT_PARITIES);
-
-    private final Map<Place, List<List<Bytes32>>> pages = new BoundedMap<>(KEPT_PAGES);
 
     private final Map<Place, long[]> checksums = new BoundedMap<>(KEPT_CHECKSUM_PAGES);
 
@@ -56,6 +48,7 @@ public final class ShardSource {
 
     public ShardSource(StateStorage storage) {
         this.storage = storage;
+        this.paths = new ShardPaths(storage, MAX_TREE_BYTES);
     }
 
     /**
@@ -65,14 +58,13 @@ public final class ShardSource {
      * @return empty when the disk does not have the content, or has it damaged
      */
     public Optional<StreamMessage> shard(ServeShard wanted) throws IOException {
-        boolean partial = wanted.path().isPresent();
-        Optional<List<Bytes32>> hashes = partial
+        Optional<ShardPaths.Proved> proved = wanted.path().isPresent()
                 ? storage.shardHashes(wanted.capsuleId(), wanted.generation())
-                : hashes(wanted.capsuleId(), wanted.layout(), wanted.generation());
-        Optional<List<Bytes32>> path = partial
-                ? wanted.path()
-                : tree(wanted.capsuleId(), wanted.layout()).map(tree -> tree.path(wanted.generation()));
-        if (hashes.isEmpty() || path.isEmpty() || wanted.shard() >= hashes.get().size()) {
+                        .map(stored ->
+                                new ShardPaths.Proved(stored, wanted.path().get()))
+                : paths.of(wanted.capsuleId(), wanted.layout(), wanted.generation());
+        Optional<List<Bytes32>> hashes = proved.map(ShardPaths.Proved::hashes);
+        if (hashes.isEmpty() || wanted.shard() >= hashes.get().size()) {
             return Optional.empty();
         }
         int chunks = wanted.layout().chunksOf(wanted.generation());
@@ -87,22 +79,23 @@ public final class ShardSource {
         }
         List<Bytes32> neighbours = new ArrayList<>(hashes.get());
         neighbours.remove(wanted.shard());
-        return content.map(
-                bytes -> new Shard(wanted.request(), neighbours, path.get(), bytes, TransferShape.ANSWER_BYTES));
+        return content.map(bytes ->
+                new Shard(wanted.request(), neighbours, proved.get().path(), bytes, TransferShape.ANSWER_BYTES));
     }
 
     /** A page of a held capsule's index; empty when the disk does not have its content, or has it damaged. */
     public Optional<StreamMessage> index(ServeIndex wanted) throws IOException {
         ShardLayout layout = wanted.layout();
         IndexPage page = new IndexPage(layout, wanted.page());
-        Optional<ShardTree> tree = tree(wanted.capsuleId(), layout);
+        Optional<ShardPaths.Proved> first = paths.of(wanted.capsuleId(), layout, page.firstGeneration());
         Optional<List<List<Bytes32>>> hashes = storage.shardHashes(
                 wanted.capsuleId(), page.firstGeneration(), page.generations().size());
-        if (tree.isEmpty() || hashes.isEmpty()) {
+        if (first.isEmpty() || hashes.isEmpty()) {
             return Optional.empty();
         }
         return checksums(wanted.capsuleId(), page, hashes.get())
-                .map(all -> page.answer(wanted.request(), hashes.get(), all, tree.get()));
+                .map(all -> page.answer(
+                        wanted.request(), hashes.get(), all, first.get().path()));
     }
 
     private Optional<long[]> checksums(Bytes32 capsuleId, IndexPage page, List<List<Bytes32>> hashes)
@@ -177,30 +170,6 @@ public final class ShardSource {
                 () -> chunks(capsuleId, layout, generation, hashes)
                         .map(chunks -> layout.shards(generation, chunks))
                         .map(shards -> List.copyOf(shards.subList(layout.chunksOf(generation), shards.size()))));
-    }
-
-    private Optional<List<Bytes32>> hashes(Bytes32 capsuleId, ShardLayout layout, int generation) throws IOException {
-        int first = generation - generation % PAGE_GENERATIONS;
-        return kept(pages, new Place(capsuleId, first), () -> page(capsuleId, layout, first))
-                .map(page -> page.get(generation - first));
-    }
-
-    private Optional<List<List<Bytes32>>> page(Bytes32 capsuleId, ShardLayout layout, int first) {
-        return storage.shardHashes(capsuleId, first, Math.min(PAGE_GENERATIONS, layout.generations() - first));
-    }
-
-    private Optional<ShardTree> tree(Bytes32 capsuleId, ShardLayout layout) throws IOException {
-        return kept(trees, capsuleId, () -> {
-            List<Bytes32> leaves = new ArrayList<>();
-            for (int first = 0; first < layout.generations(); first += PAGE_GENERATIONS) {
-                Optional<List<List<Bytes32>>> page = page(capsuleId, layout, first);
-                if (page.isEmpty()) {
-                    return Optional.empty();
-                }
-                page.get().forEach(hashes -> leaves.add(ShardTree.leaf(hashes)));
-            }
-            return Optional.of(new ShardTree(leaves));
-        });
     }
 
     /** For what a capsule's id fixes, and so never changes. It is read outside the lock. */

@@ -30,6 +30,7 @@ final class ContentHasher implements Runnable {
     private final ExecutorService threads;
     private final Consumer<StateInput> inbox;
     private final MessageDigest digest = Hashes.newSha256();
+    private final ReadProgress progress;
     private int next;
 
     ContentHasher(Manifest manifest, ShardSource shards, ExecutorService threads, Consumer<StateInput> inbox) {
@@ -37,6 +38,7 @@ final class ContentHasher implements Runnable {
         this.shards = shards;
         this.threads = threads;
         this.inbox = inbox;
+        this.progress = new ReadProgress(manifest.capsuleId(), inbox);
     }
 
     @Override
@@ -46,6 +48,7 @@ final class ContentHasher implements Runnable {
             for (int end = Math.min(layout.chunks(), next + CHUNKS_PER_TURN); next < end; next++) {
                 digest.update(shards.chunk(manifest.capsuleId(), layout, next)
                         .orElseThrow(() -> new IOException("a chunk is missing or damaged")));
+                progress.add(layout.chunkLength(next));
             }
             if (next < layout.chunks()) {
                 threads.execute(this);

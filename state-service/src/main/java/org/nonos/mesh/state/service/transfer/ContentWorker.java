@@ -42,6 +42,9 @@ public final class ContentWorker implements AutoCloseable {
 
     private static final long GROUP_MILLIS = 100;
 
+    /** After so many generations of a check, the writes of other fetches get their turn. */
+    private static final int GENERATIONS_PER_TURN = 64;
+
     private final StateStorage storage;
     private final ShardSource shards;
     private final Consumer<StateInput> inbox;
@@ -103,16 +106,20 @@ public final class ContentWorker implements AutoCloseable {
                 () -> searchNextBlock(
                         effect,
                         new ChunkFinder(effect.layout(), effect.missing(), effect.previousBytes()),
-                        new BitSet()));
+                        new BitSet(),
+                        new ReadProgress(effect.capsuleId(), inbox)));
     }
 
-    private void searchNextBlock(StateEffect.ReuseChunks effect, ChunkFinder finder, BitSet copied) throws IOException {
+    private void searchNextBlock(
+            StateEffect.ReuseChunks effect, ChunkFinder finder, BitSet copied, ReadProgress progress)
+            throws IOException {
         Optional<byte[]> block = finder.next()
                 .filter(_ -> searches.contains(effect.transferId()))
                 .flatMap(next -> readPrevious(effect.previousId(), next));
         if (block.isPresent()) {
             copy(effect, finder.search(block.get()), copied);
-            run(effect.transferId(), () -> searchNextBlock(effect, finder, copied));
+            progress.add(block.get().length);
+            run(effect.transferId(), () -> searchNextBlock(effect, finder, copied, progress));
             return;
         }
         // A search that was ended reports nothing, because its file may have been deleted since.
@@ -184,19 +191,34 @@ public final class ContentWorker implements AutoCloseable {
         }
     }
 
+    /** Takes the first step of a fetch. It fails at once if no eviction could make room for the capsule. */
     public void find(StateEffect.FindGenerations effect) {
         run(effect.transferId(), () -> {
-            BitSet present = new BitSet();
-
-            int generations =
-                    storage.recordsTellOf(effect.capsuleId()) ? effect.layout().generations() : 0;
-            for (int generation = 0; generation < generations; generation++) {
-                boolean there = shards.isThere(effect.capsuleId(), effect.layout(), generation);
-                present.set(generation, there);
-            }
-
-            inbox.accept(new StateInput.GenerationsFound(effect.transferId(), present));
+            storage.content()
+                    .room()
+                    .requirePossible(effect.capsuleId(), effect.layout().length());
+            int first = storage.recordsTellOf(effect.capsuleId())
+                    ? 0
+                    : effect.layout().generations();
+            findFrom(first, effect, new BitSet(), new ReadProgress(effect.capsuleId(), inbox));
         });
+    }
+
+    private void findFrom(int first, StateEffect.FindGenerations effect, BitSet present, ReadProgress progress)
+            throws IOException {
+        ShardLayout layout = effect.layout();
+        int end = Math.min(layout.generations(), first + GENERATIONS_PER_TURN);
+        for (int generation = first; generation < end; generation++) {
+            if (shards.isThere(effect.capsuleId(), layout, generation)) {
+                present.set(generation);
+                progress.add(layout.bytesOf(generation));
+            }
+        }
+        if (end < layout.generations()) {
+            run(effect.transferId(), () -> findFrom(end, effect, present, progress));
+        } else {
+            inbox.accept(new StateInput.GenerationsFound(effect.transferId(), present));
+        }
     }
 
     /** Carries out {@link StateEffect.HashContent}. */

@@ -108,9 +108,10 @@ public final class CapsuleClient {
                 throw stalled(transfer);
             }
             LockSupport.parkNanos(LOOK.toNanos());
-            long doneBytes = transfer.getDoneBytes();
+            TransferView before = transfer;
             transfer = transfer(transfer.getTransferId());
-            if (transfer.getDoneBytes() != doneBytes) {
+            if (transfer.getDoneBytes() != before.getDoneBytes()
+                    || transfer.getCheckedBytes() != before.getCheckedBytes()) {
                 progressAtNanos = System.nanoTime();
             }
         }

@@ -69,6 +69,9 @@ public final class TransferProgress {
     }
 
     private static String activity(TransferJson transfer, String rate) {
+        if (transfer.checkedBytes() > 0) {
+            return "checking stored data (" + Sizes.bytes(transfer.checkedBytes()) + " read)";
+        }
         return switch (transfer.knownWaitingFor()) {
             case SLOT -> "waiting for other fetches";
             case HOLDER -> "looking for a holder";
@@ -109,7 +112,7 @@ public final class TransferProgress {
         if (wanted == 0 || over && legs == 0) {
             return "";
         }
-        return !over && legs < wanted
+        return !over && !transfer.direct() && legs < wanted
                 ? ", " + legs + " of " + wanted + " legs"
                 : ", " + legs + (legs == 1 ? " leg" : " legs");
     }

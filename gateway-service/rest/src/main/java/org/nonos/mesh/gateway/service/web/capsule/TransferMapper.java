@@ -44,6 +44,8 @@ public final class TransferMapper {
                 transfer.getWaitingFor().isEmpty() ? null : transfer.getWaitingFor(),
                 transfer.getReusedBytes(),
                 transfer.getServedBytes(),
-                transfer.getPatchBytes());
+                transfer.getPatchBytes(),
+                transfer.getDirect(),
+                transfer.getCheckedBytes());
     }
 }
