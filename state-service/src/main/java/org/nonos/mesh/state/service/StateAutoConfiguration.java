@@ -20,6 +20,7 @@ import org.nonos.mesh.state.service.ceremony.CeremonyRpc;
 import org.nonos.mesh.state.service.ceremony.CeremonyService;
 import org.nonos.mesh.state.service.ceremony.KeyPublisher;
 import org.nonos.mesh.state.service.health.StateMetrics;
+import org.nonos.mesh.state.service.rpc.PatchRpc;
 import org.nonos.mesh.state.service.rpc.StateRpc;
 import org.nonos.mesh.state.service.runtime.StateProperties;
 import org.nonos.mesh.state.service.runtime.StateRuntime;
@@ -68,6 +69,11 @@ public class StateAutoConfiguration {
     @Bean
     LocalService stateLocalService(StateRuntime stateRuntime) {
         return new LocalService(Layer.STATE, new StateRpc(stateRuntime));
+    }
+
+    @Bean
+    LocalService patchLocalService(StateRuntime stateRuntime) {
+        return new LocalService(Layer.STATE, new PatchRpc(stateRuntime));
     }
 
     @Bean(destroyMethod = "close")

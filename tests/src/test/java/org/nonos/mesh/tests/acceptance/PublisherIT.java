@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.rollout.NewReleaseJson;
+import org.nonos.mesh.admin.rollout.ReleaseCostJson;
 import org.nonos.mesh.admin.rollout.RevisionJson;
 import org.nonos.mesh.admin.rollout.RolloutApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
@@ -29,6 +32,7 @@ import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.proof.attached.TrapdoorKey;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.state.api.TransferShape;
 
 /** Node 1 publishes and is told how its labels really stand. Node 2 is its only peer. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -136,6 +140,30 @@ class PublisherIT {
         assertThat(publisher.client().send(RolloutApi.history("stable.full")).revisions())
                 .map(RevisionJson::held)
                 .containsExactly(false, false, true, true);
+    }
+
+    @Test
+    void eachMovePublishesItsPatchesAndSaysWhatTheySave() throws IOException {
+        String text = hexText(1);
+        publish(text, "stable.lean", "--retain", "2").id();
+        Typed updated = publish("changed" + text, "stable.lean");
+
+        assertThat(updated.err()).contains("the update costs each follower " + Sizes.bytes(TransferShape.ANSWER_BYTES));
+        assertThat(publisher
+                        .client()
+                        .send(RolloutApi.history("stable.lean"))
+                        .revisions()
+                        .getLast()
+                        .cost())
+                .isEqualTo(new ReleaseCostJson(
+                        TransferShape.ANSWER_BYTES, 2L * TransferShape.ANSWER_BYTES, 4L * TransferShape.ANSWER_BYTES));
+    }
+
+    /** Returns four chunks of text that compress to two. */
+    private static String hexText(int seed) {
+        byte[] bytes = new byte[100_000];
+        new Random(seed).nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
     }
 
     @Test

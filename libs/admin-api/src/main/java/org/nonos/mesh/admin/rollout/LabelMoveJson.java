@@ -1,5 +1,7 @@
 package org.nonos.mesh.admin.rollout;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Says where a label stands after a publish, an undo or a promotion.
  *
@@ -10,6 +12,7 @@ package org.nonos.mesh.admin.rollout;
  * @param undelivered is true while no other node is known to have the change
  * @param incomplete is true while the change waits for a mirror, or the capsule is not yet protected from removal
  * @param lastsUntilMillis is when the label expires without this node, or 0 if no other node has it
+ * @param patchProblem says why a patch is missing, or is null; the label has moved anyway
  */
 public record LabelMoveJson(
         String name,
@@ -20,4 +23,19 @@ public record LabelMoveJson(
         boolean zoneCreated,
         boolean undelivered,
         boolean incomplete,
-        long lastsUntilMillis) {}
+        long lastsUntilMillis,
+        @Nullable String patchProblem) {
+    /** Describes a move without a problem. */
+    public LabelMoveJson(
+            String name,
+            RevisionJson revision,
+            boolean changed,
+            int retain,
+            int pruned,
+            boolean zoneCreated,
+            boolean undelivered,
+            boolean incomplete,
+            long lastsUntilMillis) {
+        this(name, revision, changed, retain, pruned, zoneCreated, undelivered, incomplete, lastsUntilMillis, null);
+    }
+}

@@ -9,9 +9,20 @@ import org.jspecify.annotations.Nullable;
  * @param retain is how many releases the label keeps from now on; 0 keeps all, and null changes nothing
  * @param allowShrink accepts a release that has lost most of its files
  * @param allowOlder accepts a publish that began before the label's latest change
+ * @param noPatches moves the label without making patches
  */
 public record NewReleaseJson(
         @Nullable String capsuleId,
         @Nullable Integer retain,
         @Nullable Boolean allowShrink,
-        @Nullable Boolean allowOlder) {}
+        @Nullable Boolean allowOlder,
+        @Nullable Boolean noPatches) {
+    /** Asks for a move with patches. */
+    public NewReleaseJson(
+            @Nullable String capsuleId,
+            @Nullable Integer retain,
+            @Nullable Boolean allowShrink,
+            @Nullable Boolean allowOlder) {
+        this(capsuleId, retain, allowShrink, allowOlder, null);
+    }
+}

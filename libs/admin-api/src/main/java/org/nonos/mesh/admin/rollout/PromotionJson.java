@@ -9,9 +9,20 @@ import org.jspecify.annotations.Nullable;
  * @param retain is how many releases the label keeps from now on; 0 keeps all, and null changes nothing
  * @param allowShrink accepts a release that has lost most of its files
  * @param allowMissing accepts a capsule that the node does not know, or that nobody offers any more
+ * @param noPatches moves the label without making patches
  */
 public record PromotionJson(
         @Nullable String from,
         @Nullable Integer retain,
         @Nullable Boolean allowShrink,
-        @Nullable Boolean allowMissing) {}
+        @Nullable Boolean allowMissing,
+        @Nullable Boolean noPatches) {
+    /** Asks for a move with patches. */
+    public PromotionJson(
+            @Nullable String from,
+            @Nullable Integer retain,
+            @Nullable Boolean allowShrink,
+            @Nullable Boolean allowMissing) {
+        this(from, retain, allowShrink, allowMissing, null);
+    }
+}

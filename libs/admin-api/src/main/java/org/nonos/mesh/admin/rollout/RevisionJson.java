@@ -1,5 +1,7 @@
 package org.nonos.mesh.admin.rollout;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Describes one move of a label.
  *
@@ -11,6 +13,7 @@ package org.nonos.mesh.admin.rollout;
  * @param source is the revision that an undo restored, or the label that was promoted; otherwise it is empty
  * @param current is true if the label is at this revision now
  * @param held is true if the node has a copy of the capsule
+ * @param cost is what followers had to download when the label moved, or null if that is unknown
  */
 public record RevisionJson(
         long revision,
@@ -21,4 +24,19 @@ public record RevisionJson(
         String cause,
         String source,
         boolean current,
-        boolean held) {}
+        boolean held,
+        @Nullable ReleaseCostJson cost) {
+    /** Describes a move whose cost is unknown. */
+    public RevisionJson(
+            long revision,
+            long atMillis,
+            String capsuleId,
+            String version,
+            long bytes,
+            String cause,
+            String source,
+            boolean current,
+            boolean held) {
+        this(revision, atMillis, capsuleId, version, bytes, cause, source, current, held, null);
+    }
+}

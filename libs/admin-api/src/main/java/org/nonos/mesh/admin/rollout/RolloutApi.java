@@ -24,6 +24,9 @@ public final class RolloutApi {
 
     private static final Duration UPLOAD_TIMEOUT = Duration.ofDays(1);
 
+    /** A move of a label waits for its patches, and for those of the releases before it. */
+    public static final Duration MOVE_TIMEOUT = Duration.ofDays(1);
+
     private RolloutApi() {}
 
     /** Lists the label's revisions. */
@@ -74,11 +77,27 @@ public final class RolloutApi {
                 .timeout(UPLOAD_TIMEOUT);
     }
 
+    /**
+     * Makes the patches for {@link #release} in advance, so that no request lasts long. Each call takes about a second. Repeat it until
+     * the answer is finished, because the node drops the work after 30 seconds without a call.
+     */
+    public static Call<PatchProgressJson> preparePatches(String name, NewReleaseJson release) {
+        return Call.post(PatchProgressJson.class, "rollouts/{name}/patches", name)
+                .json(release)
+                .timeout(Call.LONG_TIMEOUT)
+                .repeatable();
+    }
+
+    /** Shows the progress of the patches that the node is making now, for any label. */
+    public static Call<PatchProgressJson> patchProgress() {
+        return Call.get(PatchProgressJson.class, "patches/progress");
+    }
+
     /** Points the label at a capsule from {@link #upload}. The zone is created if its name is new. */
     public static Call<LabelMoveJson> release(String name, NewReleaseJson release) {
         return Call.post(LabelMoveJson.class, "rollouts/{name}/releases", name)
                 .json(release)
-                .timeout(Call.LONG_TIMEOUT);
+                .timeout(MOVE_TIMEOUT);
     }
 
     /** Points the label at an earlier release. A second undo without a target reverses the first, so do not retry it blindly. */
@@ -92,6 +111,6 @@ public final class RolloutApi {
     public static Call<LabelMoveJson> promote(String name, PromotionJson promotion) {
         return Call.post(LabelMoveJson.class, "rollouts/{name}/promote", name)
                 .json(promotion)
-                .timeout(Call.LONG_TIMEOUT);
+                .timeout(MOVE_TIMEOUT);
     }
 }

@@ -8,11 +8,18 @@ import org.jspecify.annotations.Nullable;
  * @param toRevision is a revision of the history; 0 means the previous release
  * @param to is the whole or short id of a capsule in the history
  * @param allowMissing accepts a capsule that the node does not know, or that nobody offers any more
+ * @param noPatches moves the label without making patches
  */
 public record UndoJson(
         @Nullable Long toRevision,
         @Nullable String to,
-        @Nullable Boolean allowMissing) {
+        @Nullable Boolean allowMissing,
+        @Nullable Boolean noPatches) {
     /** This request goes back to the previous release. */
     public static final UndoJson PREVIOUS = new UndoJson(null, null, null);
+
+    /** Asks for a move with patches. */
+    public UndoJson(@Nullable Long toRevision, @Nullable String to, @Nullable Boolean allowMissing) {
+        this(toRevision, to, allowMissing, null);
+    }
 }

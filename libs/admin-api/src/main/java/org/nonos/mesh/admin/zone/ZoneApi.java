@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.NoContent;
 import org.nonos.mesh.admin.PagedList;
+import org.nonos.mesh.admin.rollout.RolloutApi;
 
 /** The owner's calls. The parameter {@code zone} is a zone's name or its {@link ZoneJson#zoneId}. All need the admin token. */
 public final class ZoneApi {
@@ -124,7 +125,7 @@ public final class ZoneApi {
     public static Call<ZoneJson> setLabel(String zone, String label, String target) {
         return Call.put(ZoneJson.class, "zones/{zone}/labels/{label}", zone, label)
                 .json(new TargetJson(target))
-                .timeout(Call.LONG_TIMEOUT);
+                .timeout(RolloutApi.MOVE_TIMEOUT);
     }
 
     /**
@@ -138,6 +139,12 @@ public final class ZoneApi {
         return setLabel(zone, label, target)
                 .query("allowMissing", allowMissing, false)
                 .query("allowShrink", allowShrink, false);
+    }
+
+    /** Sets a label with these overrides, and makes no patches for its capsule if {@code noPatches} is true. */
+    public static Call<ZoneJson> setLabel(
+            String zone, String label, String target, boolean allowMissing, boolean allowShrink, boolean noPatches) {
+        return setLabel(zone, label, target, allowMissing, allowShrink).query("noPatches", noPatches, false);
     }
 
     /** Removes a label. Afterwards, {@link ZoneJson#undelivered} from {@link #show} says whether others still see it. */

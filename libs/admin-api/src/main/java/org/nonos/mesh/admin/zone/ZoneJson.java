@@ -38,6 +38,7 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param labelHolders for each label that names a capsule, who offers that capsule: here (this node), others, none, or unheard
  *     (no offer is known, but the node has not been connected for long enough to be sure)
  * @param created whether {@link ZoneApi#setLabel} has just created the zone, so that no follower knows it; false in other answers
+ * @param patchProblem says why {@link ZoneApi#setLabel} could not make a patch, and is otherwise null
  */
 public record ZoneJson(
         String zoneId,
@@ -68,7 +69,8 @@ public record ZoneJson(
         boolean undelivered,
         long lastsUntilMillis,
         Map<String, String> labelHolders,
-        boolean created) {
+        boolean created,
+        @Nullable String patchProblem) {
 
     /** A node of release 0.4.0 or earlier sends no {@code labelHolders}. */
     public ZoneJson {
@@ -260,5 +262,69 @@ public record ZoneJson(
 
     public State knownState() {
         return JsonEnums.parse(state, State.UNKNOWN);
+    }
+
+    /** This constructor leaves out {@code patchProblem}. */
+    public ZoneJson(
+            String zoneId,
+            @Nullable String name,
+            String link,
+            String version,
+            String state,
+            long expiresAtMillis,
+            int entries,
+            long bytes,
+            long addedBytes,
+            long retainedBytes,
+            int wantedCopies,
+            List<String> mirrors,
+            int directories,
+            long sentBytes,
+            long totalBytes,
+            boolean hasRootKey,
+            Map<String, String> labels,
+            List<String> warnings,
+            String bareLink,
+            String reach,
+            String anonymity,
+            String title,
+            long checkedAtMillis,
+            @Nullable ChangesJson changes,
+            boolean incomplete,
+            boolean undelivered,
+            long lastsUntilMillis,
+            Map<String, String> labelHolders,
+            boolean created) {
+        this(
+                zoneId,
+                name,
+                link,
+                version,
+                state,
+                expiresAtMillis,
+                entries,
+                bytes,
+                addedBytes,
+                retainedBytes,
+                wantedCopies,
+                mirrors,
+                directories,
+                sentBytes,
+                totalBytes,
+                hasRootKey,
+                labels,
+                warnings,
+                bareLink,
+                reach,
+                anonymity,
+                title,
+                checkedAtMillis,
+                changes,
+                incomplete,
+                undelivered,
+                lastsUntilMillis,
+                labelHolders,
+                created,
+                null);
     }
 }

@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.capsule.ShardTree;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -88,6 +89,12 @@ public final class Publisher implements AutoCloseable {
             throw Status.INVALID_ARGUMENT.withDescription(problem.get()).asRuntimeException();
         }
 
+        if (PatchName.of(name, version).isPresent()) {
+            throw Status.INVALID_ARGUMENT
+                    .withDescription(
+                            "This name and version would mark the capsule as a patch, which only the node itself makes. Choose another name.")
+                    .asRuntimeException();
+        }
         if (receipts.problem().isPresent()) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("This node cannot make receipts: "
@@ -136,6 +143,11 @@ public final class Publisher implements AutoCloseable {
                 places.release();
             }
         }
+    }
+
+    /** Takes a patch, which occupies none of the places for uploads. The caller closes it. */
+    Publication draftPatch(Coding coding) throws IOException {
+        return new Publication(content.draft(), metrics, threads, coding, maxBytes);
     }
 
     /** Must follow every {@link #begin} and {@link #draft}, however it ended. */

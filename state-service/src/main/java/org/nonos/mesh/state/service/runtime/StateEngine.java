@@ -33,6 +33,9 @@ import org.nonos.mesh.state.api.Timing;
 import org.nonos.mesh.state.service.call.CoreCalls;
 import org.nonos.mesh.state.service.health.StateFindings;
 import org.nonos.mesh.state.service.health.StateMetrics;
+import org.nonos.mesh.state.service.publish.OwnPatches;
+import org.nonos.mesh.state.service.publish.PatchMaker;
+import org.nonos.mesh.state.service.publish.PatchQueue;
 import org.nonos.mesh.state.service.publish.Publisher;
 import org.nonos.mesh.state.service.receipt.ReceiptHandler;
 import org.nonos.mesh.state.service.receipt.ReceiptProver;
@@ -60,6 +63,8 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     private final ShardSource shards;
     private final ContentRecovery keeper;
     private final Publisher publisher;
+    private final OwnPatches ownPatches;
+    private final PatchQueue patchQueue;
     private final ReceiptHandler receiptHandler;
     private final ReceiptProver prover;
     private final CycleAdvertiser advertiser;
@@ -149,6 +154,10 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 new ReceiptHandler(parts.receipts(), calls, parts.signer().nodeId());
         publisher = new Publisher(
                 parts.signer(), parts.receipts(), parts.storage().content(), parts.metrics(), calls, timing, limits);
+        ownPatches = new OwnPatches(calls, parts.signer().nodeId());
+        patchQueue = new PatchQueue(
+                new PatchMaker(ownPatches, publisher, parts.storage().content()),
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         effects = new StateEffects(
                 parts.gateway(),
                 farStreams,
@@ -220,6 +229,14 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
         return publisher;
     }
 
+    public OwnPatches ownPatches() {
+        return ownPatches;
+    }
+
+    public PatchQueue patchQueue() {
+        return patchQueue;
+    }
+
     public ReceiptHandler receipts() {
         return receiptHandler;
     }
@@ -242,6 +259,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
         sources.close();
         prover.close();
         farStreams.closeAll();
+        patchQueue.close();
         publisher.close();
         content.close();
         loop.close();

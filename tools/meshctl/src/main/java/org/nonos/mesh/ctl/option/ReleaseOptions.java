@@ -52,4 +52,18 @@ public final class ReleaseOptions {
                         "Move the label even if this node does not know the capsule, or nobody offers it any more.")
         public boolean allowed;
     }
+
+    /** Switches off the patches of one move. */
+    public static final class Patches {
+        @Option(
+                names = "--no-patches",
+                description =
+                        "Make no patches for this move. Followers then download more, but no public patch shows which release follows which.")
+        public boolean off;
+
+        /** Returns null unless the option was given, because an older node refuses the field. */
+        public @Nullable Boolean noPatches() {
+            return off ? true : null;
+        }
+    }
 }

@@ -11,6 +11,8 @@ import org.nonos.mesh.gateway.signal.HolderClient;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.gossip.ItemKind;
+import org.nonos.mesh.local.patch.PatchesGrpc;
+import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.AuditHolderRequest;
 import org.nonos.mesh.local.state.OfferHolderRequest;
 import org.nonos.mesh.protocol.capsule.Holder;
@@ -61,6 +63,20 @@ record LayerHolders(CapsuleClient capsules, LayerCalls layers) implements Holder
 
     @Override
     public long uploadedBytes(Bytes32 capsule) {
+        // A seed that fetches a patch asks for no byte of the capsule itself.
+        return servedBytes(capsule)
+                + PatchesGrpc.newBlockingStub(layers.channel(Layer.STATE))
+                        .withDeadlineAfter(LayerCalls.PATIENT)
+                        .held(Empty.getDefaultInstance())
+                        .getPatchesList()
+                        .stream()
+                        .filter(it -> it.getTarget().equals(ByteString.copyFrom(capsule.toArray())))
+                        .mapToLong(
+                                it -> servedBytes(Bytes32.of(it.getCapsuleId().toByteArray())))
+                        .sum();
+    }
+
+    private long servedBytes(Bytes32 capsule) {
         return capsules.state().uploaded(CapsuleClient.about(capsule)).getBytes();
     }
 

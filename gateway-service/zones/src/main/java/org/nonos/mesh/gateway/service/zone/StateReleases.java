@@ -1,7 +1,11 @@
 package org.nonos.mesh.gateway.service.zone;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
@@ -10,20 +14,43 @@ import org.nonos.mesh.capsule.zip.ZipLimits;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
+import org.nonos.mesh.gateway.zone.release.PatchStore;
+import org.nonos.mesh.gateway.zone.release.ReleaseCost;
 import org.nonos.mesh.gateway.zone.release.ReleaseStore;
+import org.nonos.mesh.local.patch.HeldPatchView;
+import org.nonos.mesh.local.patch.PatchCostView;
+import org.nonos.mesh.local.patch.PatchRequest;
+import org.nonos.mesh.local.patch.PatchWorkView;
+import org.nonos.mesh.local.patch.PatchesGrpc;
+import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
+import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import reactor.core.publisher.Mono;
 
 /** Asks the state layer about the capsules that labels have named, and deletes them. */
-record StateReleases(LayerCalls layers, NodeId self) implements ReleaseStore {
+final class StateReleases implements ReleaseStore {
+    private static final int MAX_COUNTED = 64;
     private static final ZipLimits COUNTING =
             new ZipLimits(ZipIndex.MAX_MEMBERS, Long.MAX_VALUE, Long.MAX_VALUE, false);
+
+    private final LayerCalls layers;
+    private final NodeId self;
+
+    /** The guards run every second while patches are made, and must not read an archive's index each time. */
+    private final Map<Bytes32, Integer> counted = Collections.synchronizedMap(new BoundedMap<>(MAX_COUNTED));
+
+    StateReleases(LayerCalls layers, NodeId self) {
+        this.layers = layers;
+        this.self = self;
+    }
 
     /** The request has no {@code look_up}, so other nodes do not learn what a private zone names. */
     @Override
@@ -68,6 +95,12 @@ record StateReleases(LayerCalls layers, NodeId self) implements ReleaseStore {
         if (!capsule.held()) {
             return UNCOUNTED;
         }
+        int files = Optional.ofNullable(counted.get(capsule.id())).orElseGet(() -> count(capsule));
+        counted.put(capsule.id(), files);
+        return files;
+    }
+
+    private int count(Capsule capsule) {
         ArchiveBytes bytes = new HeldBytes(layers, capsule.id(), capsule.bytes());
         return ZipIndex.read(bytes, capsule.id(), COUNTING)
                 .asOptional()
@@ -80,6 +113,65 @@ record StateReleases(LayerCalls layers, NodeId self) implements ReleaseStore {
         return StateCopies.await(layers.state(StateGrpc.StateStub::removeCapsule, about(id), LayerCalls.LONG)
                 .thenReturn(true)
                 .onErrorReturn(has(Status.Code.FAILED_PRECONDITION), false));
+    }
+
+    @Override
+    public PatchStore.Progress prepare(PatchName move, boolean urgent) {
+        return progress(ask(
+                PatchesGrpc.PatchesStub::prepare, request(move, urgent), urgent ? LayerCalls.QUICK : LayerCalls.LONG));
+    }
+
+    @Override
+    public PatchStore.Progress current() {
+        return progress(ask(PatchesGrpc.PatchesStub::current, Empty.getDefaultInstance(), LayerCalls.QUICK));
+    }
+
+    private static PatchStore.Progress progress(Mono<PatchWorkView> call) {
+        PatchWorkView work = StateCopies.await(call);
+        return new PatchStore.Progress(
+                work.getFinished(), work.getQueued(), work.getDoneBytes(), work.getTotalBytes(), work.getProblem());
+    }
+
+    @Override
+    public ReleaseCost cost(PatchName move) {
+        PatchCostView cost =
+                StateCopies.await(ask(PatchesGrpc.PatchesStub::cost, request(move, false), LayerCalls.QUICK));
+        return new ReleaseCost(cost.getUpdateBytes(), cost.getFirstDownloadBytes(), cost.getUnpatchedBytes());
+    }
+
+    @Override
+    public List<PatchStore.Patch> patches() {
+        return StateCopies.await(ask(PatchesGrpc.PatchesStub::held, Empty.getDefaultInstance(), LayerCalls.QUICK))
+                .getPatchesList()
+                .stream()
+                .map(StateReleases::patch)
+                .toList();
+    }
+
+    private static PatchStore.Patch patch(HeldPatchView view) {
+        Optional<Bytes32> base = view.getBase().isEmpty() ? Optional.empty() : Optional.of(id(view.getBase()));
+        return new PatchStore.Patch(
+                id(view.getCapsuleId()), new PatchName(base, id(view.getTarget())), view.getLength());
+    }
+
+    private static Bytes32 id(ByteString bytes) {
+        return Bytes32.of(bytes.toByteArray());
+    }
+
+    private <A, B> Mono<B> ask(LayerCalls.Method<PatchesGrpc.PatchesStub, A, B> method, A request, Duration deadline) {
+        return layers.<A, B>state(
+                (state, asked, answer) ->
+                        method.call(PatchesGrpc.newStub(state.getChannel()).withDeadlineAfter(deadline), asked, answer),
+                request,
+                deadline);
+    }
+
+    private static PatchRequest request(PatchName move, boolean urgent) {
+        return PatchRequest.newBuilder()
+                .setBase(move.base().map(StateCopies::bytes).orElse(ByteString.EMPTY))
+                .setTarget(StateCopies.bytes(move.target()))
+                .setUrgent(urgent)
+                .build();
     }
 
     private static Predicate<Throwable> has(Status.Code code) {

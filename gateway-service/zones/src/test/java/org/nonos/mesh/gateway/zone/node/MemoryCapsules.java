@@ -1,16 +1,21 @@
 package org.nonos.mesh.gateway.zone.node;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import org.nonos.mesh.gateway.zone.owner.CapsuleCopies;
+import org.nonos.mesh.gateway.zone.release.PatchStore;
+import org.nonos.mesh.gateway.zone.release.ReleaseCost;
 import org.nonos.mesh.gateway.zone.release.ReleasePruner;
 import org.nonos.mesh.gateway.zone.release.ReleaseStore;
+import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -24,6 +29,12 @@ final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner
     final Set<Bytes32> held = new HashSet<>();
     final Set<Bytes32> pinned = new HashSet<>();
     long quotaBytes = Long.MAX_VALUE;
+    final Set<PatchName> patches = new HashSet<>();
+    long patchBytes = 10;
+
+    /** Each of these runs during one second of encoding. */
+    final Queue<Runnable> whileEncoding = new ArrayDeque<>();
+
     private final Map<Bytes32, Stored> known = new HashMap<>();
     private final Map<String, Set<Bytes32>> claims = new HashMap<>();
 
@@ -69,12 +80,47 @@ final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner
 
     @Override
     public boolean remove(Bytes32 id) {
-        return held.remove(id);
+        return held.remove(id) | patches.removeIf(it -> it.target().equals(id) || idOf(it).equals(id));
+    }
+
+    private static Bytes32 idOf(PatchName patch) {
+        return hash(patch.name() + patch.version());
+    }
+
+    @Override
+    public PatchStore.Progress prepare(PatchName move, boolean urgent) {
+        if (!whileEncoding.isEmpty()) {
+            whileEncoding.remove().run();
+            return new PatchStore.Progress(false, false, 0, BYTES, "");
+        }
+        Optional<String> shortage = shortage(2 * patchBytes);
+        if (shortage.isEmpty()) {
+            patches.addAll(List.of(move, new PatchName(Optional.empty(), move.target())));
+        }
+        return PatchStore.Progress.ended(shortage.orElse(""));
+    }
+
+    @Override
+    public PatchStore.Progress current() {
+        return PatchStore.Progress.ended("");
+    }
+
+    @Override
+    public ReleaseCost cost(PatchName move) {
+        return new ReleaseCost(patches.contains(move) ? patchBytes : BYTES, BYTES, BYTES);
+    }
+
+    @Override
+    public List<PatchStore.Patch> patches() {
+        return patches.stream()
+                .map(it -> new PatchStore.Patch(idOf(it), it, patchBytes))
+                .toList();
     }
 
     @Override
     public Optional<String> shortage(long bytes) {
-        return Optional.of("The quota is used up.").filter(_ -> held.size() * BYTES + bytes > quotaBytes);
+        return Optional.of("The quota is used up.")
+                .filter(_ -> held.size() * BYTES + patches.size() * patchBytes + bytes > quotaBytes);
     }
 
     @Override

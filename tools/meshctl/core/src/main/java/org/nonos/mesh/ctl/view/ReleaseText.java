@@ -2,7 +2,9 @@ package org.nonos.mesh.ctl.view;
 
 import java.io.PrintStream;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.rollout.LabelMoveJson;
+import org.nonos.mesh.admin.rollout.ReleaseCostJson;
 import org.nonos.mesh.admin.rollout.ReleaseHistoryJson;
 import org.nonos.mesh.admin.rollout.RevisionJson;
 import org.nonos.mesh.admin.rollout.RolloutApi;
@@ -12,18 +14,25 @@ public final class ReleaseText {
     private ReleaseText() {}
 
     public static void print(ReleaseHistoryJson history, PrintStream out) {
-        Table table = new Table("REVISION", "DATE", "VERSION", "CAPSULE", "SIZE", "HERE", "CAUSE");
+        Table table = new Table(
+                "REVISION", "DATE", "VERSION", "CAPSULE", "SIZE", "UPDATE", "FIRST DOWNLOAD", "HERE", "CAUSE");
         history.revisions()
                 .forEach(it -> table.row(
                         it.revision() + (it.current() ? " (current)" : ""),
                         ZoneText.time(it.atMillis()),
                         it.version().isEmpty() ? "-" : PeerText.plain(it.version()),
                         Sizes.brief(it.capsuleId()),
-                        it.bytes() == 0 ? "-" : Sizes.bytes(it.bytes()),
+                        size(it.bytes()),
+                        size(it.cost() == null ? 0 : it.cost().updateBytes()),
+                        size(it.cost() == null ? 0 : it.cost().firstDownloadBytes()),
                         it.held() ? "yes" : "no",
                         cause(it)));
         table.print(out, "");
         out.println(history.name() + " " + retention(history.retain()));
+    }
+
+    private static String size(long bytes) {
+        return bytes == 0 ? "-" : Sizes.bytes(bytes);
     }
 
     private static String cause(RevisionJson revision) {
@@ -64,5 +73,25 @@ public final class ReleaseText {
         return Optional.of(
                 "the node deleted " + move.pruned() + (move.pruned() == 1 ? " older release" : " older releases")
                         + ", because " + move.name() + " " + retention(move.retain()));
+    }
+
+    /** Says what each follower downloads because of this move. */
+    public static Optional<String> cost(LabelMoveJson move) {
+        return Optional.ofNullable(move.revision().cost())
+                .filter(_ -> move.changed())
+                .map(ReleaseText::cost);
+    }
+
+    private static String cost(ReleaseCostJson cost) {
+        String first = size(cost.firstDownloadBytes());
+        return cost.updateBytes() == 0
+                ? "a first download costs " + first + ", with padding"
+                : "the update costs each follower " + size(cost.updateBytes()) + " and a first download " + first
+                        + ", with padding";
+    }
+
+    public static Optional<String> patchProblem(@Nullable String problem) {
+        return Optional.ofNullable(problem)
+                .map(it -> "note: a patch was not made, so followers may download more. " + PeerText.plain(it));
     }
 }

@@ -13,6 +13,7 @@ import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.publish.PatchWait;
 import org.nonos.mesh.ctl.publish.Source;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.zone.follow.LabelName;
@@ -54,10 +55,21 @@ record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, Pub
     }
 
     @Override
-    public LabelOutcome pointAt(String capsuleId) {
-        LabelMoveJson move = client.send(RolloutApi.release(
-                name.text(),
-                new NewReleaseJson(capsuleId, options.retain.count(), options.shrink.allowed, options.allowOlder)));
+    public Optional<String> makePatches(String capsuleId, boolean showsBars) {
+        return options.patches.off
+                ? Optional.empty()
+                : new PatchWait(client, showsBars).prepare(name, release(capsuleId, false));
+    }
+
+    private NewReleaseJson release(String capsuleId, boolean noPatches) {
+        return new NewReleaseJson(
+                capsuleId, options.retain.count(), options.shrink.allowed, options.allowOlder, noPatches ? true : null);
+    }
+
+    @Override
+    public LabelOutcome pointAt(String capsuleId, Optional<String> patchProblem) {
+        LabelMoveJson move = client.send(
+                RolloutApi.release(name.text(), release(capsuleId, options.patches.off || patchProblem.isPresent())));
         return new LabelOutcome(
                 name,
                 Optional.of(move),
@@ -65,7 +77,8 @@ record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, Pub
                 move.zoneCreated(),
                 move.undelivered(),
                 move.incomplete(),
-                move.lastsUntilMillis());
+                move.lastsUntilMillis(),
+                patchProblem.or(() -> Optional.ofNullable(move.patchProblem())));
     }
 
     /** A publish token may not read the zone. The label has moved by now, so no failure here may fail the command. */

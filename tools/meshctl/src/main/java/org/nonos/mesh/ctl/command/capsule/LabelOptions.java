@@ -25,6 +25,9 @@ final class LabelOptions {
     @Mixin
     ReleaseOptions.Shrink shrink = new ReleaseOptions.Shrink();
 
+    @Mixin
+    ReleaseOptions.Patches patches = new ReleaseOptions.Patches();
+
     @Option(
             names = "--allow-older",
             description = "Move the label even if a later publish or an undo has moved it since this command began.")
@@ -32,8 +35,9 @@ final class LabelOptions {
 
     /** Returns the label, and refuses the other options if there is none. */
     Optional<LabelName> name() {
-        if ((retain.count() != null || shrink.allowed || allowOlder) && as == null) {
-            throw new CtlFailure(ExitCode.USAGE, "--retain, --allow-shrink and --allow-older apply only with --as");
+        if ((retain.count() != null || shrink.allowed || allowOlder || patches.off) && as == null) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "--retain, --no-patches, --allow-shrink and --allow-older apply only with --as");
         }
         return Optional.ofNullable(as).map(it -> FollowOptions.name("--as", it));
     }

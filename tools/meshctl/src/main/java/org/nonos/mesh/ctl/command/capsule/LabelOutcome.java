@@ -23,13 +23,16 @@ record LabelOutcome(
         boolean zoneCreated,
         boolean undelivered,
         boolean incomplete,
-        long lastsUntilMillis) {
+        long lastsUntilMillis,
+        Optional<String> patchProblem) {
     ObjectNode addTo(ObjectNode json) {
         json.put("label", name.text());
         zone.ifPresent(it -> json.put("link", it.link()));
         move.ifPresent(it -> json.put("revision", it.revision().revision())
                 .put("changed", it.changed())
-                .put("pruned", it.pruned()));
+                .put("pruned", it.pruned())
+                .putPOJO("cost", it.revision().cost()));
+        patchProblem.ifPresent(it -> json.put("patchProblem", it));
         return json.put("zoneCreated", zoneCreated)
                 .put("undelivered", undelivered)
                 .put("lastsUntilMillis", lastsUntilMillis);
@@ -48,6 +51,8 @@ record LabelOutcome(
         if (zoneCreated) {
             System.err.println(ZoneText.created(zoneName));
         }
+        move.flatMap(ReleaseText::cost).ifPresent(System.err::println);
+        patchProblem.flatMap(ReleaseText::patchProblem).ifPresent(System.err::println);
         move.flatMap(ReleaseText::newLabel).ifPresent(System.err::println);
         move.flatMap(ReleaseText::pruned).ifPresent(System.err::println);
         zone.flatMap(ZoneText::lifetimeWithoutOwner).ifPresent(System.err::println);

@@ -61,7 +61,12 @@ record LegacyLabel(NodeClient client, LabelName name, LabelOptions options, Opti
     }
 
     @Override
-    public LabelOutcome pointAt(String capsuleId) {
+    public Optional<String> makePatches(String capsuleId, boolean showsBars) {
+        return Optional.empty();
+    }
+
+    @Override
+    public LabelOutcome pointAt(String capsuleId, Optional<String> patchProblem) {
         ZoneJson zone =
                 client.send(ZoneApi.setLabel(name.zone().text(), name.label().text(), capsuleId));
         return new LabelOutcome(
@@ -71,6 +76,7 @@ record LegacyLabel(NodeClient client, LabelName name, LabelOptions options, Opti
                 zone.created(),
                 zone.undelivered(),
                 zone.incomplete() || zone.knownState() == ZoneJson.State.WAITING,
-                zone.lastsUntilMillis());
+                zone.lastsUntilMillis(),
+                patchProblem);
     }
 }

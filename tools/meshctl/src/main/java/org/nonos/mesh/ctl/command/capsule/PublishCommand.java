@@ -156,8 +156,10 @@ public final class PublishCommand implements Callable<Integer> {
             PublishedLabel label = PublishedLabel.begin(client, labelName, release);
             Answer<UploadedJson> uploaded = uploadFor(client, label, usualName, attached);
             CapsuleJson capsule = uploaded.value().capsule();
+            // The patches come first, so that the seeds for which --wait waits can use them.
+            Optional<String> patchProblem = label.makePatches(capsule.capsuleId(), node.showsBars());
             List<String> copies = wait.await(client, labelName, capsule, node.showsBars());
-            LabelOutcome outcome = pointAt(label, capsule.capsuleId());
+            LabelOutcome outcome = pointAt(label, capsule.capsuleId(), patchProblem);
             node.show(
                     System.out,
                     outcome.addTo(uploaded.json().asObject()).putPOJO("copies", copies),
@@ -188,9 +190,9 @@ public final class PublishCommand implements Callable<Integer> {
         }
     }
 
-    private static LabelOutcome pointAt(PublishedLabel label, String capsuleId) {
+    private static LabelOutcome pointAt(PublishedLabel label, String capsuleId, Optional<String> patchProblem) {
         try {
-            return label.pointAt(capsuleId);
+            return label.pointAt(capsuleId, patchProblem);
         } catch (CtlFailure e) {
             throw new CtlFailure(
                     e.exitCode(),

@@ -33,11 +33,14 @@ final class PromoteCommand implements Callable<Integer> {
     @Mixin
     ReleaseOptions.Missing missing = new ReleaseOptions.Missing();
 
+    @Mixin
+    ReleaseOptions.Patches patches = new ReleaseOptions.Patches();
+
     @Override
     public Integer call() {
         LabelName name = RolloutCommand.name(to);
-        PromotionJson promotion =
-                new PromotionJson(RolloutCommand.name(from).text(), retain.count(), shrink.allowed, missing.allowed);
+        PromotionJson promotion = new PromotionJson(
+                RolloutCommand.name(from).text(), retain.count(), shrink.allowed, missing.allowed, patches.noPatches());
         return RolloutCommand.move(node, name, RolloutApi.promote(name.text(), promotion));
     }
 }

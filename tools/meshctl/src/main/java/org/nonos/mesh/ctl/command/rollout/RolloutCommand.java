@@ -8,6 +8,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.publish.PatchWait;
 import org.nonos.mesh.ctl.view.ReleaseText;
 import org.nonos.mesh.ctl.view.ZoneText;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -43,9 +44,11 @@ public final class RolloutCommand {
         return node.withNode(running -> {
             running.awaitPeers();
             try (NodeClient client = node.connect()) {
-                Answer<LabelMoveJson> answer = client.exchange(call);
+                Answer<LabelMoveJson> answer = new PatchWait(client, node.showsBars()).during(call);
                 LabelMoveJson move = answer.value();
                 node.show(System.out, answer, it -> System.out.println(ReleaseText.moved(it)));
+                ReleaseText.cost(move).ifPresent(System.err::println);
+                ReleaseText.patchProblem(move.patchProblem()).ifPresent(System.err::println);
                 ReleaseText.newLabel(move).ifPresent(System.err::println);
                 ReleaseText.pruned(move).ifPresent(System.err::println);
                 if (move.zoneCreated()) {

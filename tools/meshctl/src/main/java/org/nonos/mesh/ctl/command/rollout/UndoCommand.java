@@ -40,6 +40,9 @@ final class UndoCommand implements Callable<Integer> {
     @Mixin
     ReleaseOptions.Missing missing = new ReleaseOptions.Missing();
 
+    @Mixin
+    ReleaseOptions.Patches patches = new ReleaseOptions.Patches();
+
     @Override
     public Integer call() {
         if (revision != null && capsule != null) {
@@ -47,6 +50,8 @@ final class UndoCommand implements Callable<Integer> {
         }
         LabelName name = RolloutCommand.name(label);
         return RolloutCommand.move(
-                node, name, RolloutApi.undo(name.text(), new UndoJson(revision, capsule, missing.allowed)));
+                node,
+                name,
+                RolloutApi.undo(name.text(), new UndoJson(revision, capsule, missing.allowed, patches.noPatches())));
     }
 }

@@ -20,8 +20,10 @@ import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.ReleaseOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
+import org.nonos.mesh.ctl.publish.PatchWait;
 import org.nonos.mesh.ctl.run.OnDemandNode;
 import org.nonos.mesh.ctl.view.LinkText;
+import org.nonos.mesh.ctl.view.ReleaseText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.ZoneText;
@@ -117,18 +119,26 @@ public final class ZoneCommand {
                                     "What the label points to: a link, a name, a capsule's whole or short id, or the address of a service or node.")
                     List<String> target,
             @Mixin ReleaseOptions.Missing missing,
-            @Mixin ReleaseOptions.Shrink shrink) {
+            @Mixin ReleaseOptions.Shrink shrink,
+            @Mixin ReleaseOptions.Patches patches) {
         return node.withNode(running -> {
             running.awaitPeers();
             try (NodeClient client = node.connect()) {
-                Answer<ZoneJson> answer = client.exchange(ZoneApi.setLabel(
-                        nameOrId(node, zone), label(label), TextInput.pasted(target), missing.allowed, shrink.allowed));
+                Answer<ZoneJson> answer = new PatchWait(client, node.showsBars())
+                        .during(ZoneApi.setLabel(
+                                nameOrId(node, zone),
+                                label(label),
+                                TextInput.pasted(target),
+                                missing.allowed,
+                                shrink.allowed,
+                                patches.off));
                 // The link is printed even if the command then fails, because the zone and its label exist.
                 node.show(System.out, answer, ZoneCommand::printSet);
                 ZoneJson changed = answer.value();
                 if (changed.created()) {
                     System.err.println(ZoneText.created(Objects.requireNonNull(changed.name())));
                 }
+                ReleaseText.patchProblem(changed.patchProblem()).ifPresent(System.err::println);
                 ZoneText.lifetimeWithoutOwner(changed).ifPresent(System.err::println);
                 ZoneText.printUnheardLabels(changed, "note: ", System.err);
                 requireFinished(running, changed);

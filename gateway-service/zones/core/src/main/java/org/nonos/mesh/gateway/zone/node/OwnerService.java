@@ -72,7 +72,7 @@ public final class OwnerService {
             boolean isProtected) {}
 
     /** @param created whether the zone did not exist before the label was set */
-    public record LabelChange(View view, boolean created) {}
+    public record LabelChange(View view, boolean created, String patchProblem) {}
 
     /**
      * @param current the version whose files the zone has now, if this node keeps them

@@ -9,9 +9,12 @@ import org.nonos.mesh.gateway.zone.owner.OwnerStore;
 import org.nonos.mesh.gateway.zone.release.HistoryTable;
 import org.nonos.mesh.gateway.zone.release.LabelHistory;
 import org.nonos.mesh.gateway.zone.release.MoveOptions;
+import org.nonos.mesh.gateway.zone.release.PatchStore;
 import org.nonos.mesh.gateway.zone.release.ReleaseChoice;
 import org.nonos.mesh.gateway.zone.release.ReleaseCopies;
+import org.nonos.mesh.gateway.zone.release.ReleaseCost;
 import org.nonos.mesh.gateway.zone.release.ReleaseGuards;
+import org.nonos.mesh.gateway.zone.release.ReleasePatches;
 import org.nonos.mesh.gateway.zone.release.ReleasePruner;
 import org.nonos.mesh.gateway.zone.release.ReleaseStore;
 import org.nonos.mesh.gateway.zone.release.Revision;
@@ -23,7 +26,7 @@ import org.nonos.mesh.zone.LabelTarget;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.follow.LabelName;
 
-/** Makes every change of a label. A change is checked, signed, recorded and delivered, and then older releases are pruned. */
+/** Makes every change of a label. A change is checked, given its patches, signed, recorded and delivered, and then older releases are pruned. */
 public final class ReleaseService {
     /** @param held is true if this node has a copy of the revision's capsule */
     public record Entry(Revision revision, boolean current, boolean held) {}
@@ -39,7 +42,15 @@ public final class ReleaseService {
 
     private record Move(Bytes32 capsule, Revision.Cause cause, String source, long ticket) {}
 
+    /** Holds a move that has passed the guards, and the history at that time. */
+    private record Planned(Move move, LabelHistory history) {}
+
     private record Written(Bytes32 zone, boolean created, LabelHistory history, boolean changed) {}
+
+    private record Patched(Written written, String problem) {}
+
+    /** A move gets new patches this often if changes that began earlier keep replacing its base. */
+    private static final int MAX_PATCH_ROUNDS = 3;
 
     private final ZoneContext context;
     private final NodeRoles roles;
@@ -48,6 +59,7 @@ public final class ReleaseService {
     private final HistoryTable table;
     private final OwnLabels labels;
     private final ReleasePruner pruner;
+    private final ReleasePatches patches;
 
     public ReleaseService(
             ZoneContext context, NodeRoles roles, OwnerService owner, RowTable.Source tables, ReleaseStore store) {
@@ -58,6 +70,7 @@ public final class ReleaseService {
         this.table = new HistoryTable(context, tables);
         this.labels = new OwnLabels(roles, table, store);
         this.pruner = new ReleasePruner(context, table, store);
+        this.patches = new ReleasePatches(store);
     }
 
     public Listing history(LabelName name) {
@@ -165,21 +178,33 @@ public final class ReleaseService {
 
     /** Points the label at a capsule that was uploaded for it. Repeating this changes nothing. */
     public Moved release(LabelName name, Bytes32 capsule, MoveOptions options) {
-        return move(labels.name(name), options, label -> {
-            LabelHistory history = label.history();
-            long ticket = history.copies()
-                    .upload(capsule)
-                    .map(ReleaseCopies.Upload::ticket)
-                    .or(() -> Optional.of(history.ticket()).filter(_ -> history.names(capsule)))
-                    .orElseThrow(() -> new ZoneFailure(
-                            ZoneFailure.Reason.NO_SUCH_CAPSULE,
-                            "That capsule was not uploaded for " + name.text()
-                                    + ", or its upload has expired or made room for a later one. Publish it again."));
-            if (!history.names(capsule)) {
-                new ReleaseGuards(store, history, options).requireNewest(ticket);
-            }
-            return new Move(capsule, Revision.Cause.PUBLISH, "", ticket);
-        });
+        return move(labels.name(name), options, label -> publishing(label.history(), capsule, options));
+    }
+
+    /** Works for about a second on the patches that {@link #release} needs, unless it would refuse the capsule. */
+    public PatchStore.Progress preparePatches(LabelName name, Bytes32 capsule, MoveOptions options) {
+        LabelHistory history = table.of(labels.name(name));
+        guard(history, publishing(history, capsule, options), options);
+        return options.patches() ? patches.advance(history.patchTo(capsule), false) : PatchStore.Progress.ended("");
+    }
+
+    public PatchStore.Progress patchProgress() {
+        return store.current();
+    }
+
+    private Move publishing(LabelHistory history, Bytes32 capsule, MoveOptions options) {
+        long ticket = history.copies()
+                .upload(capsule)
+                .map(ReleaseCopies.Upload::ticket)
+                .or(() -> Optional.of(history.ticket()).filter(_ -> history.names(capsule)))
+                .orElseThrow(() -> new ZoneFailure(
+                        ZoneFailure.Reason.NO_SUCH_CAPSULE,
+                        "That capsule was not uploaded for " + history.name().text()
+                                + ", or its upload has expired or made room for a later one. Publish it again."));
+        if (!history.names(capsule)) {
+            new ReleaseGuards(store, history, options).requireNewest(ticket);
+        }
+        return new Move(capsule, Revision.Cause.PUBLISH, "", ticket);
     }
 
     public Moved undo(LabelName name, Optional<Long> revision, Optional<String> id, MoveOptions options) {
@@ -225,18 +250,25 @@ public final class ReleaseService {
     }
 
     private OwnerService.LabelChange end(LabelName name, Optional<LabelTarget> value) {
-        return deliver(labels.locked(name, label -> {
-            Bytes32 zone = labels.write(label, value);
-            return new Written(zone, label.zone().isEmpty(), table.end(label.history(), label.ticket()), true);
-        }));
+        return deliver(
+                labels.locked(name, label -> {
+                    Bytes32 zone = labels.write(label, value);
+                    return new Written(zone, label.zone().isEmpty(), table.end(label.history(), label.ticket()), true);
+                }),
+                "");
     }
 
     private Moved move(LabelName name, MoveOptions options, Function<OwnLabels.Locked, Move> choice) {
-        Written written = labels.locked(name, label -> {
+        Planned planned = labels.locked(name, label -> {
             Move move = choice.apply(label);
-            return pruner.sparing(move.capsule(), () -> write(label, move, options));
+            label.zone().ifPresent(roles.owner()::requireWritable);
+            guard(label.history(), move, options);
+            return new Planned(move, label.history());
         });
-        OwnerService.LabelChange change = deliver(written);
+        Patched patched = pruner.sparing(planned.move().capsule(), () -> patchAndWrite(planned, options, 1));
+        Written written = patched.written();
+        OwnerService.LabelChange change = deliver(written, patched.problem());
+        prunePatches();
         LabelHistory history = written.history();
         Revision revision = history.current().orElseThrow();
         return new Moved(
@@ -247,19 +279,54 @@ public final class ReleaseService {
                 prune(name));
     }
 
-    /** The zone is written even if the label stays, because that renews it and detects another writer. */
-    private Written write(OwnLabels.Locked label, Move move, MoveOptions options) {
-        LabelHistory before = label.history();
+    /** No lock is held while the patches are made, so the order is checked again before the label moves. */
+    private Patched patchAndWrite(Planned planned, MoveOptions options, int round) {
+        Move move = planned.move();
+        LabelHistory seen = table.of(planned.history().name());
+        String problem = options.patches()
+                ? patches.make(seen, move.capsule(), move.cause(), () -> requireWanted(planned, options))
+                : "";
+        boolean lastRound = round == MAX_PATCH_ROUNDS || !options.patches() || move.cause() == Revision.Cause.UNDO;
+        Optional<Written> written = labels.locked(seen.name(), label -> {
+            requireWanted(planned, options);
+            boolean sameBase = label.history().patchTo(move.capsule()).equals(seen.patchTo(move.capsule()));
+            return sameBase || lastRound ? Optional.of(write(label, move, options)) : Optional.empty();
+        });
+        return written.map(it -> new Patched(it, problem)).orElseGet(() -> patchAndWrite(planned, options, round + 1));
+    }
+
+    private void requireWanted(Planned planned, MoveOptions options) {
+        if (options.cancelled().getAsBoolean()) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT, "The request was cancelled, so the label was not moved.");
+        }
+        LabelHistory now = table.of(planned.history().name());
+        if (now.ticket() > planned.history().ticket()
+                && !now.names(planned.move().capsule())) {
+            new ReleaseGuards(store, now, options)
+                    .requireNewest(planned.move().ticket(), planned.move().cause());
+        }
+    }
+
+    private Revision.Contents guard(LabelHistory before, Move move, MoveOptions options) {
         ReleaseGuards guards = new ReleaseGuards(store, before, options);
         Revision.Contents contents = guards.requireAvailable(move.capsule());
         if (move.cause() == Revision.Cause.PUBLISH
                 || before.revisionOf(move.capsule()).isEmpty()) {
             guards.requireWhole(contents);
         }
+        return contents;
+    }
+
+    /** The zone is written even if the label stays, because that renews it and detects another writer. */
+    private Written write(OwnLabels.Locked label, Move move, MoveOptions options) {
+        LabelHistory before = label.history();
+        Revision.Contents contents = guard(before, move, options);
+        ReleaseCost cost = patches.cost(before.patchTo(move.capsule()));
         table.makeRoomFor(before.name());
         Bytes32 zone = labels.write(label, Optional.of(new LabelTarget.Capsule(move.capsule())));
         Revision revision =
-                new Revision(before.nextNumber(), context.nowMillis(), contents, move.cause(), move.source());
+                new Revision(before.nextNumber(), context.nowMillis(), contents, move.cause(), move.source(), cost);
         LabelHistory after =
                 before.with(before.copies().retaining(options.retain())).moved(revision, move.ticket());
         try {
@@ -270,8 +337,8 @@ public final class ReleaseService {
         }
     }
 
-    private OwnerService.LabelChange deliver(Written written) {
-        return new OwnerService.LabelChange(owner.placed(written.zone()), written.created());
+    private OwnerService.LabelChange deliver(Written written, String patchProblem) {
+        return new OwnerService.LabelChange(owner.placed(written.zone()), written.created(), patchProblem);
     }
 
     /** Records that all reporting servers run this capsule, so that the label keeps it until the next release has got that far. */
@@ -291,6 +358,15 @@ public final class ReleaseService {
     /** Records moves that were made elsewhere, and prunes what had to stay until now. This is called about once a minute. */
     public void review() {
         labels.all().forEach(this::prune);
+        prunePatches();
+    }
+
+    private void prunePatches() {
+        try {
+            pruner.prunePatches();
+        } catch (ZoneFailure _) {
+            // The next review prunes again.
+        }
     }
 
     private int prune(LabelName name) {

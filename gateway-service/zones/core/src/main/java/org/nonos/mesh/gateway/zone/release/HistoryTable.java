@@ -10,6 +10,7 @@ import java.util.Set;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.follow.LabelName;
@@ -26,6 +27,7 @@ public final class HistoryTable {
     /** Counts the labels that keep each capsule. */
     private final Map<Bytes32, Integer> keptBy = new HashMap<>();
 
+    private final Map<PatchName, Integer> patchesKeptBy = new HashMap<>();
     private long lastTicket;
 
     public HistoryTable(ZoneContext context, RowTable.Source tables) {
@@ -85,8 +87,13 @@ public final class HistoryTable {
         return keptBy.getOrDefault(capsule, 0);
     }
 
+    synchronized boolean keeps(PatchName patch) {
+        return patchesKeptBy.containsKey(patch);
+    }
+
     private void index(LabelHistory history) {
         names.add(history.name());
+        history.keptPatches().forEach(it -> patchesKeptBy.merge(it, 1, Integer::sum));
         history.kept().forEach(id -> keptBy.merge(id, 1, Integer::sum));
         lastTicket = history.copies().uploads().stream()
                 .mapToLong(ReleaseCopies.Upload::ticket)
@@ -95,6 +102,8 @@ public final class HistoryTable {
 
     private void unindex(LabelHistory history) {
         names.remove(history.name());
+        history.keptPatches()
+                .forEach(it -> patchesKeptBy.computeIfPresent(it, (_, count) -> count == 1 ? null : count - 1));
         history.kept().forEach(id -> keptBy.computeIfPresent(id, (_, count) -> count == 1 ? null : count - 1));
     }
 

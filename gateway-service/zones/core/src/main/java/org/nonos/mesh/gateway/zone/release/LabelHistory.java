@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.zone.release;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -7,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.message.Fields;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
+import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -25,6 +27,9 @@ import org.nonos.mesh.zone.follow.LabelName;
 public record LabelHistory(
         LabelName name, long ticket, boolean active, List<Revision> revisions, ReleaseCopies copies) {
     public static final int MAX_REVISIONS = 200;
+
+    /** Followers chain eight patches, and a delayed one asks for a release that is no longer current. */
+    private static final int PATCHED_MOVES = 32;
 
     static final RowFormat<LabelHistory> FORMAT = new RowFormat<>(LabelHistory::write, LabelHistory::read);
 
@@ -68,10 +73,13 @@ public record LabelHistory(
         return latest().map(Revision::number).orElse(0L) + 1;
     }
 
-    /** A move to the current capsule adds no revision, but still supersedes the publishes that began before it. */
+    /** A move to the current capsule only updates its cost, but still supersedes the publishes that began before it. */
     public LabelHistory moved(Revision next, long moveTicket) {
         List<Revision> all = names(next.capsule())
-                ? revisions
+                ? Stream.concat(
+                                revisions.stream().limit(revisions.size() - 1L),
+                                Stream.of(revisions.getLast().with(next.cost())))
+                        .toList()
                 : Stream.concat(revisions.stream(), Stream.of(next))
                         .skip(revisions.size() < MAX_REVISIONS ? 0 : 1)
                         .toList();
@@ -96,18 +104,54 @@ public record LabelHistory(
                 .collect(Collectors.toSet());
     }
 
+    /** Names the patch for a move to this capsule. The followers of a removed label still have its last capsule. */
+    public PatchName patchTo(Bytes32 capsule) {
+        Optional<Revision> base = names(capsule) ? previous() : latest();
+        return new PatchName(base.map(Revision::capsule).filter(it -> !it.equals(capsule)), capsule);
+    }
+
+    /** Returns both patches of the current release and of each upload that may follow it, and the small patches of recent moves. */
+    Set<PatchName> keptPatches() {
+        Set<PatchName> kept = new HashSet<>();
+        Stream.concat(
+                        current().map(Revision::capsule).stream(),
+                        copies.uploads().stream()
+                                .filter(it -> it.ticket() >= ticket)
+                                .map(ReleaseCopies.Upload::capsule))
+                .forEach(it -> kept.addAll(List.of(patchTo(it), new PatchName(Optional.empty(), it))));
+        for (int i = Math.max(1, revisions.size() - PATCHED_MOVES); active && i < revisions.size(); i++) {
+            Revision revision = revisions.get(i);
+            if (revision.cost().updateBytes() <= revision.cost().unpatchedBytes() / 2) {
+                kept.add(new PatchName(Optional.of(revisions.get(i - 1).capsule()), revision.capsule()));
+            }
+        }
+        return kept;
+    }
+
     private void write(ByteWriter out) {
         out.text(name.label().text()).text(name.zone().text()).i64(ticket).u8(active ? 1 : 0);
         Fields.writeList(out, revisions, it -> it.write(out));
         copies.write(out);
+        revisions.forEach(it -> it.cost().write(out));
     }
 
     private static LabelHistory read(ByteReader in) {
-        return new LabelHistory(
+        LabelHistory history = new LabelHistory(
                 new LabelName(new Label(in.text(RowFormat.MAX_LENGTH)), new Petname(in.text(RowFormat.MAX_LENGTH))),
                 in.i64(),
                 in.flag(),
                 Fields.readList(in, MAX_REVISIONS, () -> Revision.read(in)),
                 ReleaseCopies.read(in));
+        // Rows that were written before there were patches end here.
+        return in.remaining() == 0 ? history : history.withCosts(in);
+    }
+
+    private LabelHistory withCosts(ByteReader in) {
+        return new LabelHistory(
+                name,
+                ticket,
+                active,
+                revisions.stream().map(it -> it.with(ReleaseCost.read(in))).toList(),
+                copies);
     }
 }

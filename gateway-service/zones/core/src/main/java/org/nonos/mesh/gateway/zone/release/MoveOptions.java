@@ -1,14 +1,23 @@
 package org.nonos.mesh.gateway.zone.release;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 
 /**
  * Holds what a publisher has chosen for one move of a label. Each flag overrides one of the {@link ReleaseGuards}.
  *
  * @param retain is empty if the label keeps its setting
+ * @param patches is false if the move makes no patches
+ * @param cancelled says whether the caller has gone, in which case a label that waits for its patches does not move
  */
-public record MoveOptions(Optional<Integer> retain, boolean allowShrink, boolean allowOlder, boolean allowMissing) {
+public record MoveOptions(
+        Optional<Integer> retain,
+        boolean allowShrink,
+        boolean allowOlder,
+        boolean allowMissing,
+        boolean patches,
+        BooleanSupplier cancelled) {
     public static final MoveOptions DEFAULT = new MoveOptions(Optional.empty(), false, false, false);
 
     public MoveOptions {
@@ -17,5 +26,13 @@ public record MoveOptions(Optional<Integer> retain, boolean allowShrink, boolean
                     ZoneFailure.Reason.BAD_INPUT,
                     "retain must be 1 to " + LabelHistory.MAX_REVISIONS + ", or 0 to keep every release.");
         }
+    }
+
+    public MoveOptions(Optional<Integer> retain, boolean allowShrink, boolean allowOlder, boolean allowMissing) {
+        this(retain, allowShrink, allowOlder, allowMissing, true, () -> false);
+    }
+
+    public MoveOptions withPatches(boolean wanted, BooleanSupplier callerHasGone) {
+        return new MoveOptions(retain, allowShrink, allowOlder, allowMissing, wanted, callerHasGone);
     }
 }

@@ -14,15 +14,22 @@ public record ReleaseGuards(ReleaseStore store, LabelHistory history, MoveOption
     private static final int TAR_SHRINK_FACTOR = 10;
 
     public void requireNewest(long ticket) {
+        requireNewest(ticket, Revision.Cause.PUBLISH);
+    }
+
+    public void requireNewest(long ticket, Revision.Cause cause) {
         if (ticket < history.ticket() && !options.allowOlder()) {
             String now = history.current()
                     .map(it -> "is at revision " + it.number() + " (capsule " + ShortId.print(it.capsule()) + ")")
                     .orElse("was removed");
+            String remedy = cause == Revision.Cause.PUBLISH
+                    ? "publish again; --allow-older (allowOlder over REST) turns this check off."
+                    : "repeat the command.";
             throw new ZoneFailure(
                     ZoneFailure.Reason.SUPERSEDED,
-                    "The label " + history.name().text() + " " + now
-                            + " because of a change that began after this publish, so it was not moved."
-                            + " To replace that change, publish again; --allow-older (allowOlder over REST) turns this check off.");
+                    "The label " + history.name().text() + " " + now + " because of a change that began after this "
+                            + (cause == Revision.Cause.PUBLISH ? "publish" : "one")
+                            + ", so it was not moved. To replace that change, " + remedy);
         }
     }
 

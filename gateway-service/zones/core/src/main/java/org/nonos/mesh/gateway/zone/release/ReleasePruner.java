@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.zone.release;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -69,13 +70,24 @@ public final class ReleasePruner {
                 () -> false);
     }
 
+    /** Deletes the patches that no label keeps, including those of a move that was cancelled or crashed. It needs no zone's lock. */
+    public void prunePatches() {
+        store.patches().forEach(this::deleteUnlessKept);
+    }
+
+    private synchronized void deleteUnlessKept(PatchStore.Patch patch) {
+        if (!table.keeps(patch.name()) && !spared.contains(patch.name().target())) {
+            store.remove(patch.id());
+        }
+    }
+
     /** Deletes an upload that has turned out to repeat the current release. */
     public void discard(Bytes32 duplicate) {
         delete(duplicate, Set.of());
     }
 
     /**
-     * Makes room for an upload by deleting early what its release would make obsolete. Nothing is deleted unless that makes
+     * Makes room for an upload by deleting patches, and then what its release would make obsolete. Nothing is deleted unless that makes
      * enough room, and the current release always stays. Returns the reason if the upload does not fit.
      */
     public Optional<String> makeRoom(
@@ -86,12 +98,32 @@ public final class ReleasePruner {
         }
         ReleaseCopies planned = history.copies().retaining(retain);
         List<Bytes32> obsolete = planned.retain() == ReleaseCopies.RETAIN_ALL ? List.of() : obsolete(planned, ticket);
-        if (room.shortage(Math.max(0, bytes - deletableBytes(obsolete, history.kept())))
+
+        if (room.shortage(Math.max(0, bytes - patchBytes() - deletableBytes(obsolete, history.kept())))
                 .isPresent()) {
             return shortage;
         }
-        delete(history, obsolete, () -> room.shortage(bytes).isEmpty());
+        // If deleting every patch would not save a release, the releases go first and the patches may stay.
+        BooleanSupplier patchesSuffice =
+                () -> room.shortage(Math.max(0, bytes - patchBytes())).isEmpty();
+        if (!patchesSuffice.getAsBoolean()) {
+            delete(history, obsolete, patchesSuffice);
+        }
+        deletePatches(() -> room.shortage(bytes).isEmpty());
         return room.shortage(bytes);
+    }
+
+    private long patchBytes() {
+        return store.patches().stream().mapToLong(PatchStore.Patch::bytes).sum();
+    }
+
+    private void deletePatches(BooleanSupplier enough) {
+        Iterator<PatchStore.Patch> largestFirst = store.patches().stream()
+                .sorted(Comparator.comparingLong(PatchStore.Patch::bytes).reversed())
+                .iterator();
+        while (largestFirst.hasNext() && !enough.getAsBoolean()) {
+            store.remove(largestFirst.next().id());
+        }
     }
 
     private static List<Bytes32> obsolete(ReleaseCopies copies, long ticket) {

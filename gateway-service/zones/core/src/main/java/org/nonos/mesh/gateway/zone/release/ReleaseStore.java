@@ -6,7 +6,7 @@ import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Gives access to this node's capsules. Calls block, contact no other node, and throw a {@link ZoneFailure} if the store fails. */
-public interface ReleaseStore {
+public interface ReleaseStore extends PatchStore {
     /** This count stands for a capsule whose files cannot be counted. */
     int UNCOUNTED = -1;
 

@@ -10,7 +10,11 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  *
  * @param source is the revision that an undo restored or the label that was promoted, and is otherwise empty
  */
-public record Revision(long number, long atMillis, Contents contents, Cause cause, String source) {
+public record Revision(long number, long atMillis, Contents contents, Cause cause, String source, ReleaseCost cost) {
+    public Revision(long number, long atMillis, Contents contents, Cause cause, String source) {
+        this(number, atMillis, contents, cause, source, ReleaseCost.UNKNOWN);
+    }
+
     /** The names of these constants are stored on disk. */
     public enum Cause {
         PUBLISH,
@@ -37,7 +41,11 @@ public record Revision(long number, long atMillis, Contents contents, Cause caus
     }
 
     public Revision with(Contents known) {
-        return new Revision(number, atMillis, known, cause, source);
+        return new Revision(number, atMillis, known, cause, source, cost);
+    }
+
+    Revision with(ReleaseCost known) {
+        return new Revision(number, atMillis, contents, cause, source, known);
     }
 
     void write(ByteWriter out) {

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -37,6 +39,12 @@ public final class ZoneCalls {
 
     public static <T> Mono<T> call(Supplier<T> work) {
         return Blocking.call(work).onErrorMap(ZoneFailure.class, ZoneCalls::failure);
+    }
+
+    /** Gives the work a way to ask whether the client has gone. */
+    public static <T> Mono<T> cancellable(Function<BooleanSupplier, T> work) {
+        AtomicBoolean cancelled = new AtomicBoolean();
+        return call(() -> work.apply(cancelled::get)).doOnCancel(() -> cancelled.set(true));
     }
 
     public static Mono<Void> run(Runnable work) {

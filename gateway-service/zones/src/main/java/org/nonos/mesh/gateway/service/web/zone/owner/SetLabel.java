@@ -18,7 +18,7 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary = "Points a label to a zone, capsule, service or node. The zone is created if its name is new."
                 + " A capsule may be given by its short id. `allowMissing` accepts an unknown capsule, and `allowShrink` one"
-                + " that has lost most of its files.")
+                + " that has lost most of its files. `noPatches` makes no patches for it.")
 record SetLabel(ReleaseService releases) {
 
     @PutMapping("/zones/{zone}/labels/{label}")
@@ -27,12 +27,13 @@ record SetLabel(ReleaseService releases) {
             @PathVariable String label,
             @RequestParam(defaultValue = "false") boolean allowMissing,
             @RequestParam(defaultValue = "false") boolean allowShrink,
+            @RequestParam(defaultValue = "false") boolean noPatches,
             @RequestBody TargetJson body) {
         MoveOptions options = new MoveOptions(Optional.empty(), allowShrink, false, allowMissing);
-        return ZoneCalls.call(() -> ZoneMapper.of(releases.setLabel(
+        return ZoneCalls.cancellable(cancelled -> ZoneMapper.of(releases.setLabel(
                 zone,
                 ZoneFailure.require(Label.parse(label), ZoneFailure.Reason.BAD_LINK),
                 ZoneCalls.text(body),
-                options)));
+                options.withPatches(!noPatches, cancelled))));
     }
 }

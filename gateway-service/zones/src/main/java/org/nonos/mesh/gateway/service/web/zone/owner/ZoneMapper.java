@@ -109,7 +109,10 @@ final class ZoneMapper {
                 labels.undelivered(),
                 labels.lastsUntilMillis(),
                 holders(labels),
-                change.filter(OwnerService.LabelChange::created).isPresent());
+                change.filter(OwnerService.LabelChange::created).isPresent(),
+                change.map(OwnerService.LabelChange::patchProblem)
+                        .filter(it -> !it.isEmpty())
+                        .orElse(null));
     }
 
     private static List<String> warnings(OwnerService.View view, boolean unprotected) {

@@ -19,9 +19,8 @@ record AddRelease(ReleaseService releases) {
         Bytes32 capsule = Params.capsule(Objects.requireNonNullElse(body.capsuleId(), ""));
         return ReleaseMapper.move(
                 name,
-                label -> releases.release(
-                        label,
-                        capsule,
-                        ReleaseMapper.options(body.retain(), body.allowShrink(), body.allowOlder(), false)));
+                () -> ReleaseMapper.options(body.retain(), body.allowShrink(), body.allowOlder(), false),
+                body.noPatches(),
+                (label, options) -> releases.release(label, capsule, options));
     }
 }

@@ -21,9 +21,8 @@ record PromoteRelease(ReleaseService releases) {
         }
         return ReleaseMapper.move(
                 name,
-                label -> releases.promote(
-                        ReleaseMapper.name(body.from()),
-                        label,
-                        ReleaseMapper.options(body.retain(), body.allowShrink(), false, body.allowMissing())));
+                () -> ReleaseMapper.options(body.retain(), body.allowShrink(), false, body.allowMissing()),
+                body.noPatches(),
+                (label, options) -> releases.promote(ReleaseMapper.name(body.from()), label, options));
     }
 }

@@ -3,9 +3,12 @@ package org.nonos.mesh.gateway.service.web.zone.release;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.rollout.LabelMoveJson;
+import org.nonos.mesh.admin.rollout.PatchProgressJson;
+import org.nonos.mesh.admin.rollout.ReleaseCostJson;
 import org.nonos.mesh.admin.rollout.RevisionJson;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -13,6 +16,8 @@ import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.gateway.zone.node.ReleaseService;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.gateway.zone.release.MoveOptions;
+import org.nonos.mesh.gateway.zone.release.PatchStore;
+import org.nonos.mesh.gateway.zone.release.ReleaseCost;
 import org.nonos.mesh.gateway.zone.release.Revision;
 import org.nonos.mesh.zone.follow.LabelName;
 import reactor.core.publisher.Mono;
@@ -49,13 +54,34 @@ final class ReleaseMapper {
                 revision.cause().name().toLowerCase(Locale.ROOT),
                 revision.source(),
                 entry.current(),
-                entry.held());
+                entry.held(),
+                of(revision.cost()));
     }
 
-    static Mono<LabelMoveJson> move(String typed, Function<LabelName, ReleaseService.Moved> work) {
-        return ZoneCalls.call(() -> {
+    private static @Nullable ReleaseCostJson of(ReleaseCost cost) {
+        return cost.equals(ReleaseCost.UNKNOWN)
+                ? null
+                : new ReleaseCostJson(cost.updateBytes(), cost.firstDownloadBytes(), cost.unpatchedBytes());
+    }
+
+    static PatchProgressJson of(PatchStore.Progress progress) {
+        return new PatchProgressJson(
+                progress.finished(),
+                progress.queued(),
+                progress.doneBytes(),
+                progress.totalBytes(),
+                textOrNull(progress.problem()));
+    }
+
+    static Mono<LabelMoveJson> move(
+            String typed,
+            Supplier<MoveOptions> options,
+            @Nullable Boolean noPatches,
+            BiFunction<LabelName, MoveOptions, ReleaseService.Moved> work) {
+        return ZoneCalls.cancellable(cancelled -> {
             LabelName name = name(typed);
-            ReleaseService.Moved moved = work.apply(name);
+            ReleaseService.Moved moved =
+                    work.apply(name, options.get().withPatches(!Boolean.TRUE.equals(noPatches), cancelled));
             OwnerService.View view = moved.zone().view();
             boolean incomplete = view.status().state() == ZoneStatus.State.WAITING
                     || view.status().isIncomplete()
@@ -69,7 +95,12 @@ final class ReleaseMapper {
                     moved.zone().created(),
                     view.labels().undelivered(),
                     incomplete,
-                    view.labels().lastsUntilMillis());
+                    view.labels().lastsUntilMillis(),
+                    textOrNull(moved.zone().patchProblem()));
         });
+    }
+
+    private static @Nullable String textOrNull(String text) {
+        return text.isEmpty() ? null : text;
     }
 }

@@ -16,10 +16,12 @@ record UndoRelease(ReleaseService releases) {
     Mono<LabelMoveJson> undoRelease(@PathVariable String name, @RequestBody UndoJson body) {
         return ReleaseMapper.move(
                 name,
-                label -> releases.undo(
+                () -> ReleaseMapper.options(null, false, false, body.allowMissing()),
+                body.noPatches(),
+                (label, options) -> releases.undo(
                         label,
                         Optional.ofNullable(body.toRevision()).filter(it -> it != 0),
                         Optional.ofNullable(body.to()),
-                        ReleaseMapper.options(null, false, false, body.allowMissing())));
+                        options));
     }
 }

@@ -1,0 +1,21 @@
+package org.nonos.mesh.state.service.publish;
+
+import java.util.Optional;
+import org.nonos.mesh.protocol.capsule.PatchName;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/**
+ * Asks for the patches of one move of a label.
+ *
+ * @param base is the capsule that the label names before the move
+ * @param urgent is true if the move must neither queue nor wait for a long encoding
+ */
+public record PatchOrder(Optional<Bytes32> base, Bytes32 target, boolean urgent) {
+    PatchName update() {
+        return new PatchName(base, target);
+    }
+
+    PatchName firstDownload() {
+        return new PatchName(Optional.empty(), target);
+    }
+}

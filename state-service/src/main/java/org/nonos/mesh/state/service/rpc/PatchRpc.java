@@ -1,0 +1,114 @@
+package org.nonos.mesh.state.service.rpc;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.nonos.mesh.local.patch.HeldPatchView;
+import org.nonos.mesh.local.patch.HeldPatchesView;
+import org.nonos.mesh.local.patch.PatchCostView;
+import org.nonos.mesh.local.patch.PatchRequest;
+import org.nonos.mesh.local.patch.PatchWorkView;
+import org.nonos.mesh.local.patch.PatchesGrpc;
+import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.PatchName;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.service.publish.OwnPatches;
+import org.nonos.mesh.state.service.publish.PatchJob;
+import org.nonos.mesh.state.service.publish.PatchOrder;
+import org.nonos.mesh.state.service.runtime.StateRuntime;
+
+/** Serves the local calls with which the gateway has the patches of a release made. */
+public final class PatchRpc extends PatchesGrpc.PatchesImplBase {
+    private static final long WAIT_MILLIS = 1_000;
+
+    private final StateRuntime runtime;
+
+    public PatchRpc(StateRuntime runtime) {
+        this.runtime = runtime;
+    }
+
+    @Override
+    public void prepare(PatchRequest request, StreamObserver<PatchWorkView> answer) {
+        reply(answer, () -> {
+            try {
+                return view(runtime.engine().patchQueue().prepare(order(request), WAIT_MILLIS));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw Status.CANCELLED.withDescription("The node is stopping.").asRuntimeException();
+            }
+        });
+    }
+
+    @Override
+    public void current(Empty request, StreamObserver<PatchWorkView> answer) {
+        reply(answer, () -> view(runtime.engine().patchQueue().current()));
+    }
+
+    @Override
+    public void cost(PatchRequest request, StreamObserver<PatchCostView> answer) {
+        reply(answer, () -> {
+            OwnPatches.Cost cost = runtime.engine().ownPatches().cost(order(request));
+            return PatchCostView.newBuilder()
+                    .setUpdateBytes(cost.updateBytes())
+                    .setFirstDownloadBytes(cost.firstDownloadBytes())
+                    .setUnpatchedBytes(cost.unpatchedBytes())
+                    .build();
+        });
+    }
+
+    @Override
+    public void held(Empty request, StreamObserver<HeldPatchesView> answer) {
+        reply(answer, () -> {
+            HeldPatchesView.Builder all = HeldPatchesView.newBuilder();
+            runtime.engine().ownPatches().held().forEach((name, patch) -> all.addPatches(view(name, patch)));
+            return all.build();
+        });
+    }
+
+    private static HeldPatchView view(PatchName name, Manifest patch) {
+        return HeldPatchView.newBuilder()
+                .setCapsuleId(bytes(patch.capsuleId()))
+                .setBase(name.base().map(PatchRpc::bytes).orElse(ByteString.EMPTY))
+                .setTarget(bytes(name.target()))
+                .setLength(patch.description().length())
+                .build();
+    }
+
+    private static PatchWorkView view(PatchJob.Progress progress) {
+        return PatchWorkView.newBuilder()
+                .setFinished(progress.finished())
+                .setQueued(progress.queued())
+                .setDoneBytes(progress.doneBytes())
+                .setTotalBytes(progress.totalBytes())
+                .setProblem(progress.problem())
+                .build();
+    }
+
+    private static PatchOrder order(PatchRequest request) {
+        return new PatchOrder(
+                Optional.of(request.getBase()).filter(it -> !it.isEmpty()).map(PatchRpc::id),
+                id(request.getTarget()),
+                request.getUrgent());
+    }
+
+    private static ByteString bytes(Bytes32 id) {
+        return ByteString.copyFrom(id.toArray());
+    }
+
+    private static Bytes32 id(ByteString bytes) {
+        return Bytes32.of(bytes.toByteArray());
+    }
+
+    private static <T> void reply(StreamObserver<T> answer, Supplier<T> value) {
+        try {
+            answer.onNext(value.get());
+            answer.onCompleted();
+        } catch (StatusRuntimeException e) {
+            answer.onError(e);
+        }
+    }
+}
