@@ -40,6 +40,10 @@ import org.slf4j.LoggerFactory;
 public final class Publisher implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
+    private static final long COMMIT_MILLIS = 10_000;
+
+    /** The commit stores a row for each generation, and 20 GB have 76,000 of them. */
+    private static final long COMMIT_MILLIS_PER_GENERATION = 2;
 
     private final Signer signer;
     private final ReceiptService receipts;
@@ -213,8 +217,9 @@ public final class Publisher implements AutoCloseable {
                         .asRuntimeException());
         publication.become(manifest.capsuleId());
         Holder holder = Holder.sign(manifest.capsuleId(), cycle, cycle + timing.holderLeaseCycles(), signer);
-        CapsuleInfo published =
-                core.request(ask -> new StateInput.Publish(manifest, generations, receipt, holder, proof, ask));
+        CapsuleInfo published = core.request(
+                ask -> new StateInput.Publish(manifest, generations, receipt, holder, proof, ask),
+                COMMIT_MILLIS + COMMIT_MILLIS_PER_GENERATION * generations.size());
         return new Published(published, receipt);
     }
 

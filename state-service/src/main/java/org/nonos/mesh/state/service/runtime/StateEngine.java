@@ -121,7 +121,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
         StateProperties.StorageSettings storage = parts.properties().storage();
         room.limit(
                 storage.quotaBytes(),
-                storage.freeFloorBytes(),
+                storage.floorBytes(room.diskBytes()),
                 (bytes, wantedFor, files) -> evict(bytes, storage.evicts(), wantedFor, files));
         cacheLimitBytes = storage.cacheLimitBytes(room.diskBytes());
         sources = new SourceSubscription(parts.channels(), this::tell);
