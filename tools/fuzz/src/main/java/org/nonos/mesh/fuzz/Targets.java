@@ -10,6 +10,7 @@ public final class Targets {
                     DiscoveryTargets.all(),
                     RecordTargets.all(),
                     CapsuleTargets.all(),
+                    PatchTargets.all(),
                     ZoneTargets.all(),
                     MirrorTargets.all(),
                     SiteArchiveTarget.all(),
