@@ -58,6 +58,12 @@ final class Referrals {
         return true;
     }
 
+    /** Takes verified offers of linked peers. They share one list under this node's own id, because links cost a liar little. */
+    void takeFromLinks(NodeId self, List<SwarmOffer> offers) {
+        referrers.computeIfAbsent(self, this::newReferrer).offers =
+                offers.stream().limit(SwarmCodec.MAX_REFERRALS).toList();
+    }
+
     /** A member that has delivered nothing inherits its referrer's count, or a chain of liars would always start afresh. */
     private Referrer newReferrer(NodeId node) {
         Referrer referrer = new Referrer();

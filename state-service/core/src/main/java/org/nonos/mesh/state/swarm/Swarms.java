@@ -6,10 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.Limits;
 import org.nonos.mesh.state.api.StateEffect;
@@ -40,6 +42,7 @@ public final class Swarms {
     private final TimeOfDay time;
     private final RandomGenerator random;
     private final int maxStreams;
+    private final PeerOffers peerOffers;
     private final Map<Bytes32, Crowd> crowds = new BoundedMap<>(MAX_CROWDS);
     private final LinkedHashMap<Long, AskingStream> streams = new LinkedHashMap<>();
 
@@ -61,12 +64,17 @@ public final class Swarms {
         }
     }
 
-    public Swarms(Catalogue catalogue, Limits limits, TimeOfDay time, RandomGenerator random) {
+    public Swarms(Catalogue catalogue, Limits limits,  TimeOfDay time, RandomGenerator random) {
+        this.peerOffers = new PeerOffers( time, random);
         this.catalogue = catalogue;
         // The end of a stream may be reported after the next stream has taken its place.
         this.maxStreams = 2 * limits.maxServedStreams();
         this.time = time;
         this.random = random;
+    }
+
+    public PeerOffers peerOffers() {
+        return peerOffers;
     }
 
     /** Serves from a public fetch until {@link #fetchEnded}. */
