@@ -108,7 +108,7 @@ final class Lookup {
                 && manifest.capsuleId().equals(capsuleId)) {
             intake.manifest(manifest, out);
             if (records(second, Records.HOLDERS).stream()
-                    .allMatch(offer -> intake.holder(capsuleId, offer, out) != Result.FALSE)) {
+                    .allMatch(offer -> intake.holder(capsuleId, offer, announced, out) != Result.FALSE)) {
                 lists++;
             } else {
                 out.add(new StateEffect.Refused("false-reply"));

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.bound.TokenBucket;
@@ -34,7 +33,6 @@ public final class PeerOffers {
     private static final int FRAMES_PER_SECOND = 1;
     private static final int PENALTY_WEIGHT = 5;
 
-    
     private final TimeOfDay time;
     private final RandomGenerator random;
     private final Map<NodeId, Peer> peers = new BoundedMap<>(MAX_PEERS);
@@ -43,16 +41,15 @@ public final class PeerOffers {
 
     private record Heard(SwarmOffer offer, long atMillis) {}
 
-    
-    public PeerOffers( TimeOfDay time, RandomGenerator random) {
-        
+    public PeerOffers(TimeOfDay time, RandomGenerator random) {
+
         this.time = time;
         this.random = random;
     }
 
     /** Takes a frame of a linked peer. */
-public void frame(NodeId from, byte[] payload, Effects<StateEffect> out) {
-        
+    public void frame(NodeId from, byte[] payload, Effects<StateEffect> out) {
+
         long nowMillis = time.steadyMillis();
         Peer peer = peers.computeIfAbsent(
                 from,

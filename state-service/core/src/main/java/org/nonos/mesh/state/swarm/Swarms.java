@@ -6,12 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.core.Effects;
-import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.Limits;
 import org.nonos.mesh.state.api.StateEffect;
@@ -64,8 +62,8 @@ public final class Swarms {
         }
     }
 
-    public Swarms(Catalogue catalogue, Limits limits,  TimeOfDay time, RandomGenerator random) {
-        this.peerOffers = new PeerOffers( time, random);
+    public Swarms(Catalogue catalogue, Limits limits, TimeOfDay time, RandomGenerator random) {
+        this.peerOffers = new PeerOffers(time, random);
         this.catalogue = catalogue;
         // The end of a stream may be reported after the next stream has taken its place.
         this.maxStreams = 2 * limits.maxServedStreams();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.core.Clocks;
@@ -21,7 +20,7 @@ class PeerOffersTest {
     private final IdentityKey peer = new IdentityKey(id(1).toArray());
     private final IdentityKey other = new IdentityKey(id(2).toArray());
     private final TimeOfDay time = new TimeOfDay(Clocks.at(0));
-    private final PeerOffers offers = new PeerOffers( time, new Random(1));
+    private final PeerOffers offers = new PeerOffers(time, new Random(1));
     private final List<StateEffect> effects = new ArrayList<>();
 
     @Test
@@ -39,11 +38,10 @@ class PeerOffersTest {
 
     @Test
     void onlyThePeersOwnSignedOfferIsTaken() {
-        
+
         byte[] forged = offer(peer, 0);
         forged[SwarmOffer.BYTES - 9] ^= 1;
 
-        
         List.of(forged, offer(other, 0), new byte[0]).forEach(bytes -> send(peer, bytes));
 
         assertThat(offers.shuffled(id(0))).isEmpty();
