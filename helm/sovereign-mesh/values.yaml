@@ -51,8 +51,10 @@ mirror:
 follows:
   # This Secret holds each zone's link under the zone's name, such as "shop". Only the gateway's container sees it.
   existingSecret: ""
-  # An entry needs a name and an action, as in {name: stable.shop, action: start}. Its options are require, delay, live and report.
+  # An entry needs a name and an action, as in {name: stable.shop, action: start}. Its options are require, delay, live, report and direct.
   # The action "start" also takes public, listed, allow and probe. With report, mesh rollout status lists each pod by its name; a hidden site cannot report.
+  # With direct, fetches skip the relays, so each source sees the pod's node and address; a hidden site cannot use it.
+  # For releases above 2 GB, give their size, as in {size: 20GB}. The volume grows by three times as much.
   entries: []
 
 # Further settings for all six services, as environment variables (docs/reference/node.md says how they are named). A service
@@ -109,7 +111,7 @@ runtime:
 persistence:
   # Without it a node loses its identity and its capsules with its pod: for trials only. Quotas then keep it within the size.
   enabled: true
-  # For records, capsules, own zones and the 2 GiB cache of zones that were read; mirror.quota is added.
+  # For records, capsules, own zones and the 2 GiB cache of zones that were read; mirror.quota and the follows' sizes are added.
   size: 10Gi
   # Empty: the cluster's default class.
   storageClass: ""

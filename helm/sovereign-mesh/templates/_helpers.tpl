@@ -67,7 +67,7 @@ state: 8645
 {{/* Writes one entry as mesh.gateway.follows expects it. The link stays in the mounted Secret. */}}
 {{- define "mesh.follow" -}}
 {{ .action }} {{ .name }} link-file=/run/secrets/follows/{{ splitList "." .name | last }}
-{{- range $flag := list "public" "listed" "live" "report" }}{{ if get $ $flag }} {{ $flag }}{{ end }}{{ end }}
+{{- range $flag := list "public" "listed" "direct" "live" "report" }}{{ if get $ $flag }} {{ $flag }}{{ end }}{{ end }}
 {{- with .allow }} allow={{ join "+" . }}{{ end }}
 {{- range .require }} require={{ . }}{{ end }}
 {{- with .delay }} delay={{ . }}{{ end }}
@@ -87,6 +87,8 @@ state: 8645
 {{- fail (printf "%s only seeds; public, allow and probe need the action start" $where) -}}
 {{- else if and .report (eq .action "start") (not (or .public .listed)) -}}
 {{- fail (printf "%s is a hidden site, and a report would name its node; leave report out, or add listed or public" $where) -}}
+{{- else if and .direct (eq .action "start") (not (or .public .listed)) -}}
+{{- fail (printf "%s is a hidden site, and a direct fetch would show its node; leave direct out, or add listed or public" $where) -}}
 {{- else if and .public $public -}}
 {{- fail (printf "%s cannot be public, because %s already has the node's own address" $where $public) -}}
 {{- else if .public -}}
@@ -164,7 +166,7 @@ state: 8645
 {{- if not .root.Values.persistence.enabled -}}
 {{- $percent := div (include "mesh.bytes" .root.Values.persistence.size) 100 -}}
 {{- if eq .service "state" -}}
-{{- $_ := set $settings "MESH_STATE_STORAGE_QUOTABYTES" (mul 45 $percent) -}}
+{{- $_ := set $settings "MESH_STATE_STORAGE_QUOTABYTES" (mul 45 $percent | add (include "mesh.releaseBytes" .root)) -}}
 {{- else if eq .service "gateway" -}}
 {{- $_ := set $settings "MESH_GATEWAY_ZONES_QUOTABYTES" (mul 20 $percent | add (include "mesh.mirrorBytes" .root)) -}}
 {{- $_ := set $settings "MESH_GATEWAY_ZONES_CACHEBYTES" (mul 10 $percent) -}}
@@ -227,12 +229,21 @@ timeoutSeconds: {{ .root.Values.probes.timeoutSeconds }}
 
 {{/* What a node's volume should hold. */}}
 {{- define "mesh.volumeSize" -}}
-{{- $mirror := include "mesh.mirrorBytes" . | int64 -}}
-{{- if $mirror -}}
-{{- divf (add $mirror (include "mesh.bytes" .Values.persistence.size)) 1073741824 | ceil | int64 }}Gi
+{{- $added := add (include "mesh.mirrorBytes" .) (include "mesh.releaseBytes" .) -}}
+{{- if $added -}}
+{{- divf (add $added (include "mesh.bytes" .Values.persistence.size)) 1073741824 | ceil | int64 }}Gi
 {{- else -}}
 {{- .Values.persistence.size -}}
 {{- end -}}
+{{- end -}}
+
+{{/* A follow keeps up to three versions: the previous one, the one that runs, and the next. */}}
+{{- define "mesh.releaseBytes" -}}
+{{- $bytes := 0 -}}
+{{- range (.Values.follows | default dict).entries -}}
+{{- with .size }}{{ $bytes = include "mesh.bytes" . | mul 3 | add $bytes }}{{ end -}}
+{{- end -}}
+{{- $bytes -}}
 {{- end -}}
 
 {{/* The StatefulSet that an upgrade finds, as JSON. */}}

@@ -45,12 +45,12 @@ class ChartFollowsTest {
         PodSpec pod = following("""
             {name: stable.shop, action: start, public: true, listed: true, live: true, allow: [clock, random],
               require: ['groth16:ab@1,2', 'sp1:0xcd'], delay: 1m..10m, probe: /health},
-              {name: canary.blog, action: seed, live: false, report: true}""");
+              {name: canary.blog, action: seed, live: false, report: true, direct: true, size: 1G}""");
 
         assertThat(lists(pod))
                 .containsExactly("start stable.shop link-file=/run/secrets/follows/shop public listed live"
                         + " allow=clock+random require=groth16:ab@1,2 require=sp1:0xcd delay=1m..10m probe=/health;"
-                        + " seed canary.blog link-file=/run/secrets/follows/blog report");
+                        + " seed canary.blog link-file=/run/secrets/follows/blog direct report");
     }
 
     @Test
@@ -94,6 +94,7 @@ class ChartFollowsTest {
         {name: a.shop, action: start, require: [key]}  | require
         {name: a.shop, action: seed, allow: [clock]}   | only seeds
             {name: a.shop, action: start, report: true}    | hidden site
+            {name: a.shop, action: start, direct: true}    | leave direct out
         {name: a.shop, action: start, public: true}    | stable.shop already has
         {name: stable.shop, action: seed}              | repeats an earlier name
         """)

@@ -38,6 +38,7 @@ class ChartMirrorTest {
         {mirror: {quota: 20G}}                                      | 20000000000   | 29Gi
         {mirror: {quota: 1.5 TiB}}                                  | 1649267441664 | 1546Gi
         {mirror: {quota: 500mb}, persistence: {size: 2147483648}}   | 500000000     | 3Gi
+            {follows: {existingSecret: s, entries: [{name: a.b, action: seed, size: 20GB}]}} | '' | 66Gi
         """)
     void oneValueSetsTheQuotaAndSizesTheVolume(String values, String quotaBytes, String volume) throws IOException {
         Path file = Files.writeString(folder.resolve("values.yaml"), values);

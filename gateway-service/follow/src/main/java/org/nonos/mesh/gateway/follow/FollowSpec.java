@@ -12,6 +12,7 @@ import org.nonos.mesh.zone.follow.LabelName;
  *
  * @param link the zone's link; it is empty if the node knows the zone by its name
  * @param reportAs is present if the follow reports; an empty text stands for the machine's host name
+ * @param direct whether fetches skip the relays; lookups of the label never do
  */
 public record FollowSpec(
         LabelName name,
@@ -20,7 +21,8 @@ public record FollowSpec(
         FollowDelay delay,
         String probePath,
         boolean live,
-        Optional<String> reportAs) {
+        Optional<String> reportAs,
+        boolean direct) {
 
     /**
      * The conditions under which a version runs. When they change, the running version is checked again.
@@ -46,7 +48,8 @@ public record FollowSpec(
                 delay,
                 probePath,
                 live,
-                reportAs);
+                reportAs,
+                direct);
     }
 
     public String action() {
@@ -63,6 +66,7 @@ public record FollowSpec(
         words.addAll(terms.atNode() ? List.of("public") : List.of());
         words.addAll(terms.listed() ? List.of("listed") : List.of());
         words.addAll(live ? List.of("live") : List.of());
+        words.addAll(direct ? List.of("direct") : List.of());
         reportAs.ifPresent(it -> words.addAll(it.isEmpty() ? List.of("report") : List.of("report", "report-as=" + it)));
         return words;
     }

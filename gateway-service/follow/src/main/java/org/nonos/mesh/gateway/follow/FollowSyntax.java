@@ -30,7 +30,7 @@ public final class FollowSyntax {
             Pattern.compile("(?i)[;\\r\\n]|,(?!\\d|(?:clock|random)\\b|(?:groth16|risc0|sp1):)");
 
     private static final Pattern PATH = Pattern.compile("/(?:[\\w.~!$&'()*+,;=:@/?-]|%\\p{XDigit}{2}){0,255}");
-    private static final Set<String> FLAGS = Set.of("public", "listed", "live", "report");
+    private static final Set<String> FLAGS = Set.of("public", "listed", "direct", "live", "report");
     private static final Set<String> SINGLE = Set.of("link", "link-file", "delay", "probe", "report-as");
     private static final Set<String> REPEATABLE = Set.of("allow", "require");
     private static final int MAX_WORD_CHARS = 16_384;
@@ -98,6 +98,9 @@ public final class FollowSyntax {
                 "probe must be a path like /health of at most 256 characters, percent-encoded as in a URL");
         Optional<ZoneLink> link = syntax.link(files);
         FollowSpec.Terms terms = syntax.terms(words.getFirst().equalsIgnoreCase("start"));
+        require(
+                terms.listed() || !syntax.has("direct"),
+                "a hidden site cannot fetch directly, because its sources would see its node; leave direct out, or make the site listed or public");
         return new FollowSpec(
                 name,
                 link,
@@ -105,7 +108,8 @@ public final class FollowSyntax {
                 syntax.one("delay").map(it -> valueOf(FollowDelay.parse(it))).orElse(FollowDelay.NONE),
                 probe,
                 syntax.has("live"),
-                syntax.reportAs(terms));
+                syntax.reportAs(terms),
+                syntax.has("direct"));
     }
 
     private void add(String word) {
@@ -119,7 +123,7 @@ public final class FollowSyntax {
             require(
                     SINGLE.contains(key) || REPEATABLE.contains(key),
                     (key.matches("[a-z_-]{1,16}") ? key : "one word")
-                            + " is not an option; use link=, link-file=, public, listed, allow=, require=, delay=, probe=, live, report or report-as=");
+                            + " is not an option; use link=, link-file=, public, listed, direct, allow=, require=, delay=, probe=, live, report or report-as=");
             require(!value.isBlank(), key + " is empty; write " + key + "=VALUE without spaces, or leave it out");
         }
         require(!has(key) || REPEATABLE.contains(key), key + " is given twice");

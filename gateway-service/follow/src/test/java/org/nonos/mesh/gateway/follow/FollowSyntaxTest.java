@@ -33,7 +33,7 @@ class FollowSyntaxTest {
     void entriesKeepTheCommasOfTheirValues(String separator) {
         List<FollowSpec> specs =
                 read("Start Stable.Shop link=LINK allow=random,clock require=" + PROOF + " delay=1m..1h" + separator
-                        + "seed canary.shop link-file=shop live report report-as=web-1" + separator);
+                        + "seed canary.shop link-file=shop direct live report report-as=web-1" + separator);
 
         assertThat(specs).hasSize(2).allSatisfy(spec -> {
             assertThat(spec.link()).contains(LINK);
@@ -44,6 +44,7 @@ class FollowSyntaxTest {
                 .isEqualTo(new FollowSpec.Terms(true, false, false, List.of("clock", "random"), List.of(PROOF)));
         assertThat(specs.getFirst().delay()).isEqualTo(new FollowDelay(60_000, 3_600_000));
         assertThat(specs.getLast().terms().listed()).isTrue();
+        assertThat(specs).extracting(FollowSpec::direct).containsExactly(false, true);
         assertThat(specs.getFirst().reportAs()).isEmpty();
         assertThat(specs.getLast().reportAs()).contains("web-1");
     }
@@ -69,6 +70,7 @@ class FollowSyntaxTest {
         start a.b public                | only one entry
         seed a.b allow=clock            | only to start
             start a.b report                | hidden site cannot report
+            start a.b direct                | hidden site cannot fetch directly
             seed a.b report-as=web          | only with report
             seed a.b report report-as=LINK  | 1 to 64 letters
         seed first.b                    | same name

@@ -26,6 +26,7 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param expiresSoon whether the label is in the last third of its life, because its publisher has not renewed it
  * @param switches the number of versions taken since the follow was started
  * @param jobId the job that writes the folder; {@code GET /jobs} has its path
+ * @param direct whether its fetches skip the relays where they can
  */
 public record FollowJson(
         String name,
@@ -50,7 +51,8 @@ public record FollowJson(
         long behindSinceMillis,
         boolean expiresSoon,
         long switches,
-        @Nullable String jobId) {
+        @Nullable String jobId,
+        boolean direct) {
 
     /** The action of a follow that a command runs. */
     public static final String FOLDER = "folder";
@@ -58,6 +60,58 @@ public record FollowJson(
     /** A node of release 0.4.0 does not send the requirement. */
     public FollowJson {
         require = Objects.requireNonNullElse(require, List.of());
+    }
+
+    /** Describes a follow that fetches through relays. */
+    public FollowJson(
+            String name,
+            String action,
+            boolean declared,
+            boolean listed,
+            String state,
+            @Nullable FollowedVersionJson wanted,
+            @Nullable FollowedVersionJson running,
+            @Nullable FollowedVersionJson previous,
+            @Nullable String address,
+            long switchAtMillis,
+            long switchedAtMillis,
+            long confirmedAtMillis,
+            long expiresAtMillis,
+            boolean stale,
+            @Nullable String problem,
+            @Nullable String problemCode,
+            @Nullable String lookupProblem,
+            List<String> require,
+            @Nullable FollowedVersionJson suspended,
+            long behindSinceMillis,
+            boolean expiresSoon,
+            long switches,
+            @Nullable String jobId) {
+        this(
+                name,
+                action,
+                declared,
+                listed,
+                state,
+                wanted,
+                running,
+                previous,
+                address,
+                switchAtMillis,
+                switchedAtMillis,
+                confirmedAtMillis,
+                expiresAtMillis,
+                stale,
+                problem,
+                problemCode,
+                lookupProblem,
+                require,
+                suspended,
+                behindSinceMillis,
+                expiresSoon,
+                switches,
+                jobId,
+                false);
     }
 
     /** Describes a site or seed as release 0.4.0 did. */

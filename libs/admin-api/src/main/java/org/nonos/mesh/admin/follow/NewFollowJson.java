@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param dropRequire whether an existing follow is to stop requiring a proof
  * @param report whether the node tells the holders of the zone's link how the follow stands; a hidden site cannot
  * @param reportAs the name in those reports, instead of the machine's host name
+ * @param direct whether fetches skip the relays, which shows this node's id and address to each source; a hidden site cannot
  */
 public record NewFollowJson(
         @Nullable String action,
@@ -31,7 +32,25 @@ public record NewFollowJson(
         @Nullable Boolean live,
         @Nullable Boolean dropRequire,
         @Nullable Boolean report,
-        @Nullable String reportAs) {
+        @Nullable String reportAs,
+        @Nullable Boolean direct) {
+
+    /** Makes a request for a follow that fetches through relays. */
+    public NewFollowJson(
+            @Nullable String action,
+            @Nullable String link,
+            @Nullable Boolean atNode,
+            @Nullable Boolean listed,
+            @Nullable String allow,
+            @Nullable List<String> require,
+            @Nullable String delay,
+            @Nullable String probe,
+            @Nullable Boolean live,
+            @Nullable Boolean dropRequire,
+            @Nullable Boolean report,
+            @Nullable String reportAs) {
+        this(action, link, atNode, listed, allow, require, delay, probe, live, dropRequire, report, reportAs, null);
+    }
 
     /** Makes a request for a follow that does not report. */
     public NewFollowJson(

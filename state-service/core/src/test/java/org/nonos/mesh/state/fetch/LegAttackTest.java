@@ -65,6 +65,10 @@ class LegAttackTest {
         return SimulatedMesh.fetch(capsule, new FetchOptions(legs, profile));
     }
 
+    private StateInput.Fetch unlisted(int legs, Profile profile) {
+        return new StateInput.Fetch(capsule, new FetchOptions(legs, profile), true, _ -> true);
+    }
+
     private void runUntilSomeCame() {
         while (stored() == 0) {
             mesh.run(20);
@@ -271,7 +275,7 @@ class LegAttackTest {
 
     @Test
     void fastFetchesAskForParitiesAheadAndFrugalOnesDoNot() {
-        asking.step(fetch(3, Profile.FAST));
+        asking.step(unlisted(3, Profile.FAST));
         finished();
         long answers = TransferShape.of(new ShardLayout(content.length, Coding.FOUR_PLUS_TWO), Profile.FAST)
                 .answers();
@@ -293,7 +297,7 @@ class LegAttackTest {
                         new StreamMessage.Refused(shard.request(), StreamMessage.Refusal.NOT_UNDERSTOOD));
             };
         }
-        asking.step(fetch(3, profile));
+        asking.step(unlisted(3, profile));
         runUntilSomeCame();
         asking.stalled.add(asking.legSessions.getFirst());
 
@@ -334,7 +338,7 @@ class LegAttackTest {
             capsule = publisher.publish("padded " + chunks, some);
             mesh.run(5_000);
             asking.seen.clear();
-            asking.step(fetch(1, Profile.FRUGAL));
+            asking.step(unlisted(1, Profile.FRUGAL));
             mesh.run(20_000);
             assertThat(asking.transfer().state()).isEqualTo(TransferState.DONE);
             answers.add(asked());
@@ -350,7 +354,7 @@ class LegAttackTest {
             mesh.run(5_000);
             asking.seen.clear();
             asking.circuitsAtOnce = 1;
-            asking.step(fetch(1, Profile.FRUGAL));
+            asking.step(unlisted(1, Profile.FRUGAL));
             for (int millis = 0; millis < 20_000 && asked() < 33; millis++) {
                 mesh.time.passMillis(1);
             }

@@ -83,7 +83,8 @@ public final class FollowList implements FollowedLabels {
                         state.seen().expiresAtMillis(),
                         status.clocks().wallMillis()),
                 status.switches(),
-                null);
+                null,
+                follow.spec().direct());
     }
 
     private static @Nullable FollowedVersionJson version(Optional<Release> release) {

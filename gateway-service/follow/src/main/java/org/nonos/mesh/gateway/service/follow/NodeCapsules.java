@@ -123,14 +123,14 @@ final class NodeCapsules implements CapsuleHost {
     public void fetch(FollowSpec spec, Bytes32 capsule, Optional<Bytes32> running, BooleanSupplier wanted) {
         run(() -> {
             requireProof(spec.terms(), capsule);
-            startFetch(capsule, running, spec.terms().listed())
+            startFetch(capsule, running, spec.terms().listed(), spec.direct())
                     .ifPresent(transfer -> capsules.awaitFetch(transfer, wanted));
         });
     }
 
     @Override
     public void offer(Bytes32 capsule) {
-        run(() -> startFetch(capsule, Optional.empty(), true));
+        run(() -> startFetch(capsule, Optional.empty(), true, false));
     }
 
     private void requireProof(FollowSpec.Terms terms, Bytes32 capsule) {
@@ -144,13 +144,14 @@ final class NodeCapsules implements CapsuleHost {
     }
 
     /** The state layer refuses to fetch a held capsule, but a listed request still makes it offer the copy. */
-    private Optional<TransferView> startFetch(Bytes32 capsule, Optional<Bytes32> base, boolean listed) {
+    private Optional<TransferView> startFetch(Bytes32 capsule, Optional<Bytes32> base, boolean listed, boolean direct) {
         try {
             return Optional.of(capsules.state()
                     .fetch(FetchRequest.newBuilder()
                             .setCapsuleId(ByteString.copyFrom(capsule.toArray()))
                             .setUnlisted(!listed)
                             .setForFollow(true)
+                            .setDirect(direct)
                             .setBase(base.map(it -> ByteString.copyFrom(it.toArray()))
                                     .orElse(ByteString.EMPTY))
                             .build()));

@@ -76,7 +76,8 @@ public final class ReadSession implements AutoCloseable {
         }
         if (Boolean.TRUE.equals(chosen) && target.capsuleId().isPresent()) {
             throw new CtlFailure(
-                    ExitCode.USAGE, "--direct reads from a link's mirror, and a capsule has none; leave it out");
+                    ExitCode.USAGE,
+                    "--direct reads from a link's mirror, and a capsule has none; leave it out, or fetch it in public with mesh capsule fetch --direct");
         }
         direct = chosen;
     }

@@ -25,7 +25,7 @@ public final class FollowText {
         Table table = new Table("FOLLOW", "ACTION", "STATE", "WANTED", "RUNNING", "REQUIRES", "CONFIRMED", "ADDRESS");
         follows.forEach(it -> table.row(
                 it.name(),
-                it.action(),
+                it.action() + (it.direct() ? ", direct" : ""),
                 it.state() + (it.stale() ? ", stale" : ""),
                 version(it.wanted()),
                 version(it.running()),

@@ -138,17 +138,21 @@ public final class CapsuleCommand {
         @Mixin
         FareOptions fare = new FareOptions();
 
+        @Mixin
+        DirectFetchOption direct = new DirectFetchOption();
+
         @Override
         public Integer call() {
             String id = CapsuleIds.resolve(node, capsuleId);
             fare.check(System.err);
+            direct.printNotice();
             Target target = output == null ? null : Target.of(output);
             PrintStream out = target != null && target.isStandardOutput() ? System.err : System.out;
             boolean terminal = Terminal.isInteractive() && !node.json;
             try (NodeClient client = node.connect()) {
                 Answer<TransferJson> done = new CapsuleFetch(client, id, System.err, required)
                         .run(
-                                new FetchOptions(legs, profile, false, fare.fare, fare.atMost),
+                                new FetchOptions(legs, profile, false, fare.fare, fare.atMost, direct.isGiven()),
                                 waitSeconds,
                                 new ProgressBar(System.err, terminal, "fetching "),
                                 () -> System.err.println(
@@ -159,6 +163,9 @@ public final class CapsuleCommand {
                 }
                 node.show(out, done, answer -> {
                     out.println(CapsuleFetch.isHeld(done) ? "this node holds the capsule already" : summary(answer));
+                    if (answer.direct()) {
+                        out.println(answer.anonymity());
+                    }
                     fare.tell(out, answer);
                 });
             }

@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.command.capsule;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.JsonEnums;
@@ -60,7 +61,15 @@ public final class CapsuleFetch {
 
     /** @param onTransfer runs once it is known that there is something to fetch */
     public Answer<TransferJson> run(FetchOptions options, int waitSeconds, ProgressBar bar, Runnable onTransfer) {
-        return run(CapsuleApi.fetch(capsuleId, options), waitSeconds, bar, onTransfer);
+        return run(CapsuleApi.fetch(capsuleId, options), waitSeconds, bar, started -> {
+            onTransfer.run();
+            if (started.direct() != options.direct()) {
+                err.println(
+                        started.direct()
+                                ? "note: this node is already fetching the capsule directly and in public, so this command waits for that copy"
+                                : "note: this node is already fetching the capsule through relays; to change that, run mesh capsule cancel and fetch again");
+            }
+        });
     }
 
     /** Fetches a follow's release unlisted, unless that would take the node beyond its traffic limit. */
@@ -72,7 +81,7 @@ public final class CapsuleFetch {
                             .orElseGet(() -> CapsuleApi.fetchWithinTrafficLimit(capsuleId)),
                     0,
                     bar,
-                    () -> {});
+                    _ -> {});
         } catch (NodeRefusal e) {
             if (!NodeRefusal.hasCode(e, RefusalCode.UNKNOWN_PARAMETER)) {
                 throw e;
@@ -85,10 +94,11 @@ public final class CapsuleFetch {
         }
     }
 
-    private Answer<TransferJson> run(Call<TransferJson> fetch, int waitSeconds, ProgressBar bar, Runnable onTransfer) {
+    private Answer<TransferJson> run(
+            Call<TransferJson> fetch, int waitSeconds, ProgressBar bar, Consumer<TransferJson> onTransfer) {
         Answer<TransferJson> transfer = start(fetch, waitSeconds);
         if (!isHeld(transfer)) {
-            onTransfer.run();
+            onTransfer.accept(transfer.value());
             transfer = follow(transfer.value(), bar);
         }
         proof().ifPresent(proof -> required.report(proof, err));

@@ -55,6 +55,14 @@ public final class FollowOptions {
     @Mixin
     ReportOption report = new ReportOption();
 
+    @Mixin
+    DirectFetchOption direct = new DirectFetchOption();
+
+    /** Returns the option {@code --direct}, which a seed also takes without {@code --follow}. */
+    public DirectFetchOption direct() {
+        return direct;
+    }
+
     /** @throws CtlFailure if an option that needs {@code --follow} is given without it */
     public boolean isGiven() {
         if (!follow && (live || delay != null || drop.drop)) {
@@ -120,11 +128,17 @@ public final class FollowOptions {
                         live,
                         dropRequire(required),
                         reports(),
-                        report.name));
+                        report.name,
+                        fetchesDirectly()));
     }
 
     Answer<FollowJson> start(
             NodeClient client, CapsuleToRun capsule, boolean atNode, boolean listed, @Nullable String probe) {
+        if (direct.isGiven() && !atNode && !listed) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "a hidden site cannot fetch directly, because its sources would see its node; leave --direct out, or add --listed or --public");
+        }
         if (report.isGiven() && !atNode && !listed) {
             throw new CtlFailure(
                     ExitCode.USAGE,
@@ -145,7 +159,8 @@ public final class FollowOptions {
                         live,
                         dropRequire(capsule.required),
                         reports(),
-                        report.name));
+                        report.name,
+                        fetchesDirectly()));
     }
 
     /** A node of release 0.4.0 refuses the field, so it is sent only when it is true. */
@@ -157,12 +172,16 @@ public final class FollowOptions {
         return report.isGiven() ? Boolean.TRUE : null;
     }
 
+    private @Nullable Boolean fetchesDirectly() {
+        return direct.isGiven() ? Boolean.TRUE : null;
+    }
+
     private @Nullable String delayText() {
         return delay == null ? null : delay.text();
     }
 
     /** Returns once a version runs. */
-    private static Answer<FollowJson> begin(NodeClient client, String typed, NewFollowJson request) {
+    private Answer<FollowJson> begin(NodeClient client, String typed, NewFollowJson request) {
         String name = name("--follow", typed).text();
         find(client, name)
                 .filter(it -> !it.declared() && !it.action().equals(request.action()))
@@ -179,6 +198,7 @@ public final class FollowOptions {
                                             ? ""
                                             : ". A follow that has been stopped forgets its requirement"));
                 });
+        direct.printNotice();
         Answer<FollowJson> answer = client.exchange(FollowApi.put(name, request));
         System.err.println("the node follows " + name + " until you run mesh capsule stop " + name);
         if (Objects.requireNonNullElse(request.require(), List.of()).isEmpty()

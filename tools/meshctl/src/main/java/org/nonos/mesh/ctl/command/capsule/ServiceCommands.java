@@ -76,6 +76,11 @@ final class ServiceCommands {
                 }
                 return ExitCode.OK;
             }
+            if (follow.direct().isGiven()) {
+                throw new CtlFailure(
+                        ExitCode.USAGE,
+                        "--direct needs --follow with --listed or --public; for one capsule, run mesh capsule fetch --direct first");
+            }
             if (listed || probe != null || LabelName.parse(capsule.capsule).isOk()) {
                 throw new CtlFailure(ExitCode.USAGE, "a label, --listed and --probe apply only with --follow");
             }

@@ -73,6 +73,9 @@ public final class SeedCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         String text = TextInput.pasted(words);
+        if (stop && follow.direct().isGiven()) {
+            throw new CtlFailure(ExitCode.USAGE, "--direct applies only when you begin to seed");
+        }
         try (NodeClient client = node.connect()) {
             Optional<FollowJson> ended = stop ? FollowOptions.find(client, text) : Optional.empty();
             if (follow.isGiven() || ended.isPresent()) {
@@ -85,6 +88,10 @@ public final class SeedCommand implements Callable<Integer> {
             }
             if (stop && required.isGiven()) {
                 throw new CtlFailure(ExitCode.USAGE, "--require applies only when you begin to seed");
+            }
+            if (capsuleId.isEmpty() && follow.direct().isGiven()) {
+                throw new CtlFailure(
+                        ExitCode.USAGE, "--direct applies to a capsule or a label, and this is a zone; leave it out");
             }
             if (capsuleId.isEmpty()) {
                 required.refuseZone();
@@ -172,8 +179,12 @@ public final class SeedCommand implements Callable<Integer> {
 
     private void seedCapsule(NodeClient client, String id) {
         boolean offers = printCapsuleNotice(client, Optional.of(id));
+        follow.direct().printNotice();
         new CapsuleFetch(client, id, System.err, required)
-                .run(FetchOptions.DEFAULT, MANIFEST_WAIT_SECONDS, ProgressBar.logging(node.showsBars(), "fetching"));
+                .run(
+                        FetchOptions.DEFAULT.withDirect(follow.direct().isGiven()),
+                        MANIFEST_WAIT_SECONDS,
+                        ProgressBar.logging(node.showsBars(), "fetching"));
         client.send(CapsuleApi.pin(id));
         node.show(
                 System.out,

@@ -32,6 +32,7 @@ final class FollowMapper {
         addValue(words, "probe", asked.probe());
         addFlag(words, "public", asked.atNode());
         addFlag(words, "listed", asked.listed());
+        addFlag(words, "direct", asked.direct());
         addFlag(words, "live", asked.live());
         addFlag(words, "report", asked.report());
         addValue(words, "report-as", asked.reportAs());
