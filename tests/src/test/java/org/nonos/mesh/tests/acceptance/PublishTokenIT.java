@@ -103,6 +103,7 @@ class PublishTokenIT {
                         "POST " + OWN + "begin",
                         "POST " + OWN + "check",
                         "POST " + OWN + "capsules",
+                        "POST " + OWN + "patches",
                         "POST " + OWN + "releases",
                         "PUT " + OWN + "candidates/" + ID,
                         "GET " + OWN + "status");
@@ -130,6 +131,9 @@ class PublishTokenIT {
                             .statusCode())
                     .isBetween(400, 409);
         }
+        assertThat(send("POST " + OWN + "patches", "{\"capsuleId\": \"" + otherRelease + "\"}")
+                        .statusCode())
+                .isEqualTo(404);
         assertThat(send("PUT " + OWN + "candidates/" + otherRelease, "").statusCode())
                 .isBetween(400, 409);
     }

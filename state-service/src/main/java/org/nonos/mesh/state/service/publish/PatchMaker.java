@@ -15,6 +15,7 @@ import org.nonos.mesh.state.api.PatchSavings;
 import org.nonos.mesh.state.patch.PatchEncoder;
 import org.nonos.mesh.state.patch.RandomBytes;
 import org.nonos.mesh.state.service.storage.ContentStore;
+import org.nonos.mesh.state.service.storage.PatchInput;
 
 /**
  * Encodes and publishes the two patches of a move. The update comes first, because it deserves scarce room and time more. Both stay
@@ -91,7 +92,7 @@ public final class PatchMaker implements PatchQueue.Worker {
         if (job.order().urgent() && needs.get().length() > MAX_URGENT_BYTES) {
             return Optional.of(TOO_SLOW);
         }
-        try (PatchInput target = PatchInput.open(content, needs.get().target(), job::requireWanted)) {
+        try (PatchInput target = PatchInput.open(content, job.order().target(), job::requireWanted)) {
             return new Attempt(job, needs.get(), target).run();
         }
     }
@@ -126,7 +127,7 @@ public final class PatchMaker implements PatchQueue.Worker {
         }
 
         private boolean encodeUpdate(Manifest from, PatchDraft draft) throws IOException, InterruptedException {
-            try (PatchInput base = PatchInput.open(content, from, job::requireWanted)) {
+            try (PatchInput base = PatchInput.open(content, from.capsuleId(), job::requireWanted)) {
                 return encode(base, draft, 0);
             }
         }

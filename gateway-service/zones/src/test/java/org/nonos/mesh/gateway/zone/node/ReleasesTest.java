@@ -2,12 +2,15 @@ package org.nonos.mesh.gateway.zone.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.ZoneFailure.Reason;
 import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
 import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
@@ -17,6 +20,7 @@ import org.nonos.mesh.gateway.zone.release.MoveOptions;
 import org.nonos.mesh.gateway.zone.release.ReleaseGuards;
 import org.nonos.mesh.gateway.zone.release.ReleaseStore;
 import org.nonos.mesh.gateway.zone.release.Revision;
+import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Label;
@@ -317,5 +321,93 @@ class ReleasesTest extends WithMesh {
 
         assertThat(history()).hasSize(LabelHistory.MAX_REVISIONS).startsWith("6 v6 PUBLISH");
         assertThat(store.held).hasSize(3);
+    }
+
+    private static PatchName patch(Bytes32 base, Bytes32 target) {
+        return new PatchName(Optional.of(base), target);
+    }
+
+    private static PatchName compressed(Bytes32 target) {
+        return new PatchName(Optional.empty(), target);
+    }
+
+    @Test
+    void onlyTheCurrentReleaseKeepsLargePatchesAndCostsSurviveARestart() {
+        Bytes32 a = publish("a");
+        Bytes32 b = publish("b");
+        store.patchBytes = 51;
+        Bytes32 c = publish("c");
+        undo();
+        restart();
+        releases.review();
+        assertThat(store.patches).containsExactlyInAnyOrder(patch(a, b), patch(c, b), compressed(b));
+        assertThat(releases.history(STABLE).entries())
+                .map(it -> it.revision().cost().updateBytes())
+                .endsWith(10L, 51L, 51L);
+
+        releases.removeLabel("shop", STABLE.label());
+        releases.review();
+        assertThat(store.patches).isEmpty();
+    }
+
+    @Test
+    void anUndoSupersedesAPromotionThatIsStillEncoding() {
+        Bytes32 good = publish("a");
+        publish("b");
+        publish(CANARY, "c", USUAL);
+        // The undo runs on another thread, so it would block on any lock that the promotion held.
+        store.whileEncoding.add(
+                () -> assertThat(CompletableFuture.runAsync(this::undo)).succeedsWithin(Duration.ofMinutes(1)));
+        assertFails(Reason.SUPERSEDED, () -> releases.promote(CANARY, STABLE, USUAL));
+        assertNames(good);
+    }
+
+    @Test
+    void aMoveGetsANewPatchIfAnEarlierPublishReplacesItsBase() {
+        Bytes32 a = publish("a");
+        Bytes32 b = upload(STABLE, "b", 10);
+        Bytes32 c = upload(STABLE, "c", 10);
+        store.whileEncoding.add(() -> releases.release(STABLE, b, USUAL));
+        releases.release(STABLE, c, USUAL);
+        assertThat(store.patches).containsExactlyInAnyOrder(patch(a, b), patch(b, c), compressed(c));
+    }
+
+    @Test
+    void aCancelledOrRefusedMoveLeavesTheLabelAndNoPatch() {
+        Bytes32 a = publish("a");
+        assertFails(Reason.CONFLICT, () -> set(store.add("b", 10).hex(), USUAL.withPatches(true, () -> true)));
+        releases.review();
+        assertFails(Reason.SHRUNK, () -> releases.preparePatches(STABLE, upload(STABLE, "c", 1), USUAL));
+        assertNames(a);
+        assertThat(store.patches).containsExactly(compressed(a));
+    }
+
+    @Test
+    void aFailedPatchIsToldAndTheLabelMoves() {
+        Bytes32 a = upload(STABLE, "a", 10);
+        store.whileEncoding.add(() -> {
+            throw new ZoneFailure(Reason.UNREACHABLE, "The layer is down.");
+        });
+        assertThat(releases.release(STABLE, a, USUAL).zone().patchProblem()).isEqualTo("The layer is down.");
+        assertNames(a);
+    }
+
+    @Test
+    void anUndoBetweenUnpatchedReleasesMakesNoPatch() {
+        publish(STABLE, "a", USUAL.withPatches(false, () -> false));
+        publish(STABLE, "b", USUAL.withPatches(false, () -> false));
+        undo();
+        assertThat(store.patches).isEmpty();
+    }
+
+    @Test
+    void patchesMakeRoomBeforeAnyReleaseDoes() {
+        store.quotaBytes = 3 * MemoryCapsules.BYTES;
+        publish(STABLE, "a", retain(2));
+        publish("b");
+        assertThat(makeRoom(STABLE, 3 * MemoryCapsules.BYTES, USUAL)).isPresent();
+        assertThat(store.patches).hasSize(2);
+        assertThat(makeRoom(STABLE, MemoryCapsules.BYTES, USUAL)).isEmpty();
+        assertThat(store.held).hasSize(2);
     }
 }
