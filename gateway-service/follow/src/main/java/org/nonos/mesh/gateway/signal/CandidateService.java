@@ -94,7 +94,7 @@ public final class CandidateService {
                 signalledAtMillis = context.steadyMillis();
                 context.executor()
                         .execute(() -> announced = sender.send(ZoneSignals.candidate(
-                                MoveAnnouncer.keyOf(zone), key.name().label(), key.capsule(), sender.untilCycle())));
+                                zone.key(), key.name().label(), key.capsule(), sender.untilCycle())));
             }
         }
 

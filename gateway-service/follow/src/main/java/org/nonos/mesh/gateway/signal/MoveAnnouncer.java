@@ -18,7 +18,6 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.LabelTarget;
-import org.nonos.mesh.zone.WorkingKey;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneSignals;
 import org.nonos.mesh.zone.ZoneVersion;
@@ -90,11 +89,7 @@ public final class MoveAnnouncer {
         // Nobody can follow a zone before its first version.
         return version.equals(ZoneVersion.FIRST)
                 || (Arrays.equals(before.keyBytes(), zone.keyBytes()) ? Stream.of(zone) : Stream.of(before, zone))
-                        .allMatch(it -> sender.send(ZoneSignals.moved(keyOf(it), version, sender.untilCycle())));
-    }
-
-    static WorkingKey keyOf(OwnedZone zone) {
-        return RowFormat.stored(WorkingKey.decode(zone.keyBytes()));
+                        .allMatch(it -> sender.send(ZoneSignals.moved(it.key(), version, sender.untilCycle())));
     }
 
     private static Map<Label, LabelTarget> labelsOf(OwnedZone zone) {

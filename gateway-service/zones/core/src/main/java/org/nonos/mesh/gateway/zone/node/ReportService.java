@@ -11,13 +11,11 @@ import org.nonos.mesh.gateway.zone.report.ReportReader;
 import org.nonos.mesh.gateway.zone.report.ReportSender;
 import org.nonos.mesh.gateway.zone.report.ReportedLabel;
 import org.nonos.mesh.gateway.zone.report.RolloutSummary;
-import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.LabelTarget;
 import org.nonos.mesh.zone.Resolution;
-import org.nonos.mesh.zone.WorkingKey;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneLink;
@@ -73,9 +71,7 @@ public record ReportService(NodeRoles roles) {
                 .distinct()
                 .toList();
         roles.reportReader().forget(chosen);
-        ownZone(target)
-                .ifPresent(it -> roles.reportReader()
-                        .removeAtStores(chosen, it.published(), RowFormat.stored(WorkingKey.decode(it.keyBytes()))));
+        ownZone(target).ifPresent(it -> roles.reportReader().removeAtStores(chosen, it.published(), it.key()));
         return chosen;
     }
 

@@ -168,7 +168,7 @@ public record OwnedZone(
         return !content().equals(written.content());
     }
 
-    WorkingKey key() {
+    public WorkingKey key() {
         return RowFormat.stored(WorkingKey.decode(keyBytes));
     }
 

@@ -1,14 +1,13 @@
 package org.nonos.mesh.gateway.zone.release;
 
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.follow.ArchiveNames;
 
 /** Refuses a publisher's likely mistakes before her label moves. Each refusal names its override. */
 public record ReleaseGuards(ReleaseStore store, LabelHistory history, MoveOptions options) {
-    private static final Pattern TAR_NAME = Pattern.compile("(?i).*\\.(tar(\\.\\w+)?|tgz)");
 
     /** The files of a tar archive are not counted, so it is refused if its size has fallen by this factor. */
     private static final int TAR_SHRINK_FACTOR = 10;
@@ -96,7 +95,7 @@ public record ReleaseGuards(ReleaseStore store, LabelHistory history, MoveOption
     }
 
     private static boolean isTar(Revision.Contents contents) {
-        return TAR_NAME.matcher(contents.name()).matches();
+        return ArchiveNames.isOpaque(contents.name());
     }
 
     private void refuseShrunk(String amount) {
