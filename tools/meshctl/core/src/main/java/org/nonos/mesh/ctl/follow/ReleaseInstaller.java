@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -22,13 +21,14 @@ import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.follow.ArchiveNames;
 import org.nonos.mesh.zone.rollout.Release;
 
 /** Installs the capsules that a label names. The folder holds exactly one of them, or the work fails and says why. */
 final class ReleaseInstaller implements Installer {
     private static final String TREE = "tree";
     private static final String FILE = "file";
-    private static final Pattern TAR_NAME = Pattern.compile("(?is).*\\.(tar(\\.\\w{1,4})?|tgz|tbz2?|txz|tzst|7z|rar)");
+
     /** A file can change without a new size or time, so all files are read again this often, and before each hook. */
     private static final long THOROUGH_MILLIS = Duration.ofDays(1).toMillis();
 
@@ -124,7 +124,7 @@ final class ReleaseInstaller implements Installer {
     private void checkBareFile(CapsuleJson capsule, FollowSource.CapsuleFiles content) {
         String name = PeerText.plain(capsule.name());
         boolean zip = content.bareArchive().getAsBoolean();
-        if (hasTree && (zip || TAR_NAME.matcher(name).matches())) {
+        if (hasTree && (zip || ArchiveNames.isOpaque(name))) {
             throw new CtlFailure(
                     ExitCode.FAILED,
                     "the release is the archive " + name + ", which would replace all files in " + folder.root() + "; "
