@@ -56,6 +56,7 @@ final class SwarmFetch {
     private final Transfer.Parts parts;
     private final Referrals referrals;
     private final SwarmLegs sources;
+    private final LinkedMembers linked;
     private final Shortfall shortfall = new Shortfall();
     private final UnspreadGenerations unspread = new UnspreadGenerations();
     private final byte[] ticketKey = new byte[16];
@@ -81,6 +82,7 @@ final class SwarmFetch {
         this.membership = membership;
         this.parts = parts;
         this.referrals = new Referrals(manifest.capsuleId());
+        this.linked = new LinkedMembers(manifest.capsuleId(), membership, referrals, parts);
         this.sources = new SwarmLegs(legs, referrals, window, legs.wanted() + 1, parts);
         this.stage = whole && manifest.description().length() > MAX_SMALL_BYTES ? Stage.ALONE : Stage.OFF;
         if (stage == Stage.ALONE) {
@@ -164,14 +166,32 @@ final class SwarmFetch {
     private void noteRole(Leg leg, long nowMillis, Effects<StateEffect> out) {
         hasNews = true;
         if (stage == Stage.ALONE && !leg.supply().isIdleHolder()) {
-            stage = Stage.IN_SWARM;
-            enteredAtMillis = nowMillis;
-            maintainedAtMillis = nowMillis;
-            out.add(new StateEffect.Counted(StateEffect.Happening.SWARM_ENTERED, 1));
+            enter(nowMillis, out);
         }
         if (isActive()) {
             sources.heard(leg);
         }
+    }
+
+    private void enter(long nowMillis, Effects<StateEffect> out) {
+        stage = Stage.IN_SWARM;
+        hasNews = true;
+        enteredAtMillis = nowMillis;
+        maintainedAtMillis = nowMillis;
+        out.add(new StateEffect.Counted(StateEffect.Happening.SWARM_ENTERED, 1));
+    }
+
+    /** Returns whether linked peers are in a swarm for this capsule, while no holder has answered this fetch. */
+    boolean isInvited() {
+        return stage == Stage.ALONE
+                && legs.live().stream().noneMatch(leg -> leg.supply().isKnown())
+                && linked.refresh();
+    }
+
+    /** Enters the swarm of the linked peers, without waiting for a holder. */
+    void acceptInvitation(long nowMillis, Effects<StateEffect> out) {
+        enter(nowMillis, out);
+        sources.presumeHoldersBusy(out);
     }
 
     /** Notes that a leg has delivered a verified shard. */
@@ -207,9 +227,10 @@ final class SwarmFetch {
             return;
         }
         membership.renew(nowMillis, out);
+        linked.maintain(nowMillis, out);
         window.dropUnrequested();
         measureShortfall(stepMillis, nowMillis, out);
-        sources.maintain(fruitlessMillis >= STALLED_MILLIS, need(nowMillis), nowMillis, out);
+        sources.maintain(fruitlessMillis >= STALLED_MILLIS + linked.patienceMillis(), need(nowMillis), nowMillis, out);
     }
 
     /** While the publisher is working on this fetch's requests, asking the publisher for more would gain nothing. */

@@ -13,6 +13,7 @@ import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.state.api.FetchOptions;
+import org.nonos.mesh.state.api.LegState;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.message.StreamMessage.Need;
 
@@ -67,6 +68,16 @@ final class SwarmLegs {
             legs.open().stream()
                     .filter(other -> other.way().relays().contains(leg.holder()))
                     .forEach(Leg::drain);
+        }
+    }
+
+    /** Treats the holders that have not answered as busy. One leg to each stays, so a peer's lie cannot keep the fetch from them. */
+    void presumeHoldersBusy(Effects<StateEffect> out) {
+        legs.open().forEach(leg -> busyHolders.add(leg.holder()));
+        for (Leg leg : legs.live()) {
+            if (!busyHolders.add(leg.holder()) && !leg.waits() && !leg.isOpen()) {
+                leg.close(LegState.CLOSED, out);
+            }
         }
     }
 
