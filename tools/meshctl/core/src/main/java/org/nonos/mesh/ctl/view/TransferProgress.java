@@ -109,7 +109,7 @@ public final class TransferProgress {
         int wanted = transfer.legsWanted();
         boolean over = transfer.endedAtMillis() != null;
         int legs = over ? useful : standing;
-        if (wanted == 0 || over && legs == 0) {
+        if (wanted == 0 || (over || transfer.patchBytes() > 0) && legs == 0) {
             return "";
         }
         return !over && !transfer.direct() && legs < wanted
