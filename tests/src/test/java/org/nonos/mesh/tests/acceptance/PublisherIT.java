@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.rollout.NewReleaseJson;
 import org.nonos.mesh.admin.rollout.ReleaseCostJson;
@@ -144,8 +145,8 @@ class PublisherIT {
 
     @Test
     void eachMovePublishesItsPatchesAndSaysWhatTheySave() throws IOException {
-        String text = hexText(1);
-        publish(text, "stable.lean", "--retain", "2").id();
+        String text = hexText();
+        String first = publish(text, "stable.lean", "--retain", "2").id();
         Typed updated = publish("changed" + text, "stable.lean");
 
         assertThat(updated.err()).contains("the update costs each follower " + Sizes.bytes(TransferShape.ANSWER_BYTES));
@@ -157,12 +158,41 @@ class PublisherIT {
                         .cost())
                 .isEqualTo(new ReleaseCostJson(
                         TransferShape.ANSWER_BYTES, 2L * TransferShape.ANSWER_BYTES, 4L * TransferShape.ANSWER_BYTES));
+        String second = updated.id();
+        assertThat(patchesTo(first)).isEmpty();
+        assertThat(patchesTo(second)).containsExactlyInAnyOrder("patch-none", "patch-" + first);
+        assertThat(publisher.mesh("capsule", "list").done()).doesNotContain("patch-");
+        assertThat(publisher.mesh("capsule", "list", "--patches").done()).contains("patch-none");
+        assertThat(publisher.client().send(CapsuleApi.list().page(1, "")).total())
+                .isEqualTo(TestMesh.capsuleIds(publisher).size());
+
+        String third = publish("again" + text, "canary.lean", "--no-patches").id();
+        assertThat(patchesTo(third)).isEmpty();
+        publisher
+                .mesh("rollout", "promote", "canary.lean", "stable.lean", "--retain", "1")
+                .done();
+        assertThat(patchesTo(third)).containsExactlyInAnyOrder("patch-none", "patch-" + second);
+        assertThat(patchesTo(second)).isEmpty();
+        assertThat(publish("again" + text, "stable.lean", "--json").done())
+                .containsPattern("\"updateBytes\" ?: " + TransferShape.ANSWER_BYTES);
+        publisher.mesh("withdraw", "lean").done();
+        publisher.mesh("capsule", "remove", third).done();
+        assertThat(patchesTo(third)).isEmpty();
+    }
+
+    private List<String> patchesTo(String target) {
+        return publisher
+                .client()
+                .list(CapsuleApi.patches())
+                .filter(it -> it.held() && it.version().equals(target))
+                .map(CapsuleJson::name)
+                .toList();
     }
 
     /** Returns four chunks of text that compress to two. */
-    private static String hexText(int seed) {
+    private static String hexText() {
         byte[] bytes = new byte[100_000];
-        new Random(seed).nextBytes(bytes);
+        new Random(1).nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
     }
 

@@ -22,6 +22,11 @@ public final class CapsuleApi {
         return new PagedList<>(CapsuleJson.class, "capsules");
     }
 
+    /** Lists the patches that the node knows, which {@link #list} leaves out. */
+    public static PagedList<CapsuleJson> patches() {
+        return new PagedList<>(CapsuleJson.class, "patches");
+    }
+
     /** One capsule. */
     public static Call<CapsuleJson> show(String capsuleId) {
         return Call.get(CapsuleJson.class, "capsules/{id}", capsuleId);

@@ -232,7 +232,13 @@ public sealed interface StateInput {
     /** A question about the state, answered at once. */
     sealed interface Asked extends StateInput, Question {}
 
-    record AskCapsules(Optional<Bytes32> after, int limit, Ask<RecordPage<CapsuleInfo>> ask) implements Asked {}
+    /** Lists either the patches or all other capsules. */
+    record AskCapsules(boolean patches, Optional<Bytes32> after, int limit, Ask<RecordPage<CapsuleInfo>> ask)
+            implements Asked {
+        public AskCapsules(Optional<Bytes32> after, int limit, Ask<RecordPage<CapsuleInfo>> ask) {
+            this(false, after, limit, ask);
+        }
+    }
 
     /** Those whose name begins so; for the state layer itself. */
     record AskManifestsNamed(String prefix, Optional<Bytes32> after, int limit, Ask<RecordPage<Manifest>> ask)

@@ -540,9 +540,20 @@ public final class Catalogue {
         return known != null ? known : privateRecords.manifest(capsuleId);
     }
 
-    /** Public and private ones. */
+    /** Counts the public and private manifests, without those of patches. */
     public int manifestCount() {
-        return manifests.size() + privateRecords.manifestCount();
+        return manifests.size() + privateRecords.manifestCount() - patchCount();
+    }
+
+    public int patchCount() {
+        return manifests.patches().size()
+                + (int) privateRecords.manifestsAfter(Optional.empty()).stream()
+                        .filter(Catalogue::isPatch)
+                        .count();
+    }
+
+    private static boolean isPatch(StoredManifest stored) {
+        return PatchName.of(stored.manifest().description()).isPresent();
     }
 
     /** Grows with each manifest that becomes known, public or private. */
@@ -587,9 +598,10 @@ public final class Catalogue {
     }
 
     /** A page in the order of capsule ids. */
-    public List<CapsuleInfo> capsulesAfter(Optional<Bytes32> after, int limit, long cycle) {
+    public List<CapsuleInfo> capsulesAfter(boolean patches, Optional<Bytes32> after, int limit, long cycle) {
         return Stream.of(manifests.after(after), privateRecords.manifestsAfter(after))
-                .flatMap(table -> table.stream().limit(limit))
+                .flatMap(table ->
+                        table.stream().filter(it -> isPatch(it) == patches).limit(limit))
                 .sorted(Comparator.comparing(stored -> stored.manifest().capsuleId()))
                 .limit(limit)
                 .map(stored -> info(stored, cycle))

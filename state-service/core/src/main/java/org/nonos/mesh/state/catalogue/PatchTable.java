@@ -38,6 +38,10 @@ public final class PatchTable {
                 }));
     }
 
+    int size() {
+        return byTarget.values().stream().mapToInt(Map::size).sum();
+    }
+
     private static Optional<Target> targetOf(Manifest manifest) {
         return PatchName.of(manifest.description())
                 .map(name -> new Target(manifest.description().publisher(), name.target()));

@@ -16,7 +16,6 @@ import org.nonos.mesh.state.api.StateEffect.Answer;
 import org.nonos.mesh.state.api.StateEffect.Counted;
 import org.nonos.mesh.state.api.StateEffect.Gossip;
 import org.nonos.mesh.state.api.StateEffect.Happening;
-import org.nonos.mesh.state.api.StateEffect.Notify;
 import org.nonos.mesh.state.api.StateEffect.Persist;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.catalogue.BaseOwner;
@@ -88,8 +87,10 @@ public final class Publications {
         out.add(new Gossip(GossipKind.RECEIPT, publish.receipt().encoded()));
         out.add(new Gossip(GossipKind.HOLDER, publish.holder().encode()));
         out.add(new StateEffect.KeepManifest(manifest));
-        out.add(new Counted(Happening.CAPSULE_PUBLISHED, 1));
-        out.add(new Notify("capsule-published", RecordIntake.about(manifest)));
+        RecordIntake.event("capsule-published", manifest).ifPresent(event -> {
+            out.add(new Counted(Happening.CAPSULE_PUBLISHED, 1));
+            out.add(event);
+        });
         return true;
     }
 

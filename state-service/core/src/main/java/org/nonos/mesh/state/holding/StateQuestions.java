@@ -53,14 +53,14 @@ public final class StateQuestions {
 
     public Answer<?> answer(Asked question) {
         return switch (question) {
-            case StateInput.AskCapsules(var after, int limit, var ask) -> {
-                List<CapsuleInfo> capsules = catalogue.capsulesAfter(after, limit, cycles.current());
+            case StateInput.AskCapsules(boolean patches, var after, int limit, var ask) -> {
+                List<CapsuleInfo> capsules = catalogue.capsulesAfter(patches, after, limit, cycles.current());
                 yield new Answer<>(
                         ask,
                         RecordPage.of(
                                 capsules,
                                 limit,
-                                catalogue.manifestCount(),
+                                patches ? catalogue.patchCount() : catalogue.manifestCount(),
                                 info -> info.manifest().capsuleId()));
             }
             case StateInput.AskManifestsNamed(String prefix, var after, int limit, var ask) -> {

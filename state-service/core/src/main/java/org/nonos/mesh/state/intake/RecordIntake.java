@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -89,7 +91,7 @@ public final class RecordIntake {
     public Result gossipedManifest(byte[] encoded, Effects<StateEffect> out) {
         Decoded<Manifest> decoded = Manifest.decode(encoded);
         Result result = manifest(decoded, out);
-        decoded.asOptional().ifPresent(it -> out.add(new Notify("capsule-announced", about(it))));
+        decoded.asOptional().ifPresent(it -> event("capsule-announced", it).ifPresent(out::add));
         return result;
     }
 
@@ -107,7 +109,7 @@ public final class RecordIntake {
         out.add(new Condition(Trouble.MANIFESTS_FULL, catalogue.manifests().isFull()));
         if (outcome == Outcome.NEW) {
             out.add(new Persist(writes));
-            out.add(new Notify("capsule-learned", about(manifest)));
+            event("capsule-learned", manifest).ifPresent(out::add);
         } else if (outcome == Outcome.GIVES_WAY) {
             if (catalogue.manifest(manifest.capsuleId()) != null) {
                 // Evicted at once, into the private table.
@@ -324,5 +326,12 @@ public final class RecordIntake {
     /** A newer version of a format may come from an honest node; anything else that does not decode may not. */
     static boolean isFalse(String code) {
         return !code.equals("unknown-version");
+    }
+
+    /** Returns the event about a capsule. A patch has none, because its target's event tells of the release. */
+    public static Optional<Notify> event(String type, Manifest manifest) {
+        return PatchName.of(manifest.description()).isPresent()
+                ? Optional.empty()
+                : Optional.of(new Notify(type, about(manifest)));
     }
 }

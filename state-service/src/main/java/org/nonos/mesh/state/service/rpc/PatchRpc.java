@@ -1,11 +1,11 @@
 package org.nonos.mesh.state.service.rpc;
 
+import static org.nonos.mesh.state.service.rpc.StateRpc.reply;
+
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.nonos.mesh.local.patch.HeldPatchView;
 import org.nonos.mesh.local.patch.HeldPatchesView;
 import org.nonos.mesh.local.patch.PatchCostView;
@@ -13,9 +13,13 @@ import org.nonos.mesh.local.patch.PatchRequest;
 import org.nonos.mesh.local.patch.PatchWorkView;
 import org.nonos.mesh.local.patch.PatchesGrpc;
 import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.local.state.CapsulesResponse;
+import org.nonos.mesh.local.state.PageRequest;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.service.call.StateViews;
 import org.nonos.mesh.state.service.publish.OwnPatches;
 import org.nonos.mesh.state.service.publish.PatchJob;
 import org.nonos.mesh.state.service.publish.PatchOrder;
@@ -69,6 +73,16 @@ public final class PatchRpc extends PatchesGrpc.PatchesImplBase {
         });
     }
 
+    @Override
+    public void known(PageRequest request, StreamObserver<CapsulesResponse> answer) {
+        reply(
+                answer,
+                () -> StateViews.capsules(runtime.engine()
+                        .core()
+                        .ask(ask -> new StateInput.AskCapsules(
+                                true, StateRpc.cursor(request), StateRpc.limit(request), ask))));
+    }
+
     private static HeldPatchView view(PatchName name, Manifest patch) {
         return HeldPatchView.newBuilder()
                 .setCapsuleId(bytes(patch.capsuleId()))
@@ -90,25 +104,12 @@ public final class PatchRpc extends PatchesGrpc.PatchesImplBase {
 
     private static PatchOrder order(PatchRequest request) {
         return new PatchOrder(
-                Optional.of(request.getBase()).filter(it -> !it.isEmpty()).map(PatchRpc::id),
-                id(request.getTarget()),
+                Optional.of(request.getBase()).filter(it -> !it.isEmpty()).map(StateRpc::id),
+                StateRpc.id(request.getTarget()),
                 request.getUrgent());
     }
 
     private static ByteString bytes(Bytes32 id) {
         return ByteString.copyFrom(id.toArray());
-    }
-
-    private static Bytes32 id(ByteString bytes) {
-        return Bytes32.of(bytes.toByteArray());
-    }
-
-    private static <T> void reply(StreamObserver<T> answer, Supplier<T> value) {
-        try {
-            answer.onNext(value.get());
-            answer.onCompleted();
-        } catch (StatusRuntimeException e) {
-            answer.onError(e);
-        }
     }
 }

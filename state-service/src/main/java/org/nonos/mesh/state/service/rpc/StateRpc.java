@@ -446,7 +446,7 @@ public final class StateRpc extends StateGrpc.StateImplBase {
         return runtime.engine().core();
     }
 
-    private static <T> void reply(StreamObserver<T> answer, Supplier<T> value) {
+    static <T> void reply(StreamObserver<T> answer, Supplier<T> value) {
         try {
             T ready = value.get();
             answer.onNext(ready);
@@ -471,12 +471,12 @@ public final class StateRpc extends StateGrpc.StateImplBase {
                 request.getBase().isEmpty() ? Optional.empty() : Optional.of(id(request.getBase())));
     }
 
-    private static int limit(PageRequest request) {
+    static int limit(PageRequest request) {
         int limit = request.getLimit();
         return limit < 1 ? DEFAULT_PAGE : Math.min(limit, MAX_PAGE);
     }
 
-    private static Optional<Bytes32> cursor(PageRequest request) {
+    static Optional<Bytes32> cursor(PageRequest request) {
         Function<String, Optional<Bytes32>> parse = text -> Optional.of(Bytes32.parseHex(text)
                 .asOptional()
                 .orElseThrow(() -> Status.INVALID_ARGUMENT
@@ -489,7 +489,7 @@ public final class StateRpc extends StateGrpc.StateImplBase {
         return list.stream().map(StateRpc::id).collect(Collectors.toSet());
     }
 
-    private static Bytes32 id(ByteString bytes) {
+    static Bytes32 id(ByteString bytes) {
         if (bytes.size() != Bytes32.LENGTH) {
             throw Status.INVALID_ARGUMENT
                     .withDescription("An id or digest must have 32 bytes, but this one has " + bytes.size() + ".")

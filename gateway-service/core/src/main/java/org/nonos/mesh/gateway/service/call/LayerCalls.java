@@ -18,6 +18,7 @@ import org.nonos.mesh.local.gateway.GatewayGrpc;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.logs.LogLevelRequest;
 import org.nonos.mesh.local.logs.LogsGrpc;
+import org.nonos.mesh.local.patch.PatchesGrpc;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.trust.TrustGrpc;
@@ -81,6 +82,11 @@ public final class LayerCalls {
     /** Asks the state layer about ceremonies. */
     public <A, B> Mono<B> ceremony(Method<CeremonyGrpc.CeremonyStub, A, B> method, A request, Duration deadline) {
         return call(CeremonyGrpc.newStub(channel(Layer.STATE)), method, request, deadline);
+    }
+
+    /** Asks the state layer about patches. */
+    public <A, B> Mono<B> patches(Method<PatchesGrpc.PatchesStub, A, B> method, A request, Duration deadline) {
+        return call(PatchesGrpc.newStub(channel(Layer.STATE)), method, request, deadline);
     }
 
     /** Asks the trust layer. */

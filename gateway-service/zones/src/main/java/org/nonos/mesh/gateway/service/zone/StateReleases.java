@@ -2,7 +2,6 @@ package org.nonos.mesh.gateway.service.zone;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -117,13 +116,13 @@ final class StateReleases implements ReleaseStore {
 
     @Override
     public PatchStore.Progress prepare(PatchName move, boolean urgent) {
-        return progress(ask(
+        return progress(layers.patches(
                 PatchesGrpc.PatchesStub::prepare, request(move, urgent), urgent ? LayerCalls.QUICK : LayerCalls.LONG));
     }
 
     @Override
     public PatchStore.Progress current() {
-        return progress(ask(PatchesGrpc.PatchesStub::current, Empty.getDefaultInstance(), LayerCalls.QUICK));
+        return progress(layers.patches(PatchesGrpc.PatchesStub::current, Empty.getDefaultInstance(), LayerCalls.QUICK));
     }
 
     private static PatchStore.Progress progress(Mono<PatchWorkView> call) {
@@ -134,14 +133,15 @@ final class StateReleases implements ReleaseStore {
 
     @Override
     public ReleaseCost cost(PatchName move) {
-        PatchCostView cost =
-                StateCopies.await(ask(PatchesGrpc.PatchesStub::cost, request(move, false), LayerCalls.QUICK));
+        PatchCostView cost = StateCopies.await(
+                layers.patches(PatchesGrpc.PatchesStub::cost, request(move, false), LayerCalls.QUICK));
         return new ReleaseCost(cost.getUpdateBytes(), cost.getFirstDownloadBytes(), cost.getUnpatchedBytes());
     }
 
     @Override
     public List<PatchStore.Patch> patches() {
-        return StateCopies.await(ask(PatchesGrpc.PatchesStub::held, Empty.getDefaultInstance(), LayerCalls.QUICK))
+        return StateCopies.await(
+                        layers.patches(PatchesGrpc.PatchesStub::held, Empty.getDefaultInstance(), LayerCalls.QUICK))
                 .getPatchesList()
                 .stream()
                 .map(StateReleases::patch)
@@ -156,14 +156,6 @@ final class StateReleases implements ReleaseStore {
 
     private static Bytes32 id(ByteString bytes) {
         return Bytes32.of(bytes.toByteArray());
-    }
-
-    private <A, B> Mono<B> ask(LayerCalls.Method<PatchesGrpc.PatchesStub, A, B> method, A request, Duration deadline) {
-        return layers.<A, B>state(
-                (state, asked, answer) ->
-                        method.call(PatchesGrpc.newStub(state.getChannel()).withDeadlineAfter(deadline), asked, answer),
-                request,
-                deadline);
     }
 
     private static PatchRequest request(PatchName move, boolean urgent) {

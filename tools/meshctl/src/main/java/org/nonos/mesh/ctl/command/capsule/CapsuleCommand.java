@@ -54,11 +54,18 @@ public final class CapsuleCommand {
         @Mixin
         NodeOptions node = new NodeOptions();
 
+        @Option(
+                names = "--patches",
+                description =
+                        "List the patches between releases instead. NAME gives the base of each, and VERSION its target.")
+        boolean patches;
+
         @Override
         public Integer call() {
             try (NodeClient client = node.connect()) {
                 Table capsules = new Table("CAPSULE", "NAME", "VERSION", "DATE", "SIZE", "HERE", "HOLDERS", "OWNERS");
-                node.showAll(System.out, client, CapsuleApi.list(), capsules, List::row);
+                node.showAll(
+                        System.out, client, patches ? CapsuleApi.patches() : CapsuleApi.list(), capsules, List::row);
             }
             return ExitCode.OK;
         }
