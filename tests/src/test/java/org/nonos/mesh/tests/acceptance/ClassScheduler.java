@@ -12,7 +12,6 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.nonos.mesh.tests.acceptance.Uses.Resource;
-import org.nonos.mesh.tests.cluster.DockerHere;
 
 /**
  * Runs test classes side by side: one more than there are processors, since all of them also wait, and
@@ -48,9 +47,7 @@ public final class ClassScheduler implements ExecutionCondition {
             context.getStore(ExtensionContext.Namespace.create(ClassScheduler.class))
                     .put(test, release);
             enqueue(test);
-            if (resource(test) == Resource.IMAGES) {
-                DockerHere.beginBuilding();
-            }
+
             try {
                 QuickStarts.prepare();
                 awaitTurn(test);

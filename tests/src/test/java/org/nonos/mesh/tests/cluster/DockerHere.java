@@ -37,19 +37,6 @@ public final class DockerHere {
                 .map(service -> service + "-service has no runnable jar; run mvn verify from the top");
     }
 
-    /** Builds the images in the background, since the classes that need them are the longest chain of the suite. */
-    public static void beginBuilding() {
-        Thread.ofPlatform().name("image-build").daemon().start(() -> {
-            try {
-                if (missing().isEmpty()) {
-                    buildImages();
-                }
-            } catch (IOException | AssertionError e) {
-                System.out.println("The images were not built, so the test that needs them tries again: " + e);
-            }
-        });
-    }
-
     /** Builds them from the jars, as compose does, once for all tests; answers their names. */
     public static synchronized List<String> buildImages() throws IOException {
         if (!built) {
