@@ -65,6 +65,7 @@ import org.nonos.mesh.state.remote.Sessions;
 import org.nonos.mesh.state.remote.SourceRanking;
 import org.nonos.mesh.state.serve.OfferIntake;
 import org.nonos.mesh.state.serve.Responder;
+import org.nonos.mesh.state.swarm.PeerOffers;
 import org.nonos.mesh.state.swarm.Swarms;
 import org.nonos.mesh.state.time.AnchorChain;
 import org.nonos.mesh.state.time.TimeOfDay;
@@ -230,6 +231,9 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 catalogue.established().scored(score.node(), score.score());
             }
             case StateInput.TallyChanged(var score) -> ranking.tallied(score);
+            case StateInput.FrameIn frame
+            when frame.message() == PeerOffers.MESSAGE && neighbourhood.linked().contains(frame.peer()) ->
+                swarms.peerOffers().frame(frame.peer(), frame.payload(), out);
             case StateInput.FrameIn(NodeId peer, int message, byte[] payload) ->
                 exchange.frame(peer, message, payload, nowMillis, out);
             case StateInput.Gossiped gossiped -> gossiped(gossiped, out);

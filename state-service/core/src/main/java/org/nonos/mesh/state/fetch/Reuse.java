@@ -105,11 +105,19 @@ final class Reuse {
         }
     }
 
-    private void decide() {
-        boolean mayPay = window.missingGenerations() > IndexPage.count(layout);
-        if (mayPay
+    /** Returns whether the fetch will need an index, or is still working with one. */
+    boolean isPending() {
+        return stage == Stage.UNDECIDED ? isWorthwhile() : !isOver();
+    }
+
+    private boolean isWorthwhile() {
+        return window.missingGenerations() > IndexPage.count(layout)
                 && !catalogue.marks().isUnlisted(manifest.capsuleId())
-                && previousVersion(manifest, catalogue).isPresent()) {
+                && previousVersion(manifest, catalogue).isPresent();
+    }
+
+    private void decide() {
+        if (isWorthwhile()) {
             beginBatch();
         } else {
             end();

@@ -307,6 +307,10 @@ public final class Transfer implements Leg.User {
         if (turn.mayOpenLegs()) {
             legs.maintainDirect(nowMillis, out);
         }
+        // Only a complete holder can supply the proofs and the index.
+        if (searched && swarm.isInvited() && parts.catalogue().isProven(manifest) && !reuse.isPending()) {
+            swarm.acceptInvitation(nowMillis, out);
+        }
         if (turn.mayOpenLegs() && swarm.isActive()) {
             swarm.maintain(nowMillis, out);
         }

@@ -61,11 +61,6 @@ public final class PrivateIntake {
         }
     }
 
-    /** Takes an offer that an unlisted lookup has brought. */
-    public Result holder(Bytes32 capsuleId, byte[] encoded, Effects<StateEffect> out) {
-        return holder(capsuleId, encoded, false, out);
-    }
-
     /** Returns whether this node would know of the offer without its unlisted lookups. */
     public boolean isKnownInPublic(Bytes32 capsuleId, NodeId holder) {
         return announcedOffers.contains(new Offer(capsuleId, holder))

@@ -34,6 +34,10 @@ final class TransferCheck {
                 .mapToInt(roundTripMillis)
                 .min()
                 .orElse(0);
+        if (fetch.checkedBytes() > 0) {
+            return check(
+                    "The node is checking data that it has already stored.", "Wait. The fetch then goes on by itself.");
+        }
         if (capped) {
             return check("This node's bandwidth cap limits the speed.", "Raise mesh.gateway.bandwidth-cap-bytes.");
         }
@@ -53,6 +57,11 @@ final class TransferCheck {
             return check(
                     "Some circuits failed or delivered corrupt data, and are being replaced.",
                     "Fetch with --profile fast, which does not wait for a failing circuit.");
+        }
+        if (fetch.direct()) {
+            return check(
+                    "The fetch is direct, so its sources and the lines to them limit the speed. Relays carry only the data of sources that this node cannot connect to.",
+                    "");
         }
         if (open.size() < fetch.legsWanted()) {
             return check(
