@@ -31,6 +31,7 @@ def row(work: str, ours: list[float], peer: str, theirs: list[float]) -> None:
     mesh, other = median(ours), median(theirs)
     print(
         f"| {work} | {mesh:.2f} s | {peer} | {other:.2f} s | {mesh / other:.2f} |",
+        f"{max(ours):.2f} s | {max(theirs):.2f} s |",
         flush=True,
     )
 
@@ -78,12 +79,12 @@ def transfers(
 
 def without_nodes(options: argparse.Namespace, home: Path) -> None:
     with contextlib.ExitStack() as stack:
-        mesh = MeshWithoutNodes(options.checkout.resolve(), home, stack)
+        mesh = MeshWithoutNodes(options.launcher, home, stack)
         transfers(
             mesh, Croc(home, stack), "10 kB, no running node", 10_000, options.runs
         )
         if options.baseline:
-            earlier = MeshWithoutNodes(options.baseline.resolve(), home, stack)
+            earlier = MeshWithoutNodes(options.baseline.resolve() / "mesh", home, stack)
             earlier.mesh("alice", "share", mesh.home / "sent")
             ours, theirs = [], []
             for _ in range(options.runs):
@@ -132,7 +133,7 @@ def parse() -> argparse.Namespace:
         "--checkout",
         type=Path,
         default=Path(__file__).resolve().parents[3],
-        help="after ./mesh build in it",
+        help="a built checkout; the variable MESH overrides its launcher",
     )
     parser.add_argument(
         "--baseline",
@@ -141,6 +142,7 @@ def parse() -> argparse.Namespace:
     )
     parser.add_argument("--isolated", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args()
+    options.launcher = Path(os.environ.get("MESH", options.checkout / "mesh")).resolve()
     if options.runs < 1 or options.megabytes < 10:
         parser.error("--runs takes at least 1, and --megabytes at least 10")
     for name in options.only:
@@ -169,12 +171,13 @@ def main() -> None:
         home = Path(
             stack.enter_context(tempfile.TemporaryDirectory(prefix="mesh-benchmark-"))
         )
-        print("| work | mesh | peer | its time | ratio |\n|---|---|---|---|---|")
+        print("| work | mesh | peer | its time | ratio | our worst | its worst |")
+        print("|---" * 7 + "|")
         if "no-node" in options.only:
             without_nodes(options, home)
         if set(options.only) == {"no-node"}:
             return
-        mesh = Mesh(options.checkout.resolve(), home, stack)
+        mesh = Mesh(options.launcher, home, stack)
         if "updates" in options.only:
             updates(mesh, options.megabytes // 10, options.runs)
             updates(mesh, options.megabytes, options.runs)

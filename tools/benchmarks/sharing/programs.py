@@ -1,4 +1,4 @@
-"""The programs that are compared. Each has its defaults, except that it stays on loopback."""
+"""The programs that are compared. Each has its defaults, except that it stays on loopback and that both watchers wait equally long."""
 
 import contextlib
 import re
@@ -13,6 +13,8 @@ from processes import TIMEOUT_SECONDS, Word, background, run, until
 
 OWNER, READER = 1, 2
 CROC_PORTS = range(9009, 9014)
+# This is the delay of "mesh share --watch". Syncthing's default is ten seconds.
+WATCHER_DELAY_SECONDS = 1
 
 
 def is_listening(port: int) -> bool:
@@ -23,8 +25,8 @@ def is_listening(port: int) -> bool:
 class Mesh:
     """Two running nodes; the owner serves its files itself."""
 
-    def __init__(self, checkout: Path, home: Path, stack: contextlib.ExitStack) -> None:
-        self.launcher = checkout / "mesh"
+    def __init__(self, launcher: Path, home: Path, stack: contextlib.ExitStack) -> None:
+        self.launcher = launcher
         self.home = home
         self.links: dict[Path, str] = {}
         for node in OWNER, READER:
@@ -84,8 +86,8 @@ class Mesh:
 class MeshWithoutNodes:
     """Only the mirror runs, as in the README's example. Each command starts and stops a node of its own."""
 
-    def __init__(self, checkout: Path, home: Path, stack: contextlib.ExitStack) -> None:
-        self.launcher = checkout / "mesh"
+    def __init__(self, launcher: Path, home: Path, stack: contextlib.ExitStack) -> None:
+        self.launcher = launcher
         self.home = Path(tempfile.mkdtemp(dir=home))
         self.variables = {
             "MESH_GATEWAY_LOOPBACK": "true",
@@ -189,7 +191,7 @@ class Syncthing:
         )
         disabled = "".join(f"<{it}>false</{it}>" for it in self.DISABLED)
         return f"""{generated.splitlines()[0]}
-            <folder id="benchmark" path={quoteattr(str(folder))}>{members}</folder>
+            <folder id="benchmark" path={quoteattr(str(folder))} fsWatcherDelayS="{WATCHER_DELAY_SECONDS}">{members}</folder>
             {devices}<gui enabled="false"/>
             <options>
               <listenAddress>tcp://127.0.0.1:{port}</listenAddress>
