@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Measures how a changed page of a 20 MB site reaches nine followers, beside rsync on the same emulated lines.
+"""Measures how a changed page of a 20 MB site reaches eight followers, beside rsync on the same emulated lines.
 
 Each result is appended to a file, and a Markdown table of the whole file is printed at the end.
 Needs Linux, root, Python 3.11, cc, iproute2, rsync and, like crowd.py, python3-libtorrent.
@@ -11,16 +11,28 @@ import os
 import signal
 import sys
 import time
+from functools import partial
 from pathlib import Path
+from statistics import median
 
-from crowd import PAUSE_SECONDS, cell, last_seconds, record
+from crowd import PAUSE_SECONDS, last_seconds, record
 from crowd_lines import PUBLISHER, sent_bytes
 from lines import Lines
-from rollout_fleets import CHANGED_PAGE, FOLLOWERS, MODES, MeshFleet, RsyncFleet
+from rollout_fleets import (
+    CHANGED_PAGE,
+    FOLLOWERS,
+    FolderFleet,
+    RelayingNodes,
+    RsyncFleet,
+    SiteFleet,
+)
 
 PAGES, PAGE_BYTES = 400, 50_000
-# Hidden followers download everything, so one of their updates takes minutes.
-UPDATES = {"public": 5, "hidden": 1}
+MODES = {
+    "hidden": partial(SiteFleet, public=False),
+    "folder": FolderFleet,
+    "public": partial(SiteFleet, public=True),
+}
 SERVER_LINE = "100:100:15:0"
 MEASURED_LINES = ["10:100:15:0"] + [SERVER_LINE] * len(FOLLOWERS)
 # The first version is not measured, so the publisher has a fast line for it.
@@ -40,7 +52,7 @@ def change_page(site: Path) -> None:
     page.write_bytes(os.urandom(page.stat().st_size + 1000))
 
 
-def update(fleet: MeshFleet | RsyncFleet, site: Path) -> dict:
+def update(fleet: SiteFleet | FolderFleet | RsyncFleet, site: Path) -> dict:
     """A follower has a time only if it then delivers the new page."""
     time.sleep(PAUSE_SECONDS)
     before = sent_bytes(fleet.lines, PUBLISHER)
@@ -57,15 +69,15 @@ def update(fleet: MeshFleet | RsyncFleet, site: Path) -> dict:
 def measure(options: argparse.Namespace) -> None:
     with Lines() as lines:
         lines.build(MEASURED_LINES, "cubic")
-        mesh, rsync = MeshFleet(lines, options.mesh.resolve()), RsyncFleet(lines)
+        nodes, rsync = RelayingNodes(lines, options.mesh.resolve()), RsyncFleet(lines)
         for mode in dict.fromkeys(options.modes):
-            site = rsync.served / mode
+            mesh, site = MODES[mode](nodes), rsync.served / mode
             write_site(site)
             lines.change(SETUP_LINES)
             rsync.install(site)
-            with mesh.following(site, MODES[mode]):
+            with mesh.following(site):
                 lines.change(MEASURED_LINES)
-                for _ in range(options.updates or UPDATES[mode]):
+                for _ in range(options.updates):
                     change_page(site)
                     for system, fleet in (mode, mesh), ("rsync", rsync):
                         record(
@@ -73,25 +85,34 @@ def measure(options: argparse.Namespace) -> None:
                         )
 
 
+def cells(runs: list[dict], rsync_seconds: float | None) -> str:
+    seconds = last_seconds(runs)
+    if not seconds:
+        return "some followers failed | – | –"
+    copies = [run["copies"] for run in runs]
+    worst = max(max(run["seconds"]) for run in runs)
+    ratio = f"{seconds / rsync_seconds:.1f}" if rsync_seconds else "–"
+    return f"{median(copies):.3f} ({max(copies):.3f}) | {seconds:.1f} ({worst:.1f}) | {ratio}"
+
+
 def print_table(file: Path) -> None:
     results = [json.loads(line) for line in file.read_text().splitlines()]
     rsync = last_seconds([it for it in results if it["system"] == "rsync"])
-    print("| followers | updates | median | ÷ rsync |\n|---|---|---|---|")
+    print("| followers | updates | copies, median (worst) | seconds | time ÷ rsync |")
+    print("|---" * 5 + "|")
     for system in *MODES, "rsync":
-        runs = [it for it in results if it["system"] == system]
-        seconds = last_seconds(runs)
-        ratio = f"{seconds / rsync:.1f}" if seconds and rsync else "–"
-        print(f"| {system} | {len(runs)} | {cell(runs)} | {ratio} |")
+        if runs := [it for it in results if it["system"] == system]:
+            print(f"| {system} | {len(runs)} | {cells(runs, rsync)} |")
 
 
 def main() -> None:
-    launcher = Path(__file__).resolve().parents[3] / "mesh"
+    launcher = os.environ.get("MESH", Path(__file__).resolve().parents[3] / "mesh")
     parser = argparse.ArgumentParser(description=__doc__)
     add = parser.add_argument
     add("results", type=Path, help="the file of results; repeated runs give medians")
     add("--modes", nargs="*", choices=MODES, help="name none for the table alone")
-    add("--updates", type=int, help="the number of versions in each mode")
-    add("--mesh", type=Path, default=launcher, help="a built launcher")
+    add("--updates", type=int, default=5, help="the number of versions in each mode")
+    add("--mesh", type=Path, default=launcher, help="a built launcher, or set MESH")
     parser.set_defaults(modes=list(MODES))
     options = parser.parse_args()
     try:

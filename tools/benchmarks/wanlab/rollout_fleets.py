@@ -1,11 +1,13 @@
-"""Nine hosts keep a copy of the publisher's site, either as followers in the mesh or with rsync."""
+"""Hosts keep a copy of the publisher's site, either as followers in the mesh or with rsync."""
 
 import contextlib
 import json
+import shlex
 import shutil
+import subprocess
 import sys
 import time
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from http.client import HTTPException
@@ -13,47 +15,117 @@ from pathlib import Path
 
 import web
 from crowd_lines import PUBLISHER, TIMEOUT_SECONDS
-from lines import Lines, address, until
+from lines import Lines, address, stop, until
 from mesh_network import SOCKS_PORT
 from nodes import Nodes
 
-FOLLOWERS = range(2, 11)
+FOLLOWERS = range(2, 10)
 CHANGED_PAGE = "page200.html"
-MODES = {"public": {"atNode": True}, "hidden": {}}
 
 
-class MeshFleet(Nodes):
-    """Each site has a zone of its own, which is named after its folder."""
+def same_files(release: Path, copy: Path) -> bool:
+    """The copy is a folder, also if the release is a single file."""
+    words = "diff", "-rq", "--exclude=.mesh-follow*", release, copy
+    return subprocess.run(words, stdout=sys.stderr, check=False).returncode == 0
+
+
+class RelayingNodes(Nodes):
+    """Every node has the default settings, so the followers also relay for each other."""
 
     def settings(self, host: int) -> list[str]:
         return [self.advertisement(host)]
 
-    def publish(self, site: Path) -> dict:
-        words = "capsule", "publish", site, "--as", f"stable.{site.name}", "--json"
-        return json.loads(self.cli(PUBLISHER, *words))
+
+def publish(nodes: Nodes, release: Path) -> dict:
+    """The release's zone is named after its file or folder."""
+    words = "capsule", "publish", release, "--as", f"stable.{release.name}", "--json"
+    return json.loads(nodes.cli(PUBLISHER, *words))
+
+
+class FolderFleet:
+    """Each follower runs "mesh follow -o", whose hook records when a release was installed."""
+
+    def __init__(self, nodes: Nodes, hosts: Sequence[int] = FOLLOWERS) -> None:
+        self.nodes, self.lines, self.hosts = nodes, nodes.lines, hosts
+        self.publish_seconds: list[float] = []
+
+    def copy(self, release: Path, host: int) -> Path:
+        return self.lines.folder / f"followed-{release.name}-{host}"
+
+    def publish(self, release: Path) -> dict:
+        began = time.time()
+        published = publish(self.nodes, release)
+        self.publish_seconds.append(time.time() - began)
+        return published
 
     @contextlib.contextmanager
-    def following(self, site: Path, options: dict) -> Iterator[None]:
+    def following(self, release: Path) -> Iterator[None]:
+        published = self.publish(release)
+        with contextlib.ExitStack() as stack:
+            for host in self.hosts:
+                stack.callback(stop, self.start(release, published["link"], host))
+            if len(self.await_switches(published, time.time())) < len(self.hosts):
+                raise TimeoutError("the first version did not reach every follower")
+            yield
+
+    def start(self, release: Path, link: str, host: int) -> subprocess.Popen:
+        hook = f"touch {shlex.quote(str(self.lines.folder))}/$MESH_CAPSULE_ID-{host}"
+        self.nodes.cli(host, "name", "add", release.name, link)
+        label = f"stable.{release.name}"
+        words = "follow", label, "-o", self.copy(release, host), "--exec", hook
+        data = f"--data={self.nodes.home(host)}"
+        return self.lines.start(
+            host, f"follow{host}", self.nodes.launcher, *words, data
+        )
+
+    def update(self, release: Path) -> dict[int, float]:
+        began = time.time()
+        return self.await_switches(self.publish(release), began)
+
+    def await_switches(self, published: dict, began: float) -> dict[int, float]:
+        seconds = {}
+        for host in self.hosts:
+            mark = self.lines.folder / f"{published['capsule']['capsuleId']}-{host}"
+            while not mark.exists() and time.time() < began + TIMEOUT_SECONDS:
+                time.sleep(0.1)
+            if mark.exists():
+                seconds[host] = mark.stat().st_mtime - began
+            else:
+                sys.stderr.write(f"node {host}: {self.lines.log(f'follow{host}')}\n")
+        return seconds
+
+    def verified(self, release: Path, hosts: Iterable[int]) -> list[int]:
+        return [host for host in hosts if same_files(release, self.copy(release, host))]
+
+
+class SiteFleet:
+    """Each follower's node serves the site."""
+
+    def __init__(self, nodes: Nodes, public: bool) -> None:
+        self.nodes, self.lines, self.public = nodes, nodes.lines, public
+
+    @contextlib.contextmanager
+    def following(self, site: Path) -> Iterator[None]:
         self.follow = f"follows/stable.{site.name}"
-        published = self.publish(site)
-        entry = {"action": "start", "link": published["link"]} | options
+        published = publish(self.nodes, site)
+        entry = {"action": "start", "link": published["link"], "atNode": self.public}
         for host in FOLLOWERS:
-            self.call(host, "PUT", self.follow, entry)
+            self.nodes.call(host, "PUT", self.follow, entry)
         if len(self.await_switches(published, time.time())) < len(FOLLOWERS):
             raise TimeoutError("the first version did not reach every follower")
         yield
         for host in FOLLOWERS:
-            self.call(host, "DELETE", self.follow)
+            self.nodes.call(host, "DELETE", self.follow)
 
     def update(self, site: Path) -> dict[int, float]:
         began = time.time()
-        return self.await_switches(self.publish(site), began)
+        return self.await_switches(publish(self.nodes, site), began)
 
     def await_switches(self, published: dict, began: float) -> dict[int, float]:
         seconds = {}
         for host in FOLLOWERS:
             while True:
-                follow = self.api(host, self.follow)
+                follow = self.nodes.api(host, self.follow)
                 running = follow.get("running") or {}
                 if running.get("capsuleId") == published["capsule"]["capsuleId"]:
                     seconds[host] = follow["switchedAtMillis"] / 1e3 - began
@@ -71,7 +143,7 @@ class MeshFleet(Nodes):
             return [host for host, page in pages if page == expected]
 
     def visit(self, host: int) -> bytes | None:
-        name = self.api(host, self.follow)["address"]
+        name = self.nodes.api(host, self.follow)["address"]
         visitor = web.over_socks(self.lines, SOCKS_PORT, name, client=PUBLISHER)
         try:
             with visitor.connect() as connection:
