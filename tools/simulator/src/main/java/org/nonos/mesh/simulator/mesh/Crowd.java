@@ -41,6 +41,7 @@ final class Crowd {
     private static final long MAX_PROBED_BYTES_PER_SECOND = 4_000_000;
 
     private final CrowdPlan plan;
+    private final List<Integer> uplinksMbit;
     private final Consumer<String> progress;
     private final VirtualTime time = new VirtualTime();
     private final SplittableRandom random;
@@ -65,7 +66,8 @@ final class Crowd {
             double copiesPerFetcher,
             boolean publisherLeft) {}
 
-    private Crowd(CrowdPlan plan, Consumer<String> progress) {
+    private Crowd(CrowdPlan plan, List<Integer> uplinksMbit, Consumer<String> progress) {
+        this.uplinksMbit = uplinksMbit;
         this.progress = progress;
         this.plan = plan;
         this.random = new SplittableRandom(plan.seed());
@@ -84,12 +86,17 @@ final class Crowd {
     }
 
     static Outcome run(CrowdPlan plan) {
-        return run(plan, _ -> {});
+        return run(plan, List.of());
     }
 
-    static Outcome run(CrowdPlan plan, Consumer<String> progress) {
+    /** @param uplinksMbit has a rate for each node by its number, or is empty if the rates of the plan apply */
+    static Outcome run(CrowdPlan plan, List<Integer> uplinksMbit) {
+        return run(plan, uplinksMbit, _ -> {});
+    }
+
+    static Outcome run(CrowdPlan plan, List<Integer> uplinksMbit, Consumer<String> progress) {
         return Cryptography.STAND_IN.within(() -> {
-            Crowd crowd = new Crowd(plan, progress);
+            Crowd crowd = new Crowd(plan, uplinksMbit, progress);
             crowd.formMesh();
             return crowd.fetchAll(crowd.prepareCapsule());
         });
@@ -104,6 +111,9 @@ final class Crowd {
     }
 
     private long uplinkBytesPerSecond(SimulatedNode node) {
+        if (!uplinksMbit.isEmpty()) {
+            return (long) CrowdPlan.BYTES_PER_MBIT * uplinksMbit.get(node.number());
+        }
         return Math.round(CrowdPlan.BYTES_PER_MBIT * (node.number() == 0 ? plan.publisherMbit() : plan.fetcherMbit()));
     }
 

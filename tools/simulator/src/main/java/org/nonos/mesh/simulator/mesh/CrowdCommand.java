@@ -80,7 +80,7 @@ public final class CrowdCommand implements Callable<Integer> {
         out.println("|---|---|---|---|---|---|---|---|");
         boolean failed = false;
         for (CrowdPlan plan : plans) {
-            Crowd.Outcome outcome = Crowd.run(plan, err::println);
+            Crowd.Outcome outcome = Crowd.run(plan, List.of(), err::println);
             out.println(row(plan, outcome));
             outcome.failures().forEach((node, reason) -> err.println(node + " failed: " + reason));
             if (verbose) {
