@@ -72,6 +72,7 @@ final class Crowd {
             peakShardsPerSecond = 0;
         }
         Fetch fetch = fetches.computeIfAbsent(ticket, Fetch::new);
+        sent.setCrowdSize(fetches.size());
         fetch.streams++;
         fetch.heardAtMillis = nowMillis;
         return fetch;

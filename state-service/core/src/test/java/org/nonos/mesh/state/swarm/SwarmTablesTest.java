@@ -57,6 +57,22 @@ class SwarmTablesTest {
     }
 
     @Test
+    void aClaimLastsLongerInALargeCrowd() {
+        Crowd crowd = new Crowd(new MemberTable(_ -> List.of(), new Random(1)));
+        List<Crowd.Fetch> fetches = IntStream.range(0, 512)
+                .mapToObj(ticket -> crowd.streamOpened(ticket, 0))
+                .toList();
+        long expiry = SentGenerations.CLAIM_MILLIS + 4_000;
+
+        crowd.serves(fetches.getFirst(), Role.BUSY_HOLDER, Need.UNSENT, 0, 0);
+
+        assertThat(crowd.offered(fetches.getLast(), Need.MISSING, 0, 1, expiry - 1).stream())
+                .isEmpty();
+        assertThat(crowd.offered(fetches.getLast(), Need.MISSING, 0, 1, expiry).stream())
+                .containsExactly(0);
+    }
+
+    @Test
     void theOldestClaimEndsWhenTheTableIsFull() {
         SentGenerations sent = new SentGenerations();
         IntStream.rangeClosed(0, SentGenerations.MAX_CLAIMS).forEach(generation -> sent.sending(1, generation, 0));
