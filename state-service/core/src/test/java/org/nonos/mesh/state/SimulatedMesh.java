@@ -170,6 +170,9 @@ public final class SimulatedMesh {
         /** Searching a previous version, or applying patches, takes this long. */
         public long searchMillis = 100;
 
+        /** The check of what a fetch has stored takes this long. */
+        public long findMillis;
+
         public Predicate<Bytes32> hasRoom = _ -> true;
 
         /** The content may take this much of the disk. When a fetch needs more, the core is asked to evict, as in the shell. */
@@ -412,7 +415,10 @@ public final class SimulatedMesh {
                 case StateEffect.OpenLegs(List<StateEffect.LegOpening> legs, List<NodeId> avoid, var _, var _) ->
                     legs.forEach(leg -> {
                         legSessions.add(leg.session());
-                        open(leg.session(), leg.holder(), avoid);
+                        // A dial gets no answer here, so a direct leg needs a link.
+                        if (!leg.direct() || links.containsKey(node(leg.holder()))) {
+                            open(leg.session(), leg.holder(), leg.direct() ? relays : avoid);
+                        }
                     });
                 case StateEffect.SendRequest(long session, byte[] message) -> request(session, message);
                 case StateEffect.CloseSession(long session) -> close(session);
@@ -426,7 +432,9 @@ public final class SimulatedMesh {
                     for (int i = 0; i < layout.generations(); i++) {
                         present.set(i, isRecorded(capsule, i) && disk.containsKey(new Place(capsule, i)));
                     }
-                    later(() -> step(new StateInput.GenerationsFound(transfer, present)));
+                    process.after(
+                            1_000 * findMillis + delayMicros(),
+                            () -> step(new StateInput.GenerationsFound(transfer, present)));
                 }
                 case StateEffect.ReserveRoom wanted -> process.after(0, () -> reserve(wanted));
                 case StateEffect.ReleaseRoom(String transfer) -> reservations.remove(transfer);

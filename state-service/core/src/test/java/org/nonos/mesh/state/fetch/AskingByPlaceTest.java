@@ -71,6 +71,27 @@ class AskingByPlaceTest {
                 .containsOnly(!unlisted);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDirectFetchDialsNoHolderThatOnlyAnUnlistedLookupHasNamed(boolean lookedUpUnlisted) {
+        radius(0);
+        Bytes32 capsule = published(listed.getFirst());
+        listed.getLast().step(SimulatedMesh.fetch(capsule));
+        mesh.run(5_000);
+        if (lookedUpUnlisted) {
+            reader.step(new StateInput.FindCapsule(capsule, _ -> true));
+            mesh.run(5_000);
+        }
+
+        reader.step(SimulatedMesh.fetch(capsule, FetchOptions.DEFAULT.withDirect(true)));
+        mesh.run(5_000);
+
+        assertThat(reader.holds(capsule)).isTrue();
+        assertThat(reader.transfer().legs().stream()
+                        .anyMatch(leg -> leg.holder().equals(listed.getLast().id())))
+                .isEqualTo(!lookedUpUnlisted);
+    }
+
     @Test
     void aPublicationReachesItsStorersAloneAndIsFoundThere() {
         radius(1);

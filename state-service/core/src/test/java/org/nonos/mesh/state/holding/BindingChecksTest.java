@@ -54,6 +54,8 @@ class BindingChecksTest {
         assertThat(reader.<Reply<Bytes32>>ask(ask -> new StateInput.OpenRange(1, id, 0, 0, ask)))
                 .isInstanceOf(Reply.Refused.class);
 
+        assertThat(reader.<Boolean>ask(ask -> new StateInput.AskPartsReadable(id, ask)))
+                .isFalse();
         reader.hashMillis = 10;
         reader.restart();
         assertThat(reader.known(id).readableBytes()).isZero();

@@ -15,6 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.api.MissingChunk;
@@ -82,5 +83,15 @@ class ChunkFinderTest {
 
         assertThat(search(new ChunkFinder(layout(CHUNK + 5), last, previous.length), previous))
                 .isEmpty();
+    }
+
+    @Test
+    void aBatchOfALargeCapsuleIsLookedForNearItsOwnPlace() {
+        ShardLayout large = new ShardLayout(20L << 30, Coding.FOUR_PLUS_TWO);
+        List<MissingChunk> missing = List.of(new MissingChunk((int) ((16L << 30) / CHUNK), 1, Hashes.sha256()));
+
+        assertThat(new ChunkFinder(large, missing, large.length()).next().map(ChunkFinder.Block::offset))
+                .contains(15L << 30);
+        assertThat(new ChunkFinder(large, missing, 14L << 30).next()).isEmpty();
     }
 }

@@ -83,4 +83,13 @@ class ContentRoomTest {
     void ofASmallDiskASmallPartIsKept() {
         assertThat(new ContentRoom(() -> free, 160 * MB).reserveBytes()).isEqualTo(10 * MB);
     }
+
+    @Test
+    void aFetchIsImpossibleOnlyIfNoEvictionCouldHelp() {
+        room.grown(new StoredContent(Hashes.sha256(), 10 * MB, 0));
+
+        assertThatCode(() -> room.requirePossible(Bytes32.ZERO, 38 * MB)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> room.requirePossible(Bytes32.ZERO, 39 * MB))
+                .hasMessageContainingAll("takes 39 MB, 11 MB more", "Free some space", "free-floor-bytes");
+    }
 }

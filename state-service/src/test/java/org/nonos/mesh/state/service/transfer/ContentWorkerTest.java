@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -28,6 +29,7 @@ import org.nonos.mesh.state.api.Eviction;
 import org.nonos.mesh.state.api.MissingChunk;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.service.health.StateFindings;
 import org.nonos.mesh.state.service.health.StateMetrics;
 import org.nonos.mesh.state.service.storage.ShardSource;
@@ -127,5 +129,32 @@ class ContentWorkerTest {
         store(0);
 
         assertThat(told.take()).isInstanceOf(StateInput.StoringFailed.class);
+    }
+
+    @Test
+    void aFetchThatCannotFitFailsAtItsFirstStep() throws InterruptedException {
+        storage.content().room().limit(0, 1L << 59, (_, _, _) -> Eviction.IMPOSSIBLE);
+        worker.find(new StateEffect.FindGenerations("fetch", Bytes32.ZERO, LAYOUT));
+
+        assertThat(((StateInput.StoringFailed) told.take()).sentence()).startsWith("The disk is too full");
+    }
+
+    @Test
+    void theCheckOfAResumedFetchReportsItsProgress() throws InterruptedException, IOException {
+        List<byte[]> chunks = Collections.nCopies(4, new byte[ShardLayout.CHUNK_BYTES]);
+        List<Bytes32> hashes = ShardLayout.hashes(LAYOUT.shards(0, chunks));
+        BitSet stored = new BitSet();
+        stored.set(10, 80);
+        // The file reads as zeros up to this generation.
+        storage.content().write(Bytes32.ZERO, LAYOUT.offsetOf(79), chunks);
+        storage.records()
+                .commit(stored.stream()
+                        .mapToObj(at -> Tables.generation(Bytes32.ZERO, at, hashes))
+                        .toList());
+
+        worker.find(new StateEffect.FindGenerations("fetch", Bytes32.ZERO, LAYOUT));
+
+        assertThat(told.take()).isEqualTo(new StateInput.ContentRead(Bytes32.ZERO, ReadProgress.STEP_BYTES));
+        assertThat(told.take()).isEqualTo(new StateInput.GenerationsFound("fetch", stored));
     }
 }
