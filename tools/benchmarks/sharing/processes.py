@@ -3,6 +3,7 @@
 import contextlib
 import os
 import subprocess
+import sys
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -42,6 +43,9 @@ def background(log: Path, *words: Word, **variables: str) -> Iterator[subprocess
         )
     try:
         yield process
+    except SystemExit:
+        sys.stderr.write(f"{log.name} ends with:\n{log.read_text()[-2000:]}\n")
+        raise
     finally:
         process.terminate()
         process.wait(TIMEOUT_SECONDS)

@@ -47,7 +47,8 @@ class FolderFleet:
 
     def __init__(self, nodes: Nodes, hosts: Sequence[int] = FOLLOWERS) -> None:
         self.nodes, self.lines, self.hosts = nodes, nodes.lines, hosts
-        self.publish_seconds: list[float] = []
+        # These two describe the latest release.
+        self.capsule_id, self.publish_seconds = "", 0.0
 
     def copy(self, release: Path, host: int) -> Path:
         return self.lines.folder / f"followed-{release.name}-{host}"
@@ -55,7 +56,8 @@ class FolderFleet:
     def publish(self, release: Path) -> dict:
         began = time.time()
         published = publish(self.nodes, release)
-        self.publish_seconds.append(time.time() - began)
+        self.publish_seconds = time.time() - began
+        self.capsule_id = published["capsule"]["capsuleId"]
         return published
 
     @contextlib.contextmanager
@@ -110,7 +112,8 @@ class SiteFleet:
         published = publish(self.nodes, site)
         entry = {"action": "start", "link": published["link"], "atNode": self.public}
         for host in FOLLOWERS:
-            self.nodes.call(host, "PUT", self.follow, entry)
+            follow = partial(self.nodes.call, host, "PUT", self.follow, entry)
+            until(f"node {host} to find the zone", follow, TIMEOUT_SECONDS)
         if len(self.await_switches(published, time.time())) < len(FOLLOWERS):
             raise TimeoutError("the first version did not reach every follower")
         yield

@@ -1,17 +1,20 @@
 #!/usr/bin/python3
 """Counts the bytes that one hidden follower receives for real releases, beside rsync -z and tar.zst.
 
-All counts are taken at the follower's network interface, so they include TCP/IP, and ours include lookups and gossip.
+Bytes are counted at the follower's network interface, so they include TCP/IP, and ours include lookups and gossip.
+The padded answers are the part that the fetch asks for; they are calculated from the follower's record of it.
 It needs Linux, root, Python 3.11, cc, iproute2, rsync, zstd, Maven and npm, and takes about five minutes.
 """
 
 import argparse
+import math
 import os
 import shutil
 import signal
 import sys
 import tempfile
 import zipfile
+from collections import defaultdict
 from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
@@ -24,6 +27,8 @@ from version_pairs import PAIRS, download
 
 FOLLOWER = 5
 LINES = ["100:100:5:0"] * FOLLOWER
+CHUNK_BYTES, ANSWER_BYTES, CLASSES_PER_OCTAVE = 65_536, 66_560, 7
+FIRST, UPDATE = "first download ÷ tar.zst", "update ÷ rsync -z"
 
 
 class NodesWithClient(Nodes):
@@ -38,8 +43,9 @@ class NodesWithClient(Nodes):
 
 @dataclass
 class Received:
-    first_bytes: int
-    update_bytes: int
+    interface_bytes: int
+    answer_bytes: int
+    publish_seconds: float
 
 
 def received_bytes(lines: Lines) -> int:
@@ -70,7 +76,7 @@ def stored_zip(folder: Path, archive: Path) -> Path:
     return archive
 
 
-def with_rsync(rsync: RsyncFleet, old: Path, new: Path) -> Received:
+def with_rsync(rsync: RsyncFleet, old: Path, new: Path) -> dict[str, int]:
     """A folder is updated both as a tree and as an uncompressed ZIP, and the cheaper way counts."""
     scratch = rsync.lines.folder
     tar = scratch / "release.tar.zst"
@@ -81,26 +87,33 @@ def with_rsync(rsync: RsyncFleet, old: Path, new: Path) -> Received:
     if old.is_dir():
         archives = stored_zip(old, scratch / "old"), stored_zip(new, scratch / "new")
         updates.append(pull(rsync, *archives))
-    return Received(pull(rsync, None, tar), min(updates))
+    return {FIRST: pull(rsync, None, tar), UPDATE: min(updates)}
 
 
-def with_mesh(fleet: FolderFleet, old: Path, new: Path) -> Received:
-    def received_since(before: int, release: Path) -> int:
-        count = received_bytes(fleet.lines) - before
-        if not fleet.verified(release, [FOLLOWER]):
-            raise OSError(f"the follower's copy of {release} differs")
-        return count
+def padded_bytes(length: int) -> int:
+    """This repeats the calculation of SizeClasses and TransferShape."""
+    steps = math.ceil(CLASSES_PER_OCTAVE * math.log2(max(1, length / CHUNK_BYTES)))
+    return math.ceil(2 ** (steps / CLASSES_PER_OCTAVE)) * ANSWER_BYTES
 
+
+def received_since(before: int, fleet: FolderFleet, release: Path) -> Received:
+    count = received_bytes(fleet.lines) - before
+    if not fleet.verified(release, [FOLLOWER]):
+        raise OSError(f"the follower's copy of {release} differs")
+    transfers = fleet.nodes.api(FOLLOWER, "transfers")["items"]
+    # The oldest fetch is the one that did the work.
+    fetch = [it for it in transfers if it["capsuleId"] == fleet.capsule_id][-1]
+    answers = padded_bytes(fetch.get("patchBytes") or fetch["totalBytes"])
+    return Received(count, answers, fleet.publish_seconds)
+
+
+def with_mesh(fleet: FolderFleet, old: Path, new: Path) -> dict[str, Received]:
     before = received_bytes(fleet.lines)
     with fleet.following(old):
-        first = received_since(before, old)
+        first = received_since(before, fleet, old)
         before = received_bytes(fleet.lines)
         fleet.update(new)
-        return Received(first, received_since(before, new))
-
-
-def comparison(ours: int, theirs: int) -> str:
-    return f"{ours / 1e6:.2f} | {theirs / 1e6:.2f} | {ours / theirs:.2f}"
+        return {FIRST: first, UPDATE: received_since(before, fleet, new)}
 
 
 def measure(lines: Lines, launcher: Path, pairs: dict[str, list[Path]]) -> None:
@@ -108,25 +121,22 @@ def measure(lines: Lines, launcher: Path, pairs: dict[str, list[Path]]) -> None:
     rsync = RsyncFleet(lines)
     others = {name: with_rsync(rsync, *pair) for name, pair in pairs.items()}
     fleet = FolderFleet(NodesWithClient(lines, launcher), [FOLLOWER])
-    print(
-        "| software | update, MB | rsync -z | ratio | first download, MB | tar.zst | ratio | publishing the update, s |"
-    )
-    print("|---" * 8 + "|")
-    updates, firsts, seconds = [], [], []
-    for name, theirs in others.items():
-        ours = with_mesh(fleet, *pairs[name])
-        updates.append(ours.update_bytes / theirs.update_bytes)
-        firsts.append(ours.first_bytes / theirs.first_bytes)
-        seconds.append(fleet.publish_seconds[-1])
-        update = comparison(ours.update_bytes, theirs.update_bytes)
-        first = comparison(ours.first_bytes, theirs.first_bytes)
-        print(f"| {name} | {update} | {first} | {seconds[-1]:.1f} |", flush=True)
+    print("| work | padded answers | all bytes | the other tool | publishing |")
+    print("|---" * 5 + "|")
+    figures = defaultdict(list)
+    for name, pair in pairs.items():
+        for work, ours in with_mesh(fleet, *pair).items():
+            theirs, seconds = others[name][work], ours.publish_seconds
+            figures["publishing, s"].append(seconds)
+            figures[f"{work}, padded answers"].append(ours.answer_bytes / theirs)
+            figures[work].append(ours.interface_bytes / theirs)
+            counts = ours.answer_bytes, ours.interface_bytes, theirs
+            cells = " | ".join(
+                f"{it / 1e6:.2f} MB ({it / theirs:.2f})" for it in counts
+            )
+            print(f"| {name}: {work} | {cells} | {seconds:.1f} s |", flush=True)
     print("\n| figure | median | worst |\n|---|---|---|")
-    for figure, values in (
-        ("publishing, s", seconds),
-        ("update ÷ rsync -z", updates),
-        ("first download ÷ tar.zst", firsts),
-    ):
+    for figure, values in figures.items():
         print(f"| {figure} | {median(values):.2f} | {max(values):.2f} |")
 
 
