@@ -45,7 +45,13 @@ public final class PatchQueue implements AutoCloseable {
             return PatchJob.Progress.ended("");
         }
         PatchJob job = jobFor(order);
+        // The encoder sees a deadline only between two windows, so a late job gets one more wait and is then left
+        // behind.
+        boolean lastWait = job.isLate();
         PatchJob.Progress progress = job.await(waitMillis);
+        if (lastWait && !progress.finished()) {
+            return PatchJob.Progress.ended(PatchMaker.TOO_SLOW);
+        }
         if (progress.finished()) {
             synchronized (this) {
                 jobs.remove(order, job);

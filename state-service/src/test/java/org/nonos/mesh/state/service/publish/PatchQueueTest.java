@@ -61,6 +61,13 @@ class PatchQueueTest implements PatchQueue.Worker {
     }
 
     @Test
+    void anUndoDoesNotWaitForAnEncoderThatHasMissedItsDeadline() throws InterruptedException {
+        queue.prepare(order(1, true), 0);
+        nowMillis.addAndGet(PatchJob.URGENT_MILLIS + 1);
+        assertThat(queue.prepare(order(1, true), 0)).isEqualTo(PatchJob.Progress.ended(PatchMaker.TOO_SLOW));
+    }
+
+    @Test
     void anUndoGivesUpALongEncoding() throws InterruptedException {
         queue.prepare(order(1, true), 0);
         nowMillis.addAndGet(PatchJob.URGENT_MILLIS + 1);
