@@ -168,7 +168,7 @@ public final class PublishCommand implements Callable<Integer> {
         }
     }
 
-    /** Followers fetch only the changes if the name stays, so a folder takes the name of the label's previous folder. */
+    /** Without a patch, followers reuse content only if the name stays, so a folder takes the name of the label's previous folder. */
     private Answer<UploadedJson> uploadFor(
             NodeClient client, PublishedLabel label, String usualName, Optional<AttachedProof> attached)
             throws IOException {
@@ -184,7 +184,7 @@ public final class PublishCommand implements Callable<Integer> {
             label.capsuleName()
                     .filter(it -> !it.equals(chosen))
                     .ifPresent(it -> System.err.println("note: the previous version was named \"" + PeerText.plain(it)
-                            + "\"; keep one name with --name, so that followers fetch only the changes"));
+                            + "\"; keep one name with --name, so that followers can reuse it even without a patch"));
             CapsuleHeader header = new CapsuleHeader(chosen, version, dataShards, attached);
             return upload(source, bar -> label.upload(header, source, bar));
         }
