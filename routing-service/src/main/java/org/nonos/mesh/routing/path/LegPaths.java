@@ -1,6 +1,7 @@
 package org.nonos.mesh.routing.path;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -70,22 +71,57 @@ public final class LegPaths {
 
         @Override
         public Optional<Path> choose(List<NodeId> guards, Function<PathConstraints, Optional<Path>> find) {
-            return choose(guards, Set.of(), find);
+            return choose(guards, RelaySpeeds.IGNORED, find);
         }
 
         @Override
         public Optional<Path> choose(
-                List<NodeId> guards, Set<NodeId> slow, Function<PathConstraints, Optional<Path>> find) {
+                List<NodeId> guards, RelaySpeeds speeds, Function<PathConstraints, Optional<Path>> find) {
             path = null;
             PathConstraints wanted = PathConstraints.avoiding(avoid);
             Optional<Path> best = find.apply(NONE)
-                    .flatMap(least -> Stream.of(wanted.avoidingToo(slow), wanted)
+                    .flatMap(least -> Stream.of(withoutSlow(wanted, speeds, find, least), wanted)
                             .distinct()
-                            .flatMap(constraints -> mostDisjoint(guards, find, constraints, least).stream())
+                            .flatMap(constraints -> mostDisjoint(guards, find, constraints, least)
+                                    .map(drawn -> fastest(drawn, speeds, find, constraints, least))
+                                    .stream())
                             .findFirst()
                             .or(() -> draw(find, NONE, least)));
             best.ifPresent(this::take);
             return best;
+        }
+
+        private PathConstraints withoutSlow(
+                PathConstraints wanted,
+                RelaySpeeds speeds,
+                Function<PathConstraints, Optional<Path>> find,
+                Path least) {
+            PathConstraints feasible = wanted;
+            for (Set<NodeId> group : speeds.slowGroups()) {
+                PathConstraints stricter = feasible.avoidingToo(group);
+                if (!stricter.equals(feasible) && draw(find, stricter, least).isPresent()) {
+                    feasible = stricter;
+                }
+            }
+            return feasible;
+        }
+
+        /** A few more draws may replace a path that has a slower relay. The drawn path wins a tie, so equal relays stay disjoint. */
+        private Path fastest(
+                Path drawn,
+                RelaySpeeds speeds,
+                Function<PathConstraints, Optional<Path>> find,
+                PathConstraints wanted,
+                Path least) {
+            if (drawn.relays().stream().noneMatch(speeds.shortfalls()::containsKey)) {
+                return drawn;
+            }
+            return Stream.generate(() -> find.apply(wanted))
+                    .limit(DRAWS - 1)
+                    .flatMap(Optional::stream)
+                    .filter(found -> suits(found, least) && speeds.cost(found) < speeds.cost(drawn))
+                    .min(Comparator.comparingDouble(speeds::cost))
+                    .orElse(drawn);
         }
 
         /** The guards are left to be first hops of other legs while there are other middle hops. */

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
@@ -280,8 +279,10 @@ public final class PathChooser {
         return capacities;
     }
 
-    Set<NodeId> verySlow(long nowMillis) {
-        return weights.verySlow(nowMillis);
+    RelaySpeeds speeds(long nowMillis) {
+        return isSmallMesh()
+                ? weights.speedsInSmallMesh(nowMillis)
+                : new RelaySpeeds(List.of(weights.verySlow(nowMillis)), Map.of());
     }
 
     boolean isSlow(NodeId node) {

@@ -36,7 +36,7 @@ public interface PathRequest {
 
     /** Chooses likewise. A request that cares more for speed than for disjoint relays first tries to avoid the slow ones. */
     default Optional<Path> choose(
-            List<NodeId> guards, Set<NodeId> slow, Function<PathConstraints, Optional<Path>> find) {
+            List<NodeId> guards, RelaySpeeds speeds, Function<PathConstraints, Optional<Path>> find) {
         return choose(guards, find);
     }
 

@@ -93,7 +93,7 @@ public final class PathSelection {
                 .filter(last -> purpose.acceptsDistrusted() || PathChooser.canServe(last));
         return request.choose(
                 kept,
-                slowRelaysFor(request, nowMillis),
+                speedsFor(request, nowMillis),
                 wanted -> destination.flatMap(last -> forPurpose.apply(last, wanted.withSecondHops(secondHops))));
     }
 
@@ -101,8 +101,8 @@ public final class PathSelection {
      * In a swarm all nodes fetch at once, and a slow node needs its uplink for the parts that only it has. The legs of a
      * public fetch therefore share a fast guard rather than use a slow relay.
      */
-    private Set<NodeId> slowRelaysFor(PathRequest request, long nowMillis) {
-        return request.traffic() == Traffic.ANNOUNCED_LEG ? chooser.verySlow(nowMillis) : Set.of();
+    private RelaySpeeds speedsFor(PathRequest request, long nowMillis) {
+        return request.traffic() == Traffic.ANNOUNCED_LEG ? chooser.speeds(nowMillis) : RelaySpeeds.IGNORED;
     }
 
     /** The first two hops of a circuit to a node, or the first three of one to a directory or an introduction point. */
@@ -190,9 +190,9 @@ public final class PathSelection {
     /** Which circuits that stand do for a request. */
     public Predicate<Path> serving(PathRequest request, long nowMillis) {
         List<NodeId> kept = guards.inOrder(nowMillis);
-        Set<NodeId> slow = slowRelaysFor(request, nowMillis);
+        RelaySpeeds speeds = speedsFor(request, nowMillis);
         return path -> path.destination().equals(request.destination())
-                && path.relays().stream().noneMatch(slow::contains)
+                && !speeds.hasSlowRelay(path)
                 && path.relays().stream().noneMatch(request.avoid()::contains)
                 && !isDistrusted(path)
                 && request.suits(path, kept);

@@ -2,7 +2,9 @@ package org.nonos.mesh.routing.path;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.topology.Nodes;
@@ -20,6 +22,9 @@ final class SlowRelays {
     static final double FAST_BYTES_PER_SECOND = 3_000_000;
 
     private static final double MIN_FACTOR = 1.0 / 16;
+
+    /** Smaller differences are within the error of probes. */
+    private static final double MIN_SHORTFALL = 1.5;
 
     private SlowRelays() {}
 
@@ -49,6 +54,22 @@ final class SlowRelays {
             }
         });
         return Map.copyOf(factors);
+    }
+
+    /** Compares the relays of a small mesh. Such a mesh may need some slow relays for a path, so each is a group of its own. */
+    static RelaySpeeds inSmallMesh(Map<Relay, Double> rates) {
+        double fastest =
+                rates.values().stream().mapToDouble(Double::doubleValue).max().orElse(0);
+        double enough = Math.min(median(rates), fastest / 2);
+        List<Set<NodeId>> slow = rates.entrySet().stream()
+                .filter(it -> it.getValue() < enough)
+                .sorted(Map.Entry.comparingByValue())
+                .map(it -> Set.of(it.getKey().id()))
+                .toList();
+        Map<NodeId, Double> shortfalls = new HashMap<>();
+        rates.forEach((node, rate) -> shortfalls.put(node.id(), fastest / rate));
+        shortfalls.values().removeIf(shortfall -> shortfall < MIN_SHORTFALL);
+        return new RelaySpeeds(slow, shortfalls);
     }
 
     /** The geometric middle of its speed class. */

@@ -138,6 +138,11 @@ public final class Weights {
                 .collect(Collectors.toSet());
     }
 
+    RelaySpeeds speedsInSmallMesh(long nowMillis) {
+        refresh(nowMillis);
+        return policy.bandwidthExponent() > 0 ? SlowRelays.inSmallMesh(probed) : RelaySpeeds.IGNORED;
+    }
+
     /** With the factor 0 for guests and absent nodes. */
     public Map<NodeId, Double> slowRelays(long nowMillis) {
         refresh(nowMillis);
