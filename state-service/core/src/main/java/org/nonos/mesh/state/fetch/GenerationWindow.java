@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -67,7 +68,14 @@ final class GenerationWindow {
     }
 
     long reusedBytes() {
-        return reusedChunks.stream().mapToLong(layout::chunkLength).sum();
+        return totalBytes(reusedChunks, layout::chunkLength);
+    }
+
+    /** Only the last part of a capsule can be short, so the others need not be visited. */
+    private static long totalBytes(BitSet parts, IntToLongFunction bytesOf) {
+        return parts.isEmpty()
+                ? 0
+                : (parts.cardinality() - 1) * bytesOf.applyAsLong(0) + bytesOf.applyAsLong(parts.length() - 1);
     }
 
     boolean isStored(int generation) {
@@ -158,6 +166,10 @@ final class GenerationWindow {
 
     boolean hasUnbegun(BitSet generations) {
         return !without(generations, begun).isEmpty();
+    }
+
+    boolean allBegun() {
+        return begun.nextClearBit(0) >= layout.generations();
     }
 
     boolean needsAnyOf(BitSet generations) {
@@ -295,8 +307,7 @@ final class GenerationWindow {
 
     /** Whether all generations have come, though some may not be on the disk yet. */
     boolean allArrived() {
-        return begun.cardinality() == layout.generations()
-                && open.values().stream().allMatch(OpenGeneration::isComplete);
+        return allBegun() && open.values().stream().allMatch(OpenGeneration::isComplete);
     }
 
     boolean allStored() {
@@ -309,7 +320,7 @@ final class GenerationWindow {
 
     /** Bytes of content on the disk. */
     long storedBytes() {
-        return stored.stream().mapToLong(layout::bytesOf).sum();
+        return totalBytes(stored, layout::bytesOf);
     }
 
     /** Bytes of content on the disk from the beginning without a gap. */

@@ -15,6 +15,9 @@ interface Lateness {
     /** No silence is tolerated for longer, unless the helper's own answers take about as long. */
     long LONG_SILENCE_MILLIS = 2_000;
 
+    /** A swarm that still has other work tolerates this much silence. */
+    long SWARM_SILENCE_MILLIS = 3_000;
+
     /** A silence counts as a stall when it lasts this many of the helper's longest recent gaps. */
     int STALL_GAPS = 4;
 
@@ -34,6 +37,13 @@ interface Lateness {
                 .noneMatch(leg -> leg.number() == number
                         && leg.quietMillis(nowMillis)
                                 <= (leg.isHeard() && own.hasRate() ? stallMillis(own) : maxSilenceMillis(own)));
+    }
+
+    /** The legs of a swarm differ widely and share their lines, so a short silence there does not justify a second copy. */
+    static Lateness ofStalledLegs(Leg helper, List<Leg> live, long nowMillis) {
+        double limitMillis = Math.max(SWARM_SILENCE_MILLIS, maxSilenceMillis(helper.pace()));
+        return (number, _) ->
+                live.stream().noneMatch(leg -> leg.number() == number && leg.quietMillis(nowMillis) <= limitMillis);
     }
 
     /**

@@ -35,6 +35,8 @@ final class Leg implements Sessions.SessionUser {
     private int requests;
     private int shards;
 
+    private int batch;
+
     /** What a leg can be asked for. */
     sealed interface Want {
         /** The receipts that the manifest requires. */
@@ -188,6 +190,16 @@ final class Leg implements Sessions.SessionUser {
     /** Returns the time since the leg opened or last delivered a shard. */
     long fruitlessMillis(long nowMillis) {
         return nowMillis - fruitlessSinceMillis;
+    }
+
+    /** From now on, the leg is asked for this many shards together. */
+    void askInBatches(int size) {
+        batch = size;
+    }
+
+    /** Returns the size of the leg's batches, or 0 if the leg is not in a swarm. */
+    int batch() {
+        return batch;
     }
 
     LegSupply supply() {

@@ -7,6 +7,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.state.fetch.Leg.Want;
+import org.nonos.mesh.state.swarm.Swarms;
 
 /**
  * How much each leg is asked for at once, and in which order legs get their turn. Turns are drawn, and last a drawn
@@ -29,6 +30,12 @@ final class LegLoad {
     /** A window must last longer than a round trip, or it would limit the very rate by which it is sized. */
     private static final int QUEUE_ROUND_TRIPS = 3;
 
+    /** In a swarm, each new generation waits in several queues on its way to everybody, so the queues are shorter. */
+    private static final long SWARM_QUEUE_MILLIS = 500;
+
+    /** On long paths a window lasts this many of the best leg's answer times, so that the best leg's window can grow. */
+    private static final double SWARM_HEADROOM = 1.2;
+
     private final int window;
     private final RandomGenerator random;
 
@@ -45,10 +52,11 @@ final class LegLoad {
                 .min()
                 .orElse(0);
         List<Leg> ready = new ArrayList<>(open);
-        ready.removeIf(leg -> room(leg, best) < Math.max(1, window(leg, best) / REFILL_PART));
+        ready.removeIf(leg -> room(leg, best) < refill(leg, best));
         while (!ready.isEmpty()) {
             Leg leg = ready.get(random.nextInt(ready.size()));
-            int turn = Math.min(room(leg, best), 1 + random.nextInt(LONGEST_TURN));
+            int turn =
+                    leg.batch() > 0 ? refill(leg, best) : Math.min(room(leg, best), 1 + random.nextInt(LONGEST_TURN));
             for (int i = 0; i < turn; i++) {
                 Optional<Want> want = next.apply(leg);
                 if (want.isEmpty()) {
@@ -57,10 +65,16 @@ final class LegLoad {
                 }
                 ask.accept(leg, want.get());
             }
-            if (room(leg, best) <= 0) {
+            if (room(leg, best) < (leg.batch() > 0 ? turn : 1)) {
                 ready.remove(leg);
             }
         }
+    }
+
+    /** Each request that travels alone takes a whole cell, and in a swarm that cell competes with content on every hop. */
+    private int refill(Leg leg, double bestMillis) {
+        int size = window(leg, bestMillis);
+        return leg.batch() > 0 ? Math.min(leg.batch(), size) : Math.max(1, size / REFILL_PART);
     }
 
     private int room(Leg leg, double bestMillis) {
@@ -68,6 +82,19 @@ final class LegLoad {
     }
 
     private int window(Leg leg, double bestMillis) {
+        return leg.batch() > 0 ? swarmWindow(leg, bestMillis) : loneWindow(leg, bestMillis);
+    }
+
+    private int swarmWindow(Leg leg, double bestMillis) {
+        double byRate = Math.max(SWARM_QUEUE_MILLIS, SWARM_HEADROOM * bestMillis)
+                / Math.max(1, leg.pace().shardMillis());
+        return Math.clamp(
+                Math.min(Math.round(byRate), (long) Swarms.FIRST_WINDOW + leg.shards()),
+                Math.min(leg.batch(), window),
+                window);
+    }
+
+    private int loneWindow(Leg leg, double bestMillis) {
         LegPace pace = leg.pace();
         double byAnswerTime = window * Math.max(1, bestMillis) / Math.max(1, pace.meanAnswerMillis());
         double byRate = Math.max(QUEUE_MILLIS, QUEUE_ROUND_TRIPS * pace.quickestAnswerMillis())

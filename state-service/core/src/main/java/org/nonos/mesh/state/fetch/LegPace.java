@@ -17,6 +17,9 @@ final class LegPace {
     /** Fewer gaps may all lie within one burst. */
     private static final int MIN_GAPS = 3;
 
+    /** This many answers span two generations. */
+    private static final int KEPT_WAITS = 8;
+
     private final long[] gapsMillis = new long[KEPT_GAPS];
     private long gaps;
     private boolean heard;
@@ -25,6 +28,8 @@ final class LegPace {
     private long quickestAnswerMillis;
     private double meanGapMillis;
     private long longestGapMillis;
+    private final long[] waitsMillis = new long[KEPT_WAITS];
+    private long answers;
 
     /**
      * @param answerMillis how long ago the answered request was made
@@ -38,6 +43,7 @@ final class LegPace {
         quickestAnswerMillis = heard ? Math.min(quickestAnswerMillis, answerMillis) : answerMillis;
         latestAnswerMillis = answerMillis;
         heard = true;
+        waitsMillis[(int) (answers++ % KEPT_WAITS)] = silentMillis;
     }
 
     private void addGap(long millis) {
@@ -69,6 +75,11 @@ final class LegPace {
     /** This is about one round trip without a queue. */
     long quickestAnswerMillis() {
         return quickestAnswerMillis;
+    }
+
+    /** Returns the working time that a recent answer took. Unlike a gap, it includes the round trip after each pause. */
+    double shardMillis() {
+        return (double) Arrays.stream(waitsMillis).sum() / Math.clamp(answers, 1, KEPT_WAITS);
     }
 
     double meanGapMillis() {

@@ -16,7 +16,6 @@ import org.nonos.mesh.state.message.StreamMessage.Have;
 import org.nonos.mesh.state.message.StreamMessage.Need;
 import org.nonos.mesh.state.message.StreamMessage.Role;
 import org.nonos.mesh.state.message.SwarmCodec;
-import org.nonos.mesh.state.swarm.Swarms;
 
 /**
  * Steers one fetch while a crowd wants the same capsule. Each leg sends GET_HAVE ahead of its first shard requests and
@@ -83,7 +82,7 @@ final class SwarmFetch {
         this.parts = parts;
         this.referrals = new Referrals(manifest.capsuleId());
         this.linked = new LinkedMembers(manifest.capsuleId(), membership, referrals, parts);
-        this.sources = new SwarmLegs(legs, referrals, window, legs.wanted() + 1, parts);
+        this.sources = new SwarmLegs(legs, referrals, window, membership, parts);
         this.stage = whole && manifest.description().length() > MAX_SMALL_BYTES ? Stage.ALONE : Stage.OFF;
         if (stage == Stage.ALONE) {
             parts.random().nextBytes(ticketKey);
@@ -124,6 +123,9 @@ final class SwarmFetch {
     private void poll(Leg leg, Need need, BiConsumer<Leg, Want> ask, long nowMillis) {
         ask.accept(leg, new Want.Supply(need, window.firstMissing() / SwarmCodec.PAGE_GENERATIONS));
         leg.supply().polled(need, leg.shards(), nowMillis);
+        if (isActive()) {
+            leg.askInBatches(manifest.description().layout().coding().dataShards());
+        }
     }
 
     /** Each node gets another ticket, so that two nodes cannot link an unlisted fetch by comparing tickets. */
@@ -249,34 +251,34 @@ final class SwarmFetch {
     Optional<Place> next(Leg leg, long nowMillis) {
         LegSupply supply = leg.supply();
         BitSet offered = supply.generations();
-        if (leg.asked() >= Swarms.FIRST_WINDOW + leg.shards()
-                || offered.isEmpty()
-                || (supply.isTurnedAway() && fruitlessMillis < STALLED_MILLIS)) {
+        if (!window.needsAnyOf(offered) || (supply.isTurnedAway() && fruitlessMillis < STALLED_MILLIS)) {
             return Optional.empty();
         }
+        Predicate<Leg> slow = slowMembers();
         BitSet rare = (BitSet) offered.clone();
         rare.andNot(offeredBy(
-                other -> other.number() != leg.number() && (supply.isBusyHolder() || !isSlow(other)), nowMillis));
+                other -> other.number() != leg.number() && (supply.isBusyHolder() || !slow.test(other)), nowMillis));
         if (supply.isRationed() && unspread.holdsBack(nowMillis)) {
             rare.clear();
         }
-        BitSet allowed = supply.isRationed() || isSlow(leg) ? rare : offered;
-        Lateness lateness = window.hasUnbegun(allowed) || supply.isRationed()
-                ? Lateness.ofSilentLegs(leg, legs.live(), nowMillis)
+        BitSet allowed = supply.isRationed() || slow.test(leg) ? rare : offered;
+        Lateness lateness = !window.allBegun() || supply.isRationed()
+                ? Lateness.ofStalledLegs(leg, legs.live(), nowMillis)
                 : Lateness.atTheEnd(leg, legs.live(), nowMillis);
         return window.substitute(leg.number(), lateness, supply.isRationed() ? offered::get : allowed::get)
                 .or(() -> window.freshInSwarm(leg.number(), offered, allowed, rare));
     }
 
     /** A slow member needs its uplink for the generations that nobody else has. */
-    private boolean isSlow(Leg leg) {
-        return !leg.supply().isBusyHolder()
-                && legs.open().stream()
-                        .anyMatch(other -> other.pace().hasRate()
-                                && !other.supply().isBusyHolder()
-                                && leg.pace().meanGapMillis()
-                                        > Lateness.SLOW_GAPS
-                                                * Math.max(other.pace().meanGapMillis(), MIN_GAP_MILLIS));
+    private Predicate<Leg> slowMembers() {
+        Predicate<Leg> measured = leg -> leg.pace().hasRate() && !leg.supply().isBusyHolder();
+        double bestMillis = legs.open().stream()
+                .filter(measured)
+                .mapToDouble(leg -> leg.pace().shardMillis())
+                .min()
+                .orElse(0);
+        return measured.and(
+                leg -> leg.pace().shardMillis() > Lateness.SLOW_GAPS * Math.max(bestMillis, MIN_GAP_MILLIS));
     }
 
     /** Only the offers of legs that deliver count, so a false bitmap cannot keep the fetch from asking elsewhere. */

@@ -45,18 +45,24 @@ final class SwarmLegs {
     private final Referrals referrals;
     private final GenerationWindow window;
     private final Transfer.Parts parts;
-    private final int wanted;
+    private final SwarmMembership membership;
     private final Map<NodeId, Visits> visits = new BoundedMap<>(MAX_REMEMBERED);
     private final Set<NodeId> busyHolders = Collections.newSetFromMap(new BoundedMap<>(MAX_BUSY_HOLDERS));
+    private final Detours detours = new Detours(busyHolders);
     private long reviewAtMillis = Long.MIN_VALUE;
 
     private record Visits(int fruitless, long pausedUntilMillis) {}
 
-    SwarmLegs(TransferLegs legs, Referrals referrals, GenerationWindow window, int wanted, Transfer.Parts parts) {
+    SwarmLegs(
+            TransferLegs legs,
+            Referrals referrals,
+            GenerationWindow window,
+            SwarmMembership membership,
+            Transfer.Parts parts) {
         this.legs = legs;
         this.referrals = referrals;
         this.window = window;
-        this.wanted = wanted;
+        this.membership = membership;
         this.parts = parts;
     }
 
@@ -99,9 +105,10 @@ final class SwarmLegs {
         boolean reviewing = nowMillis >= reviewAtMillis;
         if (reviewing) {
             reviewAtMillis = nowMillis + REVIEW_MILLIS;
+            reroute(nowMillis, out);
             worst = leastUseful(nowMillis);
         }
-        int missing = wanted - sources(nowMillis).size();
+        int missing = wanted() - sources(nowMillis).size();
         int room = Math.min(FetchOptions.MAX_LEGS, MAX_LIVE_LEGS - legs.live().size());
         List<NodeId> chosen = new ArrayList<>();
         if (stalled || insisting) {
@@ -117,8 +124,24 @@ final class SwarmLegs {
         }
         if (!chosen.isEmpty()) {
             chosen.forEach(node -> visiting(node, nowMillis));
-            // Routing ignores the whole avoid set if it finds no path, so the set names only the busy holders.
-            legs.openTo(chosen, busyHolders, false, nowMillis, out);
+            legs.openTo(chosen, detours.avoided(chosen), false, nowMillis, out);
+        }
+    }
+
+    private int wanted() {
+        return legs.wanted() + (membership.isSharing() ? 2 : 1);
+    }
+
+    /** A source can feign slowness, so speed never steers the paths of a reader, who must stay unknown. */
+    private void reroute(long nowMillis, Effects<StateEffect> out) {
+        if (membership.isSharing() && !window.allBegun() && legs.live().size() < MAX_LIVE_LEGS) {
+            // A circuit that is still being built may mean that the relays are short of CPU.
+            boolean settled = legs.live().stream().allMatch(leg -> leg.isOpen() || leg.isDraining());
+            detours.review(legs.open(), nowMillis).filter(_ -> settled).ifPresent(leg -> {
+                List<NodeId> source = List.of(leg.holder());
+                leg.drain();
+                legs.openTo(source, detours.avoided(source), false, nowMillis, out);
+            });
         }
     }
 

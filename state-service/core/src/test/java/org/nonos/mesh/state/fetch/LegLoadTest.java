@@ -28,6 +28,16 @@ class LegLoadTest {
                 .containsExactly(16, 4, 0, 0, 0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"10, 0, 16", "50, 0, 8", "50, 6, 4", "50, 7, 0", "5000, 0, 4", "5000, 1, 0"})
+    void aLegInASwarmIsAskedOnlyForWholeGenerations(long shardMillis, int owed, int asked) {
+        Leg leg = newLeg();
+        leg.askInBatches(4);
+        IntStream.range(0, WINDOW).forEach(_ -> leg.brought());
+        leg.pace().answered(shardMillis, shardMillis);
+        assertThat(askedOf(leg, owed)).isEqualTo(asked);
+    }
+
     private static int askedOfALegThatOwes(int owed) {
         return askedOf(newLeg(), owed);
     }
