@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures the table under "Speed" in README.md and writes it there, in about 20 minutes.
+"""Measures the table under "Speed" in README.md and writes it there, in about 40 minutes.
 
 It needs an idle machine, "./mesh build", and what each benchmark needs: restic, croc, Syncthing, Tor, python3-libtorrent, npm
 and tools/benchmarks/target/benchmarks.jar. It prints their whole tables too. Rows that are not measured keep their figures.
@@ -23,7 +23,7 @@ TABLE = re.compile(
     r"^## Speed\n(?:[^|#\n].*\n|\n)*\|.*\n\|.*\n((?:\|.*\n)+)", re.MULTILINE
 )
 MAX_LOAD = 0.5
-NEED_ROOT = {"crowd", "visits"}
+NEED_ROOT = {"crowd", "patches", "visits"}
 
 # This maps the label of a row in the README to its name in a benchmark's own table.
 Rows = dict[str, str]
@@ -61,11 +61,26 @@ def sharing(case: str, runs: int, wanted: Rows) -> list[str]:
 
 
 def crowd(wanted: Rows) -> list[str]:
-    arguments = ["--systems", "mesh", "libtorrent", "--sets=0", "--crowd-only"]
     with tempfile.TemporaryDirectory() as folder:
-        table = table_of(HERE / "wanlab/crowd.py", f"{folder}/results", *arguments)
-    rows = {row[1]: (row[3], "BitTorrent", row[4]) for row in table}
-    return [comparison(work, *rows[name]) for work, name in wanted.items()]
+        table = table_of(HERE / "wanlab/crowd.py", f"{folder}/results")
+    rows = {f"{row[0]}: {row[2]}": row for row in table}
+    return [crowd_row(work, rows[name]) for work, name in wanted.items()]
+
+
+def crowd_row(work: str, cells: list[str]) -> str:
+    figures = re.findall(r"\d+\.\d+", f"{cells[4]} {cells[6]}")
+    if len(figures) != 4:
+        raise BenchmarkError(f"some fetches failed on the {cells[0]} lines")
+    seconds, _, ratio, worst = figures
+    return f"| {work} | {seconds} s | {ratio} × BitTorrent, at worst {worst} |"
+
+
+def patches(wanted: Rows) -> list[str]:
+    rows = {row[0]: row[1:] for row in table_of(HERE / "wanlab/updates.py")}
+    return [
+        f"| {work} | | {rows[name][0]} × {name.split(' ÷ ')[1]}, at worst {rows[name][1]} |"
+        for work, name in wanted.items()
+    ]
 
 
 def visits(wanted: Rows) -> list[str]:
@@ -121,7 +136,24 @@ GROUPS: dict[str, tuple[Callable[[Rows], list[str]], Rows]] = {
             "a saved file reaches a live follower": "from saving a file until the follower has it"
         },
     ),
-    "crowd": (crowd, {"20 MB reach eight nodes at once": "crowd, 20 MB"}),
+    "crowd": (
+        crowd,
+        {
+            "20 MB reach eight nodes from a slow publisher": "slow-publisher: mesh",
+            "the slow publisher's crowd with `--direct`": "slow-publisher: direct",
+            "60 MB reach eight equal servers": "equal: mesh",
+            "the equal servers with `--direct`": "equal: direct",
+            "20 MB reach eight nodes with scattered uplinks": "scattered: mesh",
+            "the scattered uplinks with `--direct`": "scattered: direct",
+        },
+    ),
+    "patches": (
+        patches,
+        {
+            "bytes of a real update": "update ÷ rsync -z",
+            "bytes of a first download": "first download ÷ tar.zst",
+        },
+    ),
     "visits": (
         visits,
         {

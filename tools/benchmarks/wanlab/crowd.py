@@ -7,24 +7,36 @@ Needs Linux, root, Python 3.11, cc, iproute2 and Debian's python3-libtorrent. --
 
 import argparse
 import json
+import math
 import os
+import signal
 import statistics
 import sys
 import time
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from functools import partial
-from itertools import groupby
 from pathlib import Path
 
 import crowd_lines
-from crowd_lines import FETCHERS, PUBLISHER, SETS, SETS_WITH_HOMES
+from crowd_lines import FAMILIES, FETCHERS, PUBLISHER
 from crowd_mesh import MeshCrowd
 from crowd_torrent import TorrentCrowd
 from lines import Lines
-from wanlab import measure_each
 
-SYSTEMS = ["mesh", "libtorrent", "super-seeding"]
+# The systems of one group take turns on the same running programs.
+GROUPS = [["mesh", "direct"], ["libtorrent"], ["super-seeding"]]
+SYSTEMS = [system for group in GROUPS for system in group]
+COLUMNS = [
+    "lines",
+    "work",
+    "system",
+    "fetched",
+    "last, s",
+    "÷ bound",
+    "÷ libtorrent",
+    "publisher's copies",
+    "CPU s per GB sent",
+]
 INSERTED_BYTES = 100_000
 # The queues of the previous measurement empty during this pause.
 PAUSE_SECONDS = 2
@@ -38,14 +50,19 @@ def distribute(
     """A fetch has a time only if it ended with the published bytes."""
     crowd.publish(name, content, fetchers)
     time.sleep(PAUSE_SECONDS)
-    before = crowd_lines.sent_bytes(crowd.lines, PUBLISHER)
+    lines = crowd.lines
+    before = {host: crowd_lines.sent_bytes(lines, host) for host in lines.hosts}
+    cpu_before = crowd_lines.cpu_seconds(lines)
     seconds = crowd.fetch(fetchers)
-    sent = crowd_lines.sent_bytes(crowd.lines, PUBLISHER) - before
+    cpu_seconds = crowd_lines.cpu_seconds(lines) - cpu_before
+    sent = {it: crowd_lines.sent_bytes(lines, it) - before[it] for it in lines.hosts}
     verified = [took for it, took in seconds.items() if crowd.content(it) == content]
     return {
         "attempts": len(fetchers),
         "seconds": [round(took, 2) for took in verified],
-        "copies": round(sent / len(content), 4),
+        "copies": round(sent[PUBLISHER] / len(content), 4),
+        "sent_bytes": list(sent.values()),
+        "cpu_seconds": round(cpu_seconds, 1),
         "load": round(os.getloadavg()[0], 1),
     }
 
@@ -65,36 +82,29 @@ def start(options: argparse.Namespace, system: str, lines: Lines) -> Crowd:
     behind_nat = FETCHERS[len(FETCHERS) - options.nat :]
     for host in behind_nat:
         crowd_lines.refuse_incoming(lines, host)
-    if system == "mesh":
+    if system in GROUPS[0]:
         return MeshCrowd(lines, options.mesh.resolve(), behind_nat, options.verbose)
     return TorrentCrowd(lines, system == "super-seeding")
 
 
-def measure(options: argparse.Namespace, system: str) -> None:
-    shapes = crowd_lines.draw_sets(options.seed)
-    size = options.megabytes * 1_000_000
-    # Nodes measure each other only once a day, so the sets with slow homes get new nodes.
-    for _, group in groupby(sorted(options.sets), lambda it: it in SETS_WITH_HOMES):
-        numbers = list(group)
-        with Lines() as lines:
-            lines.build(shapes[numbers[0]], "cubic")
-            crowd = start(options, system, lines)
-            for number in numbers:
-                lines.change(shapes[number])
-                case = {"system": system, "lines": label(options, number)}
-                case |= {"shape": shapes[number], "size": size}
+def measure(options: argparse.Namespace, family: str, systems: list[str]) -> None:
+    """The programs start on the family's first set, and the lines then change under them."""
+    size = (options.megabytes or FAMILIES[family]) * 1_000_000
+    label = family + (f", {options.nat} behind NAT" if options.nat else "")
+    with Lines() as lines:
+        lines.build(crowd_lines.draw_lines(family, options.sets[0]), "cubic")
+        crowd = start(options, systems[0], lines)
+        for number in options.sets:
+            shape = crowd_lines.draw_lines(family, number)
+            lines.change(shape)
+            for system in systems:
+                if isinstance(crowd, MeshCrowd):
+                    crowd.direct = system == "direct"
+                case = {"system": system, "lines": label, "shape": shape, "size": size}
                 # Super-seeding waits for pieces to spread, so it is not meant for one fetcher.
-                alone = not (number or options.crowd_only or system == "super-seeding")
+                alone = options.alone and system != "super-seeding"
                 for work, figures in workloads(crowd, size, alone):
                     record(options.results, case | {"work": work} | figures)
-
-
-def label(options: argparse.Namespace, number: int) -> str:
-    return (
-        (f"seed {options.seed}.{number}" if number else "fixed")
-        + (", slow homes" if number in SETS_WITH_HOMES else "")
-        + (f", {options.nat} behind NAT" if options.nat else "")
-    )
 
 
 def record(file: Path, result: dict) -> None:
@@ -121,46 +131,69 @@ def cell(runs: list[dict]) -> str:
     return f"only {fetched} of {sum(run['attempts'] for run in runs)} fetched, {copies}"
 
 
-def row(results: list[dict]) -> list[str]:
-    case = results[0]
-    columns = [[it for it in results if it["system"] == name] for name in SYSTEMS]
-    bound = partial(crowd_lines.bound_seconds, case["shape"], case["size"])
-    mesh, *others = map(last_seconds, columns)
+def duration(run: dict) -> float:
+    """A crowd in which a fetch has failed counts as infinitely slow."""
+    return last_seconds([run]) or math.inf
+
+
+def median_and_worst(values: list[float], digits: int = 2) -> str:
+    if not values:
+        return "–"
+    return f"{statistics.median(values):.{digits}f} ({max(values):.{digits}f})"
+
+
+def figures_of(runs: list[dict], torrents: list[dict]) -> list[str]:
+    """Each run is compared with libtorrent's median on the same lines."""
+    to_bound, to_torrent = [], []
+    for run in runs:
+        shape, relayed = run["shape"], run["system"] == "mesh"
+        if run["work"] == "crowd":
+            bound = crowd_lines.bound_seconds(shape, run["size"], relayed)
+            to_bound.append(duration(run) / bound)
+        theirs = last_seconds([it for it in torrents if it["shape"] == shape])
+        if theirs and run["system"] != "libtorrent":
+            to_torrent.append(duration(run) / theirs)
+    fetched = sum(len(run["seconds"]) for run in runs)
+    cpu = [1e9 * run["cpu_seconds"] / sum(run["sent_bytes"]) for run in runs]
     return [
-        case["lines"],
-        f"{case['work']}, {case['size'] // 1_000_000} MB",
-        f"{bound(True):.1f} ({bound(False):.1f})" if case["work"] == "crowd" else "–",
-        *map(cell, columns),
-        *(f"{mesh / other:.2f}" if mesh and other else "–" for other in others),
+        f"{fetched} of {sum(run['attempts'] for run in runs)}",
+        median_and_worst([duration(run) for run in runs], 1),
+        median_and_worst(to_bound),
+        median_and_worst(to_torrent),
+        median_and_worst([run["copies"] for run in runs]),
+        median_and_worst(cpu, 0),
     ]
 
 
 def print_table(file: Path) -> None:
-    cases = defaultdict(list)
-    for result in map(json.loads, file.read_text().splitlines()):
-        cases[result["lines"], result["size"], result["work"]].append(result)
-    ratios = [f"mesh ÷ {other}" for other in SYSTEMS[1:]]
-    head = ["lines", "work", "bound over three hops (direct), s", *SYSTEMS, *ratios]
-    for cells in head, ["---"] * len(head), *(row(cases[it]) for it in sorted(cases)):
-        print(f"| {' | '.join(cells)} |")
+    cases = defaultdict(lambda: defaultdict(list))
+    for run in map(json.loads, file.read_text().splitlines()):
+        work = f"{run['work']}, {run['size'] // 1_000_000} MB"
+        cases[run["lines"], work][run["system"]].append(run)
+    print("Each cell shows the median of all runs, and the worst in brackets.\n")
+    print(f"| {' | '.join(COLUMNS)} |\n{'|---' * len(COLUMNS)}|")
+    for case, runs in sorted(cases.items()):
+        for system in filter(runs.get, SYSTEMS):
+            figures = figures_of(runs[system], runs["libtorrent"])
+            print(f"| {' | '.join([*case, system, *figures])} |")
 
 
 def parse_options() -> argparse.Namespace:
-    launcher = Path(__file__).resolve().parents[3] / "mesh"
+    launcher = os.environ.get("MESH") or Path(__file__).resolve().parents[3] / "mesh"
     parser = argparse.ArgumentParser(description=__doc__)
     add = parser.add_argument
-    add("results", type=Path, help="the file of results; repeated runs give medians")
+    add("results", type=Path, help="the file of results; the table covers all of it")
     add("--systems", nargs="*", choices=SYSTEMS, help="name none for the table alone")
-    add("--sets", nargs="+", type=int, choices=SETS, help="0 is fixed, others drawn")
-    add("--seed", type=int, default=1, help="draws the sets 1 to 5")
+    add("--families", nargs="+", choices=FAMILIES, help="the kinds of lines")
+    add("--sets", nargs="+", type=int, help="each number draws one set of lines")
     add("--nat", type=int, choices=range(9), default=0, help="fetchers behind NAT")
-    add("--megabytes", type=int, default=20, help="the size of the file")
-    add("--crowd-only", action="store_true", help="omit the lone fetch and the update")
-    add("--mesh", type=Path, default=launcher, help="a built launcher")
+    add("--megabytes", type=int, help="the size of the file, instead of the family's")
+    add("--alone", action="store_true", help="add a lone fetch and its update")
+    add("--mesh", type=Path, default=launcher, help="a built launcher; or set $MESH")
     add("--verbose", action="store_true", help="print each transfer of the mesh")
-    parser.set_defaults(systems=SYSTEMS, sets=SETS)
+    parser.set_defaults(systems=SYSTEMS[:3], families=list(FAMILIES), sets=[1, 2, 3])
     options = parser.parse_args()
-    if options.megabytes < 1:
+    if options.megabytes is not None and options.megabytes < 1:
         parser.error("--megabytes must be at least 1")
     try:
         options.results.open("a" if options.systems else "r").close()
@@ -171,8 +204,12 @@ def parse_options() -> argparse.Namespace:
 
 def main() -> None:
     options = parse_options()
-    if options.systems:
-        measure_each(partial(measure, options), options.systems)
+    # An exit unwinds, so the lines are removed.
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+    for family in options.families:
+        for group in GROUPS:
+            if systems := [it for it in group if it in options.systems]:
+                measure(options, family, systems)
     print_table(options.results)
 
 

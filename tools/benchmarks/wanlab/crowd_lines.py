@@ -1,32 +1,34 @@
 """The lines of a publisher and eight fetchers, and the best time that they allow."""
 
+import os
 import random
+import subprocess
+from contextlib import suppress
+from pathlib import Path
 
 from lines import HOSTS, Lines
 
 PUBLISHER, FETCHERS = HOSTS[0], HOSTS[1:]
-SETS = range(6)
-# The same two fetchers are slow homes in each of these sets.
-SETS_WITH_HOMES = range(3, 6)
+# This maps each family of lines to the megabytes that its crowd fetches.
+FAMILIES = {"slow-publisher": 20, "equal": 60, "scattered": 20}
 TIMEOUT_SECONDS = 300
 
 
-def draw_sets(seed: int) -> list[list[str]]:
-    """Set 0 is fixed, and the others are drawn from the seed."""
-    draw = random.Random(seed)
-    homes = draw.sample(FETCHERS, 2)
-
-    def line(number: int, host: int) -> str:
-        if host == PUBLISHER:
-            up, down = draw.randint(8, 20), 100
-        elif host in homes and number in SETS_WITH_HOMES:
-            up, down = draw.randint(3, 10), draw.randint(20, 50)
-        else:
-            up = down = draw.randint(40, 100)
-        return f"{up}:{down}:{draw.randint(5, 25)}:0"
-
-    fixed = ["10:100:15:0"] + ["100:100:15:0"] * len(FETCHERS)
-    return [fixed] + [[line(number, host) for host in HOSTS] for number in SETS[1:]]
+def draw_lines(family: str, number: int) -> list[str]:
+    """Returns the lines of one set of a family. The same number always gives the same lines."""
+    if family == "equal":
+        return ["40:40:3:0"] * len(HOSTS)
+    draw = random.Random(f"{family} {number}")
+    if family == "scattered":
+        publisher = draw.randint(15, 25)
+        ups = [round(publisher * 4 ** draw.uniform(-1, 1)) for _ in FETCHERS]
+    else:
+        publisher = draw.randint(8, 20)
+        ups = [draw.randint(40, 100) for _ in FETCHERS]
+    # Nodes measure each other only once a day, so a host keeps its rank in all sets.
+    ranks = random.Random(family).sample(range(len(ups)), len(ups))
+    ranked = [sorted(ups)[rank] for rank in ranks]
+    return [f"{up}:100:{draw.randint(5, 25)}:0" for up in (publisher, *ranked)]
 
 
 def bound_seconds(shape: list[str], size: int, relayed: bool) -> float:
@@ -49,3 +51,17 @@ def sent_bytes(lines: Lines, host: int) -> int:
     """The count includes packets that the emulated queue has dropped afterwards."""
     counters = lines.run(host, "cat", "/proc/net/dev").split("wan:")[1].split()
     return int(counters[8])
+
+
+def cpu_seconds(lines: Lines) -> float:
+    """Returns the CPU time of this process, which runs libtorrent, and of all programs on the hosts except the emulator."""
+    pids = {os.getpid()}
+    for name in lines.names.values():
+        listed = subprocess.check_output(["ip", "netns", "pids", name])
+        pids.update(map(int, listed.split()))
+    ticks = 0
+    for pid in pids - {lines.wire.pid}:
+        with suppress(FileNotFoundError):
+            fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+            ticks += int(fields[11]) + int(fields[12])
+    return ticks / os.sysconf("SC_CLK_TCK")

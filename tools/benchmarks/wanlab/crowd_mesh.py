@@ -10,10 +10,11 @@ from functools import partial
 from pathlib import Path
 
 from crowd_lines import FETCHERS, PUBLISHER, TIMEOUT_SECONDS
+from crowd_proof import proof_options
 from lines import Lines, until
 from nodes import Nodes
 
-WARM_UP_BYTES = 10_000_000
+WARM_UP_BYTES = 20_000_000
 
 
 class MeshCrowd(Nodes):
@@ -24,6 +25,7 @@ class MeshCrowd(Nodes):
     ) -> None:
         self.behind_nat, self.verbose = behind_nat, verbose
         self.version = 0
+        self.direct = False
         super().__init__(lines, launcher)
         # The JIT compilers of nine nodes would otherwise slow down the first set.
         self.publish("warm-up", os.urandom(WARM_UP_BYTES), FETCHERS)
@@ -34,8 +36,11 @@ class MeshCrowd(Nodes):
 
     def publish(self, name: str, content: bytes, fetchers: Sequence[int]) -> None:
         self.version += 1
-        path = f"capsules?name={name}&version={self.version}"
-        published = json.loads(self.call(PUBLISHER, "POST", path, content))
+        file = self.lines.folder / "content"
+        file.write_bytes(content)
+        words = ["capsule", "publish", file, "--json", *proof_options(file)]
+        naming = [f"--name={name}", f"--version-label={self.version}"]
+        published = json.loads(self.cli(PUBLISHER, *words, *naming))
         self.capsule = f"capsules/{published['capsule']['capsuleId']}"
         for host in fetchers:
             until("the announcement", partial(self.knows_holder, host))
@@ -57,7 +62,8 @@ class MeshCrowd(Nodes):
         return seconds
 
     def begin(self, host: int) -> str:
-        transfer = json.loads(self.call(host, "POST", f"{self.capsule}/fetch"))
+        query = "?direct=true" if self.direct else ""
+        transfer = json.loads(self.call(host, "POST", f"{self.capsule}/fetch{query}"))
         return f"transfers/{transfer['transferId']}"
 
     def await_end(self, host: int, path: str, deadline: float) -> dict:
@@ -68,7 +74,7 @@ class MeshCrowd(Nodes):
             if time.time() > deadline:
                 self.request(host, "DELETE", f"{self.capsule}/fetch")
                 return transfer
-            time.sleep(0.25)
+            time.sleep(1)
 
     def content(self, host: int) -> bytes:
         return self.call(host, "GET", f"{self.capsule}/content")
