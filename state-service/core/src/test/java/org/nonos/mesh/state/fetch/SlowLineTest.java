@@ -12,6 +12,8 @@ import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
+import org.nonos.mesh.state.api.FetchOptions;
+import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferState;
 
@@ -101,7 +103,8 @@ class SlowLineTest {
                 });
         }
 
-        fetcher.step(SimulatedMesh.fetch(capsule));
+        // An unlisted fetch is padded, as were those from which the limits come.
+        fetcher.step(new StateInput.Fetch(capsule, FetchOptions.DEFAULT, true, _ -> true));
         mesh.run(300_000);
 
         TransferInfo info = fetcher.transfer();
