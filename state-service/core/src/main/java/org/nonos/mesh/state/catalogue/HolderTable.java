@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -47,13 +48,19 @@ public final class HolderTable {
     /** All offers but those that are over and stay as the last of their capsule. */
     private final TreeSet<Holder> ending = new TreeSet<>(FIRST_TO_END.thenComparing(Holder::capsuleId));
 
+    /** Each offer of a crowd is compared with the same kept offers, so their hashes are cached. */
+    private final Map<Draw, Bytes32> draws;
+
     private long lastOffersLost;
+
+    private record Draw(Bytes32 capsuleId, NodeId holder, long day) {}
 
     HolderTable(Limits limits, long cyclesPerDay, EstablishedNodes established) {
         this.established = established;
         this.most = limits.maxHolders();
         this.mostPerCapsule = limits.maxHoldersPerCapsule();
         this.cyclesPerDay = cyclesPerDay;
+        this.draws = new BoundedMap<>(4 * mostPerCapsule);
     }
 
     /**
@@ -105,11 +112,10 @@ public final class HolderTable {
             return withdrawal.get();
         }
         long day = cycle / cyclesPerDay;
+        Comparator<Holder> byDraw = Comparator.comparing(offer ->
+                draws.computeIfAbsent(new Draw(offer.capsuleId(), offer.holder(), day), _ -> draw(offer, day)));
         List<NodeId> reserved = established
-                .among(offers.stream()
-                        .sorted(Comparator.comparing(offer -> draw(offer, day)))
-                        .map(Holder::holder)
-                        .toList())
+                .among(offers.stream().sorted(byDraw).map(Holder::holder).toList())
                 .stream()
                 .limit(mostPerCapsule / 2)
                 .toList();
@@ -117,7 +123,7 @@ public final class HolderTable {
                 .filter(offer -> !reserved.contains(offer.holder()))
                 .sorted(FIRST_TO_END.reversed())
                 .skip((mostPerCapsule - reserved.size() + 1) / 2)
-                .max(Comparator.comparing(offer -> draw(offer, day)))
+                .max(byDraw)
                 .orElseThrow();
     }
 
