@@ -24,25 +24,25 @@ final class SentGenerations {
     private static final long DRAINED_MILLIS = 1_500;
 
     /** A generation crosses more members in a larger crowd, so claims last longer for each doubling of this size. */
-private static final int LARGE_CROWD = 32;
+    private static final int LARGE_CROWD = 32;
 
-private static final long DOUBLING_MILLIS = 1_000;
+    private static final long DOUBLING_MILLIS = 1_000;
 
-private final BitSet sent = new BitSet();
+    private final BitSet sent = new BitSet();
     private final Map<Integer, Claim> claims = new BoundedMap<>(MAX_CLAIMS);
     private long lastSequence;
-private long spreadMillis;
+    private long spreadMillis;
     private long deliveredSequence;
     private long lastRequestMillis;
 
     private record Claim(long ticket, long sequence, int times, long expiresAtMillis) {}
 
     void setCrowdSize(int fetches) {
-int doublings = Integer.numberOfLeadingZeros(LARGE_CROWD) - Integer.numberOfLeadingZeros(fetches);
-spreadMillis = DOUBLING_MILLIS * Math.max(0, doublings);
-}
+        int doublings = Integer.numberOfLeadingZeros(LARGE_CROWD) - Integer.numberOfLeadingZeros(fetches);
+        spreadMillis = DOUBLING_MILLIS * Math.max(0, doublings);
+    }
 
-boolean allows(long ticket, Need need, int generation, long nowMillis) {
+    boolean allows(long ticket, Need need, int generation, long nowMillis) {
         Claim claim = claims.get(generation);
         return claim == null ? need == Need.MISSING || !sent.get(generation) : allows(ticket, need, claim, nowMillis);
     }
