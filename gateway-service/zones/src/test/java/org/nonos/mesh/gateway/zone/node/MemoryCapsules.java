@@ -80,7 +80,8 @@ final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner
 
     @Override
     public boolean remove(Bytes32 id) {
-        return held.remove(id) | patches.removeIf(it -> it.target().equals(id) || idOf(it).equals(id));
+        boolean hadPatch = patches.removeIf(it -> it.target().equals(id) || idOf(it).equals(id));
+        return held.remove(id) || hadPatch;
     }
 
     private static Bytes32 idOf(PatchName patch) {
