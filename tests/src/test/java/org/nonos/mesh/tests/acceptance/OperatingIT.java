@@ -124,7 +124,7 @@ class OperatingIT {
             sparse.write(Files.readAllBytes(first.folder().resolve("gateway/identity.key")));
             sparse.setLength(2_000_000);
             assertThat(second.mesh("capsule", "publish", folder).err()).contains("quota of 1.0 MB");
-            sparse.setLength(3L << 30);
+            sparse.setLength(65L << 30);
             assertThat(second.mesh("capsule", "publish", folder).err()).contains("max-capsule-bytes");
         }
     }
