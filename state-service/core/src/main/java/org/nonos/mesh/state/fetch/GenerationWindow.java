@@ -71,7 +71,7 @@ final class GenerationWindow {
         return totalBytes(reusedChunks, layout::chunkLength);
     }
 
-    /** Only the last part of a capsule can be short, so the others need not be visited. */
+    /** Sums the sizes of the given chunks or generations. It needs no loop, because only a capsule's last one can be short. */
     private static long totalBytes(BitSet parts, IntToLongFunction bytesOf) {
         return parts.isEmpty()
                 ? 0

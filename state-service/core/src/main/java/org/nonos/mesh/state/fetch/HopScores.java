@@ -23,7 +23,7 @@ final class HopScores {
     /** Routing needs some choice of middle hops, so this many relays besides a guard are never avoided. */
     private static final int SPARED_RELAYS = 2;
 
-    /** With more, routing would have to take relays that its probes have found slow. */
+    /** If a leg avoided more relays than this, routing would have to take relays that its probes have found slow. */
     private static final int MAX_AVOIDED = 3;
 
     /** A relay that costs less than about 5 % of the rate is not worth avoiding. */

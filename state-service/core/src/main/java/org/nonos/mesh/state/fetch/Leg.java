@@ -192,7 +192,7 @@ final class Leg implements Sessions.SessionUser {
         return nowMillis - fruitlessSinceMillis;
     }
 
-    /** From now on, the leg is asked for this many shards together. */
+    /** Sets how many shards the fetch requests from this leg at once. */
     void askInBatches(int size) {
         batch = size;
     }

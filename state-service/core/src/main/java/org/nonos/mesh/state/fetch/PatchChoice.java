@@ -16,7 +16,7 @@ import org.nonos.mesh.state.catalogue.Tables;
  */
 record PatchChoice(Manifest target, FetchOptions options, Transfer.Parts parts) {
 
-    /** For a capsule up to this size, a patch cannot save enough to wait for its manifest. */
+    /** A fetch of at most this size does not wait for a patch's manifest, because the patch would save too little. */
     private static final long MAX_SMALL_BYTES = 512 * 1024;
 
     private static final long NEW_MANIFEST_MILLIS = 3_000;

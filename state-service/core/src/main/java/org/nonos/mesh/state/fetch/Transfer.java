@@ -223,7 +223,7 @@ public final class Transfer implements Leg.User {
         goOn(nowMillis, out);
     }
 
-    /** Only hidden owners want the copy now. Going on, even through relays, would tie their wish to the direct fetch. */
+    /** Fails a direct fetch whose copy has become unlisted. If the fetch continued, its sources could identify the hidden reader. */
     private void failIfNoLongerListed(long nowMillis, Effects<StateEffect> out) {
         CapsuleMarks marks = parts.catalogue().marks();
         if (whole && marks.isUnlisted(capsuleId) && marks.hasParts(capsuleId, PartsOrigin.DIRECT)) {
