@@ -553,7 +553,7 @@ public final class Catalogue {
     }
 
     private static boolean isPatch(StoredManifest stored) {
-        return PatchName.of(stored.manifest().description()).isPresent();
+        return PatchName.isPatch(stored.manifest());
     }
 
     /** Grows with each manifest that becomes known, public or private. */

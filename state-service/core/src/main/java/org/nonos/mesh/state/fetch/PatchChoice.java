@@ -16,24 +16,23 @@ import org.nonos.mesh.state.catalogue.Tables;
  */
 record PatchChoice(Manifest target, FetchOptions options, Transfer.Parts parts) {
 
-    /** A fetch of at most this size does not wait for a patch's manifest, because the patch would save too little. */
-    private static final long MAX_SMALL_BYTES = 512 * 1024;
+    
 
     private static final long NEW_MANIFEST_MILLIS = 3_000;
 
     /** Returns whether the fetch has a reason to look at patches at all. */
     boolean isOpen() {
-        return PatchName.of(target.description()).isEmpty()
+        return !PatchName.isPatch(target)
                 && (parts.catalogue().patches().leadingTo(target).findAny().isPresent() || expectsManifests());
     }
 
     /**
      * Returns whether the manifests of a follow's patches may still be on their way. That is so if the target's own manifest has
-     * only just come by gossip, or if a node that was away had to look it up.
+     * only just come by gossip, or if a node that was away had to look it up. A small capsule is not worth the wait.
      */
     boolean expectsManifests() {
         Tables.StoredManifest known = parts.catalogue().manifests().get(target.capsuleId());
-        return target.description().length() > MAX_SMALL_BYTES
+        return target.description().length() > SwarmFetch.MAX_SMALL_BYTES
                 && options.base().filter(this::isBase).isPresent()
                 && (known == null || parts.time().nowMillis() - known.storedAtMillis() < NEW_MANIFEST_MILLIS);
     }

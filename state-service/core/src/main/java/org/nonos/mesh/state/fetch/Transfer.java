@@ -81,6 +81,7 @@ public final class Transfer implements Leg.User {
     private final SwarmFetch swarm;
     private final TransferTurn turn;
     private final LegLoad load;
+private final TransferVolume volume;
     private final LegPatience patience;
     private TransferState state = TransferState.RUNNING;
     private String failure = "";
@@ -98,7 +99,7 @@ public final class Transfer implements Leg.User {
     /** Holds what the node may still download, until it has been compared with what is missing. */
     private long trafficLeftBytes = Long.MAX_VALUE;
 
-    private long paddingLeft;
+    
     private long checkedBytes;
     private long endedAtMillis;
 
@@ -168,7 +169,7 @@ public final class Transfer implements Leg.User {
         this.patience = new LegPatience(legs, parts.timing(), this);
         this.turn = new TransferTurn(id, manifest, whole ? parts.slots() : new TransferSlots(1), whole);
         this.load = new LegLoad(parts.limits().legWindow(), parts.random());
-        this.paddingLeft = whole ? paddingFor(layout.length()) : 0;
+        this.volume = new TransferVolume(layout, options.profile(), this::isPadded);
         range.map(Range::generations).ifPresent(this::restrictTo);
     }
 
@@ -191,7 +192,7 @@ public final class Transfer implements Leg.User {
             search(out);
             if (searched) {
                 long allowedBytes = clients > 0 ? Long.MAX_VALUE : trafficLeftBytes;
-                patches.advance(transfers, allowedBytes / trafficBytes(1), nowMillis, out);
+                patches.advance(transfers, allowedBytes / TransferVolume.trafficBytes(1), nowMillis, out);
             }
         }
         return patches.isOver();
@@ -273,7 +274,7 @@ public final class Transfer implements Leg.User {
         if (leftBytes == Long.MAX_VALUE || clients > 0 || state != TransferState.RUNNING) {
             return false;
         }
-        long neededBytes = expectedTrafficBytes();
+        long neededBytes = volume.expectedTrafficBytes(window);
         if (neededBytes > leftBytes) {
             fail(
                     FailureCause.TRAFFIC,
@@ -286,19 +287,7 @@ public final class Transfer implements Leg.User {
         return neededBytes > leftBytes;
     }
 
-    /** Every answer has the same size, padding included. Cells, requests and TLS add less than a tenth. */
-    private long expectedTrafficBytes() {
-        long chunks = window.missingChunks();
-        long parities = options.profile() == Profile.FAST
-                ? (long) window.missingGenerations() * layout.coding().parityShards()
-                : 0;
-        return trafficBytes(chunks + parities + paddingDue());
-    }
-
-    private static long trafficBytes(long answers) {
-        long bytes = answers * TransferShape.ANSWER_BYTES;
-        return bytes + bytes / 10;
-    }
+    
 
     private void keepConnected(long nowMillis, Effects<StateEffect> out) {
         if (!searched && checkedBytes > 0) {
@@ -346,12 +335,10 @@ public final class Transfer implements Leg.User {
     }
 
     /** Padding hides which capsule a node fetches. That is pointless if the node will announce its copy, or has chosen a direct fetch. */
-    private long paddingDue() {
-        return options.direct() || (beganOffered && parts.catalogue().mayServe(capsuleId)) ? 0 : paddingLeft;
-    }
+    private boolean isPadded() { return whole && !options.direct() && !(beganOffered && parts.catalogue().mayServe(capsuleId)); }
 
     private Optional<Want> padding(Leg leg) {
-        return paddingDue() > 0 && swarm.mayPad(leg) ? Optional.of(new Want.Padding()) : Optional.empty();
+        return volume.paddingDue() > 0 && swarm.mayPad(leg) ? Optional.of(new Want.Padding()) : Optional.empty();
     }
 
     private Optional<Place> nextShard(Leg leg, long nowMillis) {
@@ -378,7 +365,7 @@ public final class Transfer implements Leg.User {
                 yield new GetShard(request, capsuleId, place.generation(), place.shard());
             }
             case Want.Padding() -> {
-                paddingLeft--;
+                volume.paddingRequested();
                 yield new GetPadding(request, capsuleId);
             }
             case Want.Supply asked -> swarm.question(leg, request, asked);
@@ -449,7 +436,7 @@ public final class Transfer implements Leg.User {
      */
     private void doWithout(Place parity) {
         window.refused(parity);
-        paddingLeft += whole ? 1 : 0;
+        volume.padOnceMore();
     }
 
     private void proven(Leg leg, List<byte[]> encoded, long nowMillis, Effects<StateEffect> out) {
@@ -508,7 +495,7 @@ public final class Transfer implements Leg.User {
         checkedBytes = 0;
         List<Write> writes = reuse.copied(chunks);
         if (!chunks.isEmpty()) {
-            paddingLeft = paddingFor(layout.length() - window.reusedBytes());
+            volume.padFor(layout.length() - window.reusedBytes());
             out.add(new StateEffect.Counted(StateEffect.Happening.CHUNK_REUSED, chunks.cardinality()));
         }
         goOn(nowMillis, out);
@@ -519,17 +506,12 @@ public final class Transfer implements Leg.User {
     List<Write> patched(StateInput.OfPatches report, long nowMillis, Effects<StateEffect> out) {
         List<Write> writes = patches.take(report, nowMillis, out);
         if (!writes.isEmpty()) {
-            paddingLeft = 0;
+            volume.padFor(0);
         }
         return writes;
     }
 
-    private long paddingFor(long bytes) {
-        return bytes == 0
-                ? 0
-                : TransferShape.of(new ShardLayout(bytes, layout.coding()), options.profile())
-                        .padding();
-    }
+    
 
     /** True once, when all content is durable and proven: this is the end of the fetch. */
     boolean complete(long nowMillis, Effects<StateEffect> out) {
@@ -604,7 +586,7 @@ public final class Transfer implements Leg.User {
     }
 
     private void takeBack(Want want) {
-        paddingLeft += want instanceof Want.Padding ? 1 : 0;
+        if (want instanceof Want.Padding) { volume.padOnceMore(); }
     }
 
     public void fail(String sentence, long nowMillis, Effects<StateEffect> out) {

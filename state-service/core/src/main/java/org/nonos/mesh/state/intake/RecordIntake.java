@@ -330,7 +330,7 @@ public final class RecordIntake {
 
     /** Returns the event about a capsule. A patch has none, because its target's event tells of the release. */
     public static Optional<Notify> event(String type, Manifest manifest) {
-        return PatchName.of(manifest.description()).isPresent()
+        return PatchName.isPatch(manifest)
                 ? Optional.empty()
                 : Optional.of(new Notify(type, about(manifest)));
     }

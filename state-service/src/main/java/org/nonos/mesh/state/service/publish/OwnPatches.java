@@ -55,7 +55,7 @@ public record OwnPatches(CoreCalls core, NodeId self) {
         return reply instanceof Reply.Given<CapsuleInfo>(CapsuleInfo capsule) && capsule.offered()
                 ? Optional.of(capsule.manifest())
                         .filter(it -> it.description().publisher().equals(self)
-                                && PatchName.of(it.description()).isEmpty())
+                                && !PatchName.isPatch(it))
                 : Optional.empty();
     }
 
