@@ -15,6 +15,7 @@ import sys
 import time
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from itertools import product
 from pathlib import Path
 
 import crowd_lines
@@ -89,13 +90,15 @@ def start(options: argparse.Namespace, system: str, lines: Lines) -> Crowd:
 
 def measure(options: argparse.Namespace, family: str, systems: list[str]) -> None:
     """The programs start on the family's first set, and the lines then change under them."""
-    size = (options.megabytes or FAMILIES[family]) * 1_000_000
-    label = family + (f", {options.nat} behind NAT" if options.nat else "")
+    megabytes = options.megabytes or FAMILIES[family]
+    name = family + (f", {options.nat} behind NAT" if options.nat else "")
     with Lines() as lines:
         lines.build(crowd_lines.draw_lines(family, options.sets[0]), "cubic")
         crowd = start(options, systems[0], lines)
-        for number in options.sets:
-            shape = crowd_lines.draw_lines(family, number)
+        for divisor, number in product(options.divisors, options.sets):
+            shape = crowd_lines.slowed(crowd_lines.draw_lines(family, number), divisor)
+            size = megabytes * 1_000_000 // divisor
+            label = name + (f", rates ÷ {divisor}" if divisor > 1 else "")
             lines.change(shape)
             for system in systems:
                 if isinstance(crowd, MeshCrowd):
@@ -188,6 +191,7 @@ def parse_options() -> argparse.Namespace:
     add("--sets", nargs="+", type=int, help="each number draws one set of lines")
     add("--nat", type=int, choices=range(9), default=0, help="fetchers behind NAT")
     add("--megabytes", type=int, help="the size of the file, instead of the family's")
+    add("--divisors", nargs="+", type=int, default=[1], help="divide rates and size")
     add("--alone", action="store_true", help="add a lone fetch and its update")
     add("--mesh", type=Path, default=launcher, help="a built launcher; or set $MESH")
     add("--verbose", action="store_true", help="print each transfer of the mesh")
@@ -195,6 +199,8 @@ def parse_options() -> argparse.Namespace:
     options = parser.parse_args()
     if options.megabytes is not None and options.megabytes < 1:
         parser.error("--megabytes must be at least 1")
+    if min(options.divisors) < 1:
+        parser.error("--divisors must be at least 1")
     try:
         options.results.open("a" if options.systems else "r").close()
     except OSError as failure:

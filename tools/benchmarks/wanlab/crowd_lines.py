@@ -31,6 +31,15 @@ def draw_lines(family: str, number: int) -> list[str]:
     return [f"{up}:100:{draw.randint(5, 25)}:0" for up in (publisher, *ranked)]
 
 
+def slowed(shape: list[str], divisor: int) -> list[str]:
+    """Slower lines keep the nodes within the CPU of a small machine, so that only their scheduling is measured."""
+    lines = (line.split(":", 2) for line in shape)
+    return [
+        f"{float(up) / divisor:g}:{float(down) / divisor:g}:{rest}"
+        for up, down, rest in lines
+    ]
+
+
 def bound_seconds(shape: list[str], size: int, relayed: bool) -> float:
     """One copy must pass the publisher's uplink and each downlink, and all uplinks together carry every hop."""
     # TCP/IP adds 3.6 % to the content. Proofs, cells and TLS raise that to 7 %.
