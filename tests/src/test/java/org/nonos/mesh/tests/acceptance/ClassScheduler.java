@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.nonos.mesh.tests.acceptance.Uses.Resource;
+import org.nonos.mesh.tests.cluster.DockerHere;
 
 /**
  * Runs test classes side by side: one more than there are processors, since all of them also wait, and
@@ -30,6 +31,10 @@ public final class ClassScheduler implements ExecutionCondition {
             .thenComparing(ClassScheduler::browsesSharedMesh)
             .thenComparing(Class::getName));
     private final Set<Class<?>> running = new HashSet<>();
+    private Images images = Images.UNWANTED;
+
+    private enum Images { UNWANTED, BUILDING, DONE }
+
 
     static {
         // Otherwise a thread that dies in one test fails a wait in another.
@@ -68,6 +73,32 @@ public final class ClassScheduler implements ExecutionCondition {
 
     private synchronized void enqueue(Class<?> test) {
         waiting.add(test);
+        if (resource(test) == Resource.IMAGES && images == Images.UNWANTED) {
+            images = Images.BUILDING;
+            Thread.ofPlatform().daemon().name("images").start(this::buildImages);
+        }
+    }
+
+    /**
+     * A Docker build gets the CPU share of one thread, so beside several classes it takes three times as long. The images
+     * are therefore built first, beside one class only, and outside the time limit of the class that needs them.
+     */
+    private void buildImages() {
+        try {
+            if (DockerHere.missing().isEmpty()) {
+                DockerHere.buildImages();
+            }
+        } catch (IOException e) {
+            // Each class that needs the images tries again, and fails with the cause.
+            throw new UncheckedIOException(e);
+        } finally {
+            buildEnded();
+        }
+    }
+
+    private synchronized void buildEnded() {
+        images = Images.DONE;
+        notifyAll();
     }
 
     private synchronized void awaitTurn(Class<?> test) throws InterruptedException {
@@ -82,7 +113,7 @@ public final class ClassScheduler implements ExecutionCondition {
     private boolean canRun(Class<?> test) {
         Resource wanted = resource(test);
         boolean resourceFree = wanted == Resource.NOTHING || users(running, wanted) == 0;
-        boolean processorFree = running.size() < MAX_CLASSES;
+        boolean processorFree = images == Images.BUILDING ? running.isEmpty() && wanted != Resource.IMAGES : running.size() < MAX_CLASSES;
         boolean undisturbed = running.stream().noneMatch(other -> disturbs(test, other) || disturbs(other, test));
         // The shared nodes would otherwise idle for as long as containers keep their browser tests waiting.
         boolean due = wanted != Resource.SHARED_MESH || isFinished(Resource.IMAGES);
