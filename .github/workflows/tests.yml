@@ -30,9 +30,9 @@ jobs:
       - run: mvn -B -ntp verify
 
   all:
-    name: .ci/run
+    name: .ci/run --all
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
         with:

@@ -1,5 +1,6 @@
 package org.nonos.mesh.tests.acceptance;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -89,7 +90,8 @@ class CeremonyIT {
 
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
-    void threeNodesMakeAKeyAndProveWithIt() throws IOException, InterruptedException {
+    @Tag("long")
+void threeNodesMakeAKeyAndProveWithIt() throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("capsule.txt"), "proved with a key of three\n");
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         try (DemoMesh mesh = new DemoMesh(folder, 3, false, number -> CeremonyDemo.settings(DEPTH))) {

@@ -1,5 +1,6 @@
 package org.nonos.mesh.tests.acceptance;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -57,7 +58,8 @@ class SiteComparisonIT {
     }
 
     @Test
-    void pythonsManual() throws IOException {
+    @Tag("long")
+void pythonsManual() throws IOException {
         compare(
                 copy("/usr/share/doc/python3/html"),
                 "=404",
@@ -72,7 +74,8 @@ class SiteComparisonIT {
     }
 
     @Test
-    void sqlitesManual() throws IOException {
+    @Tag("long")
+void sqlitesManual() throws IOException {
         compare(
                 copy("/usr/share/doc/sqlite3"),
                 "=404",

@@ -1,5 +1,6 @@
 package org.nonos.mesh.tests.acceptance;
 
+import java.util.function.Predicate;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -12,9 +13,15 @@ import org.junit.jupiter.api.Timeout;
 @Uses(Uses.Resource.NAMESPACES)
 class StoryIT {
 
+private static final Predicate<String> FOUR_LINES = line -> line.endsWith(" kept-ports");
+
     @Timeout(value = Script.MAX_MINUTES + 1, unit = TimeUnit.MINUTES)
     @TestFactory
     Stream<DynamicTest> story() throws Exception {
-        return Script.scenarios("networks/story");
-    }
+        return Script.scenarios("networks/story", FOUR_LINES); }
+
+@Tag("long")
+@Timeout(value = Script.MAX_MINUTES + 1, unit = TimeUnit.MINUTES)
+@TestFactory
+Stream<DynamicTest> variations() throws Exception { return Script.scenarios("networks/story", FOUR_LINES.negate()); }
 }

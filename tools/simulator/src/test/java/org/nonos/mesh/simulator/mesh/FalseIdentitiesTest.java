@@ -12,6 +12,7 @@ import org.nonos.mesh.protocol.topology.RadiusRule;
 
 /** The small version of {@code scenarios/false-identities.txt}: 26 honest nodes, and an attacker with two networks. */
 @Tag("slow")
+@Tag("long")
 class FalseIdentitiesTest {
     private static final long SEED = Long.getLong("mesh.seed", 38);
 
