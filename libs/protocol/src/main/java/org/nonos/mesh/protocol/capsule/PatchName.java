@@ -33,9 +33,11 @@ public record PatchName(Optional<Bytes32> base, Bytes32 target) {
                 .filter(patch -> patch.name().equals(name) && patch.version().equals(version));
     }
 
-    public static boolean isPatch(Manifest manifest) { return of(manifest.description()).isPresent(); }
+    public static boolean isPatch(Manifest manifest) {
+        return of(manifest.description()).isPresent();
+    }
 
-public String name() {
+    public String name() {
         return PREFIX + base.map(Bytes32::hex).orElse(NO_BASE);
     }
 

@@ -18,6 +18,9 @@ interface Lateness {
     /** A swarm that still has other work tolerates this much silence. */
     long SWARM_SILENCE_MILLIS = 3_000;
 
+    /** On congested lines a swarm tolerates this many of the helper's answer times instead, but at most twice that silence. */
+    int SWARM_SILENCE_ANSWERS = 6;
+
     /** A silence counts as a stall when it lasts this many of the helper's longest recent gaps. */
     int STALL_GAPS = 4;
 
@@ -41,7 +44,11 @@ interface Lateness {
 
     /** The legs of a swarm differ widely and share their lines, so a short silence there does not justify a second copy. */
     static Lateness ofStalledLegs(Leg helper, List<Leg> live, long nowMillis) {
-        double limitMillis = Math.max(SWARM_SILENCE_MILLIS, maxSilenceMillis(helper.pace()));
+        double usualMillis = Math.clamp(
+                SWARM_SILENCE_ANSWERS * helper.pace().meanAnswerMillis(),
+                SWARM_SILENCE_MILLIS,
+                2.0 * SWARM_SILENCE_MILLIS);
+        double limitMillis = Math.max(usualMillis, maxSilenceMillis(helper.pace()));
         return (number, _) ->
                 live.stream().noneMatch(leg -> leg.number() == number && leg.quietMillis(nowMillis) <= limitMillis);
     }

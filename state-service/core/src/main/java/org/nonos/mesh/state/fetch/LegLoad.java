@@ -46,11 +46,7 @@ final class LegLoad {
 
     /** Gives every leg that has room something to do, as long as there is something for it. */
     void fill(List<Leg> open, Function<Leg, Optional<Want>> next, BiConsumer<Leg, Want> ask) {
-        double best = open.stream()
-                .mapToDouble(leg -> leg.pace().meanAnswerMillis())
-                .filter(millis -> millis > 0)
-                .min()
-                .orElse(0);
+        double best = bestAnswerMillis(open);
         List<Leg> ready = new ArrayList<>(open);
         ready.removeIf(leg -> room(leg, best) < refill(leg, best));
         while (!ready.isEmpty()) {
@@ -69,6 +65,15 @@ final class LegLoad {
                 ready.remove(leg);
             }
         }
+    }
+
+    /** Returns the lowest mean answer time, or 0 if no leg has answered. */
+    static double bestAnswerMillis(List<Leg> legs) {
+        return legs.stream()
+                .mapToDouble(leg -> leg.pace().meanAnswerMillis())
+                .filter(millis -> millis > 0)
+                .min()
+                .orElse(0);
     }
 
     /** Each request that travels alone takes a whole cell, and in a swarm that cell competes with content on every hop. */

@@ -16,8 +16,6 @@ import org.nonos.mesh.state.catalogue.Tables;
  */
 record PatchChoice(Manifest target, FetchOptions options, Transfer.Parts parts) {
 
-    
-
     private static final long NEW_MANIFEST_MILLIS = 3_000;
 
     /** Returns whether the fetch has a reason to look at patches at all. */

@@ -41,6 +41,8 @@ final class SwarmFetch {
     /** Shorter gaps between answers are bursts, and do not show that one leg is faster than another. */
     private static final double MIN_GAP_MILLIS = 40;
 
+    private static final double SLOW_SHARD_MILLIS = 100;
+
     private enum Stage {
         ALONE,
         IN_SWARM,
@@ -104,11 +106,20 @@ final class SwarmFetch {
             for (Leg leg : legs.open()) {
                 boolean hasWork = window.hasUnbegun(leg.supply().generations());
                 if (leg.supply().isPollDue(need, hasWork, leg.shards(), nowMillis)
+                        && !awaitsNextBatch(leg)
                         && !(window.allArrived() && leg.supply().isAware())) {
                     poll(leg, need, ask, nowMillis);
                 }
             }
         }
+    }
+
+    /** A question that travels with requests shares their cell. That is worth a wait on a slow leg, which gets one batch at a time. */
+    private static boolean awaitsNextBatch(Leg leg) {
+        return leg.asked() > 0
+                && leg.supply().isAware()
+                && !leg.supply().isBusyHolder()
+                && leg.pace().shardMillis() > SLOW_SHARD_MILLIS;
     }
 
     private Need need(long nowMillis) {

@@ -29,6 +29,11 @@ final class SwarmLegs {
     /** A leg that is this long without an answer, or without anything to deliver, no longer counts as a source. */
     static final long IDLE_MILLIS = 2_000;
 
+    /** On congested lines a leg may be silent for this many answer times of the best leg, because more legs would add to the congestion. */
+    private static final int OVERDUE_ANSWERS = 6;
+
+    private static final long MAX_OVERDUE_MILLIS = 5_000;
+
     /** A node that was left is not tried again for this time, which doubles with each visit that brings nothing. */
     private static final long PAUSE_MILLIS = 2_000;
 
@@ -162,10 +167,12 @@ final class SwarmLegs {
 
     /** Returns the legs that count towards the wanted number. */
     List<Leg> sources(long nowMillis) {
+        long patienceMillis = Math.clamp(
+                (long) (OVERDUE_ANSWERS * LegLoad.bestAnswerMillis(legs.open())), IDLE_MILLIS, MAX_OVERDUE_MILLIS);
         return legs.live().stream()
                 .filter(leg -> !leg.isDraining()
                         && !busyHolders.contains(leg.holder())
-                        && !leg.isOverdue(IDLE_MILLIS, nowMillis))
+                        && !leg.isOverdue(patienceMillis, nowMillis))
                 .toList();
     }
 

@@ -81,7 +81,7 @@ public final class Transfer implements Leg.User {
     private final SwarmFetch swarm;
     private final TransferTurn turn;
     private final LegLoad load;
-private final TransferVolume volume;
+    private final TransferVolume volume;
     private final LegPatience patience;
     private TransferState state = TransferState.RUNNING;
     private String failure = "";
@@ -99,7 +99,6 @@ private final TransferVolume volume;
     /** Holds what the node may still download, until it has been compared with what is missing. */
     private long trafficLeftBytes = Long.MAX_VALUE;
 
-    
     private long checkedBytes;
     private long endedAtMillis;
 
@@ -287,8 +286,6 @@ private final TransferVolume volume;
         return neededBytes > leftBytes;
     }
 
-    
-
     private void keepConnected(long nowMillis, Effects<StateEffect> out) {
         if (!searched && checkedBytes > 0) {
             return;
@@ -335,7 +332,9 @@ private final TransferVolume volume;
     }
 
     /** Padding hides which capsule a node fetches. That is pointless if the node will announce its copy, or has chosen a direct fetch. */
-    private boolean isPadded() { return whole && !options.direct() && !(beganOffered && parts.catalogue().mayServe(capsuleId)); }
+    private boolean isPadded() {
+        return whole && !options.direct() && !(beganOffered && parts.catalogue().mayServe(capsuleId));
+    }
 
     private Optional<Want> padding(Leg leg) {
         return volume.paddingDue() > 0 && swarm.mayPad(leg) ? Optional.of(new Want.Padding()) : Optional.empty();
@@ -511,8 +510,6 @@ private final TransferVolume volume;
         return writes;
     }
 
-    
-
     /** True once, when all content is durable and proven: this is the end of the fetch. */
     boolean complete(long nowMillis, Effects<StateEffect> out) {
         if (state != TransferState.RUNNING
@@ -586,7 +583,9 @@ private final TransferVolume volume;
     }
 
     private void takeBack(Want want) {
-        if (want instanceof Want.Padding) { volume.padOnceMore(); }
+        if (want instanceof Want.Padding) {
+            volume.padOnceMore();
+        }
     }
 
     public void fail(String sentence, long nowMillis, Effects<StateEffect> out) {

@@ -1,9 +1,10 @@
 package org.nonos.mesh.state.fetch;
 
 import java.util.function.BooleanSupplier;
-import org.nonos.mesh.state.api.TransferShape;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.state.api.FetchOptions.Profile;
+import org.nonos.mesh.state.api.TransferShape;
+
 /** Counts the padding that a fetch must still request, and estimates the traffic of the rest of the fetch. */
 final class TransferVolume {
 
@@ -22,7 +23,10 @@ final class TransferVolume {
 
     /** Pads the fetch to the size class of a download of this length. */
     void padFor(long bytes) {
-        paddingLeft = bytes == 0 ? 0 : TransferShape.of(new ShardLayout(bytes, layout.coding()), profile).padding();
+        paddingLeft = bytes == 0
+                ? 0
+                : TransferShape.of(new ShardLayout(bytes, layout.coding()), profile)
+                        .padding();
     }
 
     void paddingRequested() {
@@ -39,7 +43,9 @@ final class TransferVolume {
     }
 
     long expectedTrafficBytes(GenerationWindow window) {
-        long parities = profile == Profile.FAST ? (long) window.missingGenerations() * layout.coding().parityShards() : 0;
+        long parities = profile == Profile.FAST
+                ? (long) window.missingGenerations() * layout.coding().parityShards()
+                : 0;
         return trafficBytes(window.missingChunks() + parities + paddingDue());
     }
 

@@ -330,8 +330,6 @@ public final class RecordIntake {
 
     /** Returns the event about a capsule. A patch has none, because its target's event tells of the release. */
     public static Optional<Notify> event(String type, Manifest manifest) {
-        return PatchName.isPatch(manifest)
-                ? Optional.empty()
-                : Optional.of(new Notify(type, about(manifest)));
+        return PatchName.isPatch(manifest) ? Optional.empty() : Optional.of(new Notify(type, about(manifest)));
     }
 }

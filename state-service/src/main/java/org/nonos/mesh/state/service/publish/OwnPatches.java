@@ -54,8 +54,7 @@ public record OwnPatches(CoreCalls core, NodeId self) {
         Reply<CapsuleInfo> reply = core.ask(ask -> new StateInput.AskCapsule(id, ask));
         return reply instanceof Reply.Given<CapsuleInfo>(CapsuleInfo capsule) && capsule.offered()
                 ? Optional.of(capsule.manifest())
-                        .filter(it -> it.description().publisher().equals(self)
-                                && !PatchName.isPatch(it))
+                        .filter(it -> it.description().publisher().equals(self) && !PatchName.isPatch(it))
                 : Optional.empty();
     }
 
