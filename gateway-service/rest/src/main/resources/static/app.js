@@ -1,10 +1,10 @@
-// The page's frame. The URL's fragment names the view, and never holds anything else.
+// The page's frame. The URL's fragment names the view, or brings a token that is removed at once.
 
 import { ApiError, get } from './api.js';
 import { FriendsView } from './friends/friends-view.js';
 import { Health } from './health.js';
 import { html, render, useEffect, useLayoutEffect, useRef, useState } from './libraries.js';
-import { Login } from './login.js';
+import { Login, signInFromFragment } from './login.js';
 import { MirrorsView } from './mirrors/mirrors-view.js';
 import { NamesView } from './names/names-view.js';
 import { OperatorView } from './operator/operator-view.js';
@@ -59,4 +59,5 @@ function App() {
     </main>`;
 }
 
-render(html`<${App} />`, /** @type {HTMLElement} */ (document.getElementById('app')));
+addEventListener('hashchange', signInFromFragment);
+signInFromFragment().then(() => render(html`<${App} />`, /** @type {HTMLElement} */ (document.getElementById('app'))));

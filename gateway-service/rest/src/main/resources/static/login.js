@@ -4,12 +4,21 @@ import { Field } from './ui/field.js';
 import { Form } from './ui/form.js';
 
 /**
- * Without a navigation, which would put the token into the history.
+ * Sends the token in the body, because a URL would reach the browser's history and a proxy's log.
  * @param {Record<string, string>} fields
  */
 async function signIn({ token }) {
-  const answer = await fetch(`login?${new URLSearchParams({ token })}`);
+  const headers = { 'Content-Type': 'application/json' };
+  const answer = await fetch('login', { method: 'POST', headers, body: JSON.stringify({ token }) });
   if (!answer.ok) throw new ApiError(answer.status, await answer.json().catch(() => null));
+}
+
+/** Uses and removes a token in the URL's fragment, which browsers never send. If the token is wrong, the page asks for another. */
+export async function signInFromFragment() {
+  const token = new URLSearchParams(location.hash.slice(1)).get('token');
+  if (token === null) return;
+  history.replaceState(null, '', location.pathname);
+  await signIn({ token }).catch(() => undefined);
 }
 
 export const Login = () => html`

@@ -215,6 +215,26 @@ class AdminApiTest {
     }
 
     @Test
+    void thePageSignsInWithTheTokenInABody() throws Exception {
+        assertProblem(signIn("{\"token\":\"wrong\"}"), 401, "token-missing-or-wrong");
+        assertProblem(signIn("{}"), 401, "token-missing-or-wrong");
+        HttpResponse<String> malformed = signIn("{\"token\":x" + token);
+        assertThat(malformed.statusCode()).isEqualTo(400);
+        assertThat(malformed.body()).doesNotContain(token);
+
+        HttpResponse<String> login = signIn("{\"token\":\"" + token + "\"}");
+        assertThat(login.statusCode()).isEqualTo(204);
+        String cookie = login.headers().firstValue("set-cookie").orElseThrow();
+        assertThat(send(request("/api/v1/peers").header("Cookie", cookie.split(";")[0]))
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    private HttpResponse<String> signIn(String body) throws Exception {
+        return send(request("/login").header("Content-Type", "application/json").POST(BodyPublishers.ofString(body)));
+    }
+
+    @Test
     void theLoginCookieServesThePageAndNoOtherOrigin() throws Exception {
         assertProblem(send(request("/login?token=wrong")), 401, "token-missing-or-wrong");
         HttpResponse<String> login = send(request("/login?token=" + token));

@@ -267,7 +267,30 @@ class PageIT {
             user.sees("#self", TestMesh.address(mesh.node(1)));
             assertThat(browser.evaluate("navigation.entries().map(entry => entry.url).join()"))
                     .isEqualTo(mesh.node(1).client().url() + "#operator");
+            assertThatNoUrlHadAToken(browser);
         }
+    }
+
+    @Test
+    void theAddressForARemoteNodeSignsInWithoutSendingTheTokenInAUrl(TestMesh mesh) throws Exception {
+        String program = Browser.program().orElse("");
+        Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium with chromedriver.");
+        URI page = mesh.node(1).client().url();
+        String address = mesh.node(1).mesh("page", "--url", page).done();
+        assertThat(address).startsWith(page + "#token=");
+
+        try (Browser browser = Browser.start(program, Files.createTempDirectory(profile, "remote"))) {
+            browser.open(address);
+            shows(browser, "document.querySelector('input[type=file]') !== null", "true");
+            assertThat(browser.evaluate("location.href")).isEqualTo(page.toString());
+            assertThatNoUrlHadAToken(browser);
+        }
+    }
+
+    private static void assertThatNoUrlHadAToken(Browser browser) {
+        assertThat(browser.evaluate("performance.getEntriesByType('resource').map(entry => entry.name).join()"))
+                .contains("api/v1/status")
+                .doesNotContain("token=");
     }
 
     private static PublishedJson published(TestMesh mesh, TestNode fetcher) throws IOException {

@@ -3,13 +3,18 @@ package org.nonos.mesh.gateway.service.web;
 import io.swagger.v3.oas.annotations.Hidden;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseCookie;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -26,9 +31,33 @@ public class LoginController {
         this.token = token;
     }
 
+    record Credentials(@Nullable String token) {
+
+        @Override
+        public String toString() {
+            return "Credentials[]";
+        }
+    }
+
+    /** The page signs in with this call, because proxies write a request's URL into their logs. */
+    @PostMapping(path = "/login", consumes = MediaType.APPLICATION_JSON_VALUE)
+    ResponseEntity<Void> login(@RequestBody Credentials shown, ServerHttpRequest request) {
+        return ResponseEntity.noContent()
+                .header("Set-Cookie", cookie(Objects.requireNonNullElse(shown.token(), ""), request))
+                .build();
+    }
+
+    /** Serves the address that {@code mesh page} prints for a node on the same machine. */
     @GetMapping("/login")
-    ResponseEntity<Void> login(
+    ResponseEntity<Void> loginByLink(
             @RequestParam(name = "token", defaultValue = "") String shown, ServerHttpRequest request) {
+        return ResponseEntity.status(HttpStatus.SEE_OTHER)
+                .header("Set-Cookie", cookie(shown, request))
+                .location(URI.create("./"))
+                .build();
+    }
+
+    private String cookie(String shown, ServerHttpRequest request) {
         String plain = shown.strip();
         if (!token.mayRead(plain)) {
             throw new CallFailure(
@@ -36,16 +65,13 @@ public class LoginController {
                     ErrorCodes.TOKEN_MISSING_OR_WRONG,
                     "That is not this node's admin token. Run mesh page to get an address that signs you in.");
         }
-        // No path, and a relative location: behind a proxy the page may be in a sub-path.
-        ResponseCookie cookie = ResponseCookie.from(AdminGuard.cookieName(request), plain)
+        // The cookie has no path, because a proxy may serve the page below any path.
+        return ResponseCookie.from(AdminGuard.cookieName(request), plain)
                 .httpOnly(true)
                 .sameSite("Strict")
                 .secure("https".equals(request.getHeaders().getFirst("X-Forwarded-Proto")))
                 .maxAge(COOKIE_LIFE)
-                .build();
-        return ResponseEntity.status(HttpStatus.SEE_OTHER)
-                .header("Set-Cookie", cookie.toString())
-                .location(URI.create("./"))
-                .build();
+                .build()
+                .toString();
     }
 }

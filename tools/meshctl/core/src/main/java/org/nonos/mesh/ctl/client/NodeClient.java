@@ -3,8 +3,10 @@ package org.nonos.mesh.ctl.client;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,7 +85,11 @@ public final class NodeClient implements AutoCloseable {
 
     /** Where the web page signs in by itself; holds the token, so it goes to the terminal only. */
     public String loginUrl() {
-        return url() + "login?token=" + token;
+        // A proxy may stand before an address that the user has given, and would log a query.
+        return url()
+                + (data == null
+                        ? "#token=" + URLEncoder.encode(token, StandardCharsets.UTF_8)
+                        : "login?token=" + token);
     }
 
     /** {@link #loginUrl} on a terminal; what goes anywhere else may end in a log. */
