@@ -182,7 +182,8 @@ networkPolicy:
   # with serviceMonitor.enabled those that the Prometheus operator labels as Prometheus.
   adminFrom: []
   metricsFrom: []
-  # Where links may go: ipBlock objects. Peers can be anywhere; a cloud's metadata address is none.
+  # The pods may connect to these ipBlock or NetworkPolicyPeer objects. By default, only a cloud's metadata address is blocked.
+  # Cilium matches no pod by its address, so add a podSelector there for a trace collector or another release.
   egressTo:
     - {cidr: 0.0.0.0/0, except: [169.254.169.254/32]}
     - {cidr: "::/0", except: ["fd00:ec2::254/128"]}

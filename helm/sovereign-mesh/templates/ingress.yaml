@@ -16,6 +16,19 @@ spec:
       port: {{ .Values.service.port }}
       targetPort: http-gateway
 ---
+# The node gives its metrics to anybody, so the Ingress sends requests for them to this Service, which has no pods.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "mesh.fullname" . }}-none
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "mesh.labels" . | nindent 4 }}
+spec:
+  ports:
+    - name: none
+      port: 80
+---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -24,7 +37,14 @@ metadata:
   labels:
     {{- include "mesh.labels" . | nindent 4 }}
   annotations:
-    {{- toYaml .Values.ingress.annotations | nindent 4 }}
+    {{- /* URLs can contain links, capsules are large, and a check may take minutes. */}}
+    {{- $defaults := dict
+      "nginx.ingress.kubernetes.io/enable-access-log" "false"
+      "nginx.ingress.kubernetes.io/proxy-body-size" "0"
+      "nginx.ingress.kubernetes.io/proxy-request-buffering" "off"
+      "nginx.ingress.kubernetes.io/proxy-read-timeout" "600"
+    }}
+    {{- mergeOverwrite $defaults (.Values.ingress.annotations | default dict) | toYaml | nindent 4 }}
 spec:
   {{- with .Values.ingress.className }}
   ingressClassName: {{ . }}
@@ -44,4 +64,10 @@ spec:
               service:
                 name: {{ include "mesh.fullname" . }}-page
                 port: {name: admin}
+          - path: /actuator
+            pathType: Prefix
+            backend:
+              service:
+                name: {{ include "mesh.fullname" . }}-none
+                port: {name: none}
 {{- end }}

@@ -65,8 +65,7 @@ spec:
     {{- with .Values.networkPolicy.egressTo }}
     - to:
         {{- range . }}
-        - ipBlock:
-            {{- toYaml . | nindent 12 }}
+        - {{ ternary (dict "ipBlock" .) . (hasKey . "cidr") | toJson }}
         {{- end }}
     {{- end }}
 {{- end }}

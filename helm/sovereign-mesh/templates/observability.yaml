@@ -24,5 +24,8 @@ metadata:
     {{- include "mesh.labels" . | nindent 4 }}
     grafana_dashboard: "1"
 data:
-  {{- (.Files.Glob "files/dashboards/*.json").AsConfig | nindent 2 }}
+  {{- /* Grafana's sidecar writes all charts' dashboards into one folder, and kubectl apply takes at most 262 kB. */}}
+  {{- range $path, $_ := .Files.Glob "files/dashboards/*.json" }}
+  sovereign-mesh-{{ base $path }}: {{ $.Files.Get $path | mustFromJson | toRawJson | quote }}
+  {{- end }}
 {{- end }}

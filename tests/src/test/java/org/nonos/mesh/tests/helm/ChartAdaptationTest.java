@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The values with which operators fit the chart into their own clusters. */
 class ChartAdaptationTest {
@@ -162,6 +163,45 @@ class ChartAdaptationTest {
     void theNodeWarnsOfAnAdminApiThatTheChartDoesNotProtect(String values, boolean trusted) throws IOException {
         assertThat(variables(render(values), "gateway").contains("MESH_GATEWAY_ADMINNETWORKTRUSTED=true"))
                 .isEqualTo(trusted);
+    }
+
+    @Test
+    void theAdminIngressKeepsNoLogAndHidesTheMetrics() throws IOException {
+        var objects =
+                render("ingress: {host: a.example, annotations: {nginx.ingress.kubernetes.io/proxy-body-size: 9m}}");
+        var ingress = only(objects, "Ingress");
+
+        assertThat(MeshChart.asMap(at(ingress, "metadata", "annotations")))
+                .containsEntry("nginx.ingress.kubernetes.io/enable-access-log", "false")
+                .containsEntry("nginx.ingress.kubernetes.io/proxy-body-size", "9m");
+        var metrics = MeshChart.asMap(at(ingress, "spec", "rules", 0, "http", "paths", 1));
+        assertThat(metrics).containsEntry("path", "/actuator");
+        assertThat(objects)
+                .filteredOn(it -> at(it, "metadata", "name").equals(at(metrics, "backend", "service", "name")))
+                .singleElement()
+                .satisfies(service ->
+                        assertThat(MeshChart.asMap(at(service, "spec"))).doesNotContainKey("selector"));
+    }
+
+    @Test
+    void egressMayGoToPodsAndToAddresses() throws IOException {
+        var objects =
+                render("networkPolicy: {egressTo: [{cidr: 10.0.0.0/8}, {podSelector: {matchLabels: {app: jaeger}}}]}");
+
+        assertThat(at(only(objects, "NetworkPolicy"), "spec", "egress", 2, "to"))
+                .isEqualTo(List.of(
+                        Map.of("ipBlock", Map.of("cidr", "10.0.0.0/8")),
+                        Map.of("podSelector", Map.of("matchLabels", Map.of("app", "jaeger")))));
+    }
+
+    @Test
+    void theDashboardsAreCompactAndUnchanged() throws IOException {
+        var data = MeshChart.asMap(at(only(render("serviceMonitor: {dashboards: true}"), "ConfigMap"), "data"));
+        JsonMapper json = JsonMapper.shared();
+
+        assertThat(json.writeValueAsBytes(data).length).isLessThan(200_000);
+        assertThat(json.readTree((String) data.get("sovereign-mesh-fleet.json")))
+                .isEqualTo(json.readTree(MeshChart.FOLDER.resolve("files/dashboards/fleet.json")));
     }
 
     @Test
