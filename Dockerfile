@@ -20,7 +20,8 @@ RUN groupadd --gid 10001 mesh \
 COPY docker/check-mesh docker/*-options docker/healthcheck docker/mesh docker/runtime docker/volumes /opt/mesh/
 WORKDIR /opt/mesh
 # What every service is started with, whatever JDK_JAVA_OPTIONS says.
-RUN cat access-options cache-options memory-options >java-options
+# COPY keeps the clone's modes, which may shut other users out.
+RUN cat access-options cache-options memory-options >java-options && chmod -R a+rX .
 
 FROM base AS cached
 COPY docker/record-caches ./
@@ -50,9 +51,9 @@ ENV NODE_SERVICE=${SERVICE} \
     MESH_DATADIR=/var/lib/nonos-mesh \
     MESH_LOCAL_TOKENFILE=/run/nonos-mesh/local-token
 
-# A service would pass over a cache that does not fit, in silence.
-RUN java @java-options -XX:-UsePerfData -XX:AOTMode=on -XX:AOTCache=app.aot -cp app.jar -version
-
 USER 10001:10001
+# A service would pass over a cache that does not fit, in silence.
+RUN java @java-options @compiler-options -XX:-UsePerfData -XX:AOTMode=on -XX:AOTCache=app.aot -cp app.jar -version
+
 HEALTHCHECK --interval=5s --timeout=5s --start-period=180s --retries=6 CMD ["/opt/mesh/healthcheck"]
 ENTRYPOINT ["java", "@java-options", "@compiler-options", "-XX:AOTCache=app.aot", "-Xlog:aot=off", "-jar", "app.jar"]
