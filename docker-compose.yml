@@ -271,7 +271,7 @@ services:
       GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES: "false"
       GF_PLUGINS_PREINSTALL_DISABLED: "true"
       GF_NEWS_NEWS_FEED_ENABLED: "false"
-      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/nonos-mesh/dashboards/overview.json
+      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/nonos-mesh/dashboards/fleet.json
     networks: [operator]
     ports: ["127.0.0.1:${MESH_GRAFANA_PORT:-3000}:3000/tcp"]
     volumes:

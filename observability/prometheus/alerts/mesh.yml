@@ -76,7 +76,11 @@ groups:
           runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshdiskfillingup"
 
       - alert: MeshDiskNearlyFull
-        expr: min by (namespace, node) (mesh_disk_free_bytes or mesh_state_disk_free_bytes) < 1073741824
+        expr: >-
+          min by (namespace, node) (
+            (mesh_disk_free_bytes unless mesh_disk_free_bytes >= clamp_min(0.25 * mesh_disk_size_bytes, 335544320))
+            or (mesh_state_disk_free_bytes unless on (namespace, node) mesh_disk_free_bytes)
+          ) < 1073741824
         for: 5m
         labels: {severity: critical}
         annotations:

@@ -612,6 +612,26 @@ tests:
               remedy: "Run mesh status to see which program it is. Start it again, or stop exposing it."
               runbook_url: docs/reference/alerts.md#meshexposedservicedown
 
+  - name: a small volume is almost empty, and then fills
+    interval: 1m
+    input_series:
+      - series: 'mesh_disk_free_bytes{node="a", layer="state"}'
+        values: '1e9x10 268435456x10'
+      - series: 'mesh_state_disk_free_bytes{node="a"}'
+        values: '1e9x10 268435456x10'
+      - series: 'mesh_disk_size_bytes{node="a", layer="state"}'
+        values: '1073741824x21'
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MeshDiskNearlyFull, exp_alerts: []}
+      - eval_time: 20m
+        alertname: MeshDiskNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: critical, node: a}
+            exp_annotations:
+              summary: "A volume of node a has only 256MiB left."
+              remedy: "Free some space or enlarge the volume. A full node refuses new capsules and zones, and keeps what it has acknowledged."
+              runbook_url: docs/reference/alerts.md#meshdisknearlyfull
+
   - name: only the volume with the mirrored zones is nearly full
     interval: 1m
     input_series:

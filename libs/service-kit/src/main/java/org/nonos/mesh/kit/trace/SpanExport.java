@@ -4,6 +4,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.Map;
+import org.nonos.mesh.kit.health.ServiceResources;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.OpenTelemetryTracingAutoConfiguration;
 import org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.SpanExporters;
@@ -68,6 +69,16 @@ final class SpanExport implements AutoCloseable {
                 .filter(source -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))
                 .forEach(environment.getPropertySources()::addLast);
         environment.getPropertySources().addFirst(new MapPropertySource("mesh.tracing", translated));
+        // These are defaults, so they come last. In a shared collector, names such as "gateway" are not unique.
+        environment
+                .getPropertySources()
+                .addLast(new MapPropertySource(
+                        "mesh.resource",
+                        Map.of(
+                                "management.opentelemetry.resource-attributes[service.namespace]",
+                                "sovereign-mesh",
+                                "management.opentelemetry.resource-attributes[service.version]",
+                                ServiceResources.version())));
         return environment;
     }
 

@@ -106,7 +106,7 @@ class TracingTest {
                 tracing.request(PARENT).end("GET /chosen", "200", false);
 
                 assertThat(bodies.poll(1, TimeUnit.MINUTES))
-                        .contains("Bearer test", "first-node", "GET /chosen")
+                        .contains("Bearer test", "first-node", "service.namespace", "service.version", "GET /chosen")
                         .doesNotContain("GET /dropped");
             }
             await().untilAsserted(() -> assertThat(log.lines)

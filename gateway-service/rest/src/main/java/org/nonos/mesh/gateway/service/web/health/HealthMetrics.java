@@ -76,11 +76,14 @@ public final class HealthMetrics implements WebFilter {
     }
 
     private void set(String name, String description, Tags tags, long value) {
-        AtomicLong held = values.computeIfAbsent(new Series(name, tags), _ -> new AtomicLong());
-        held.set(value);
-        Gauge.builder(name, held, AtomicLong::doubleValue)
-                .description(description)
-                .tags(tags)
-                .register(registry);
+        values.computeIfAbsent(new Series(name, tags), _ -> {
+                    AtomicLong held = new AtomicLong(value);
+                    Gauge.builder(name, held, AtomicLong::doubleValue)
+                            .description(description)
+                            .tags(tags)
+                            .register(registry);
+                    return held;
+                })
+                .set(value);
     }
 }
