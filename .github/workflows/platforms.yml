@@ -40,7 +40,7 @@ jobs:
           gzip "$archive"
       - if: runner.arch == 'X64'
         run: ./mesh package target/packages windows-x86_64 macos
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v6
         with:
           name: packages-${{ runner.arch }}
           path: target/packages
@@ -65,7 +65,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           name: packages-X64
       - run: ${{ matrix.unpack }}

@@ -48,7 +48,7 @@ jobs:
       - if: failure()
         run: sudo chown -R "$USER" .
       - if: failure()
-        uses: actions/upload-artifact@v5
+        uses: actions/upload-artifact@v6
         with:
           name: test-reports
           path: |
