@@ -1,6 +1,5 @@
 package org.nonos.mesh.tests.acceptance;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,7 +91,7 @@ class CeremonyIT {
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     @Tag("long")
-void threeNodesMakeAKeyAndProveWithIt() throws IOException, InterruptedException {
+    void threeNodesMakeAKeyAndProveWithIt() throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("capsule.txt"), "proved with a key of three\n");
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         try (DemoMesh mesh = new DemoMesh(folder, 3, false, number -> CeremonyDemo.settings(DEPTH))) {

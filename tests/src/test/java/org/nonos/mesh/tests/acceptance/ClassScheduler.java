@@ -33,8 +33,11 @@ public final class ClassScheduler implements ExecutionCondition {
     private final Set<Class<?>> running = new HashSet<>();
     private Images images = Images.UNWANTED;
 
-    private enum Images { UNWANTED, BUILDING, DONE }
-
+    private enum Images {
+        UNWANTED,
+        BUILDING,
+        DONE
+    }
 
     static {
         // Otherwise a thread that dies in one test fails a wait in another.
@@ -113,7 +116,9 @@ public final class ClassScheduler implements ExecutionCondition {
     private boolean canRun(Class<?> test) {
         Resource wanted = resource(test);
         boolean resourceFree = wanted == Resource.NOTHING || users(running, wanted) == 0;
-        boolean processorFree = images == Images.BUILDING ? running.isEmpty() && wanted != Resource.IMAGES : running.size() < MAX_CLASSES;
+        boolean processorFree = images == Images.BUILDING
+                ? running.isEmpty() && wanted != Resource.IMAGES
+                : running.size() < MAX_CLASSES;
         boolean undisturbed = running.stream().noneMatch(other -> disturbs(test, other) || disturbs(other, test));
         // The shared nodes would otherwise idle for as long as containers keep their browser tests waiting.
         boolean due = wanted != Resource.SHARED_MESH || isFinished(Resource.IMAGES);

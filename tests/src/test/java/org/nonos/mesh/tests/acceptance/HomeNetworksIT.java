@@ -1,7 +1,7 @@
 package org.nonos.mesh.tests.acceptance;
 
-import java.util.function.Predicate;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -13,15 +13,18 @@ import org.junit.jupiter.api.Timeout;
 @Uses(Uses.Resource.NAMESPACES)
 class HomeNetworksIT {
 
-private static final Predicate<String> PUNCHING = line -> line.startsWith("punching ");
+    private static final Predicate<String> PUNCHING = line -> line.startsWith("punching ");
 
     @Timeout(value = Script.MAX_MINUTES + 1, unit = TimeUnit.MINUTES)
     @TestFactory
     Stream<DynamicTest> networks() throws Exception {
-        return Script.scenarios("networks/run", PUNCHING); }
+        return Script.scenarios("networks/run", PUNCHING);
+    }
 
-@Tag("long")
-@Timeout(value = Script.MAX_MINUTES + 1, unit = TimeUnit.MINUTES)
-@TestFactory
-Stream<DynamicTest> routersAndLimits() throws Exception { return Script.scenarios("networks/run", PUNCHING.negate()); }
+    @Tag("long")
+    @Timeout(value = Script.MAX_MINUTES + 1, unit = TimeUnit.MINUTES)
+    @TestFactory
+    Stream<DynamicTest> routersAndLimits() throws Exception {
+        return Script.scenarios("networks/run", PUNCHING.negate());
+    }
 }

@@ -1,6 +1,5 @@
 package org.nonos.mesh.tests.acceptance;
 
-import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
@@ -24,13 +24,20 @@ final class Script {
 
     /** Runs all scenarios of the script (tests/scenarios.sh), and reports each as a test. */
     static Stream<DynamicTest> scenarios(String script) throws IOException, InterruptedException {
- return scenarios(script, _ -> true); }
+        return scenarios(script, _ -> true);
+    }
 
- /** Runs the scenarios whose line in the output of {@code --list} is selected. Such a line reads "GROUP NAME". */
- static Stream<DynamicTest> scenarios(String script, Predicate<String> selected) throws IOException, InterruptedException {
- List<String> names = Typed.other(script, "--list").done().lines().filter(selected).map(line -> line.split(" ")[1]).toList();
- assertThat(names).isNotEmpty();
- Path reports = execute(Stream.concat(Stream.of(script), names.stream()).toArray(String[]::new));
+    /** Runs the scenarios whose line in the output of {@code --list} is selected. Such a line reads "GROUP NAME". */
+    static Stream<DynamicTest> scenarios(String script, Predicate<String> selected)
+            throws IOException, InterruptedException {
+        List<String> names = Typed.other(script, "--list")
+                .done()
+                .lines()
+                .filter(selected)
+                .map(line -> line.split(" ")[1])
+                .toList();
+        assertThat(names).isNotEmpty();
+        Path reports = execute(Stream.concat(Stream.of(script), names.stream()).toArray(String[]::new));
         return names.stream().map(name -> DynamicTest.dynamicTest(name, () -> assertPassed(script, name, reports)));
     }
 

@@ -1,6 +1,5 @@
 package org.nonos.mesh.tests.acceptance;
 
-import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -18,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +59,7 @@ class SiteComparisonIT {
 
     @Test
     @Tag("long")
-void pythonsManual() throws IOException {
+    void pythonsManual() throws IOException {
         compare(
                 copy("/usr/share/doc/python3/html"),
                 "=404",
@@ -75,7 +75,7 @@ void pythonsManual() throws IOException {
 
     @Test
     @Tag("long")
-void sqlitesManual() throws IOException {
+    void sqlitesManual() throws IOException {
         compare(
                 copy("/usr/share/doc/sqlite3"),
                 "=404",

@@ -1,7 +1,7 @@
 package org.nonos.mesh.tests.acceptance;
 
-import java.util.function.Predicate;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -13,15 +13,18 @@ import org.junit.jupiter.api.Timeout;
 @Uses(Uses.Resource.NAMESPACES)
 class StoryIT {
 
-private static final Predicate<String> FOUR_LINES = line -> line.endsWith(" kept-ports");
+    private static final Predicate<String> FOUR_LINES = line -> line.endsWith(" kept-ports");
 
     @Timeout(value = Script.MAX_MINUTES + 1, unit = TimeUnit.MINUTES)
     @TestFactory
     Stream<DynamicTest> story() throws Exception {
-        return Script.scenarios("networks/story", FOUR_LINES); }
+        return Script.scenarios("networks/story", FOUR_LINES);
+    }
 
-@Tag("long")
-@Timeout(value = Script.MAX_MINUTES + 1, unit = TimeUnit.MINUTES)
-@TestFactory
-Stream<DynamicTest> variations() throws Exception { return Script.scenarios("networks/story", FOUR_LINES.negate()); }
+    @Tag("long")
+    @Timeout(value = Script.MAX_MINUTES + 1, unit = TimeUnit.MINUTES)
+    @TestFactory
+    Stream<DynamicTest> variations() throws Exception {
+        return Script.scenarios("networks/story", FOUR_LINES.negate());
+    }
 }
