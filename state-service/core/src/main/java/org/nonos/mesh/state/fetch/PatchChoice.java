@@ -16,23 +16,26 @@ import org.nonos.mesh.state.catalogue.Tables;
  */
 record PatchChoice(Manifest target, FetchOptions options, Transfer.Parts parts) {
 
-    private static final long NEW_MANIFEST_MILLIS = 3_000;
+    /** A label's signal can overtake the gossip that brings its patches, however long the node has known the target. */
+    private static final long MANIFEST_WAIT_MILLIS = 5_000;
 
     /** Returns whether the fetch has a reason to look at patches at all. */
     boolean isOpen() {
         return !PatchName.isPatch(target)
-                && (parts.catalogue().patches().leadingTo(target).findAny().isPresent() || expectsManifests());
+                && (parts.catalogue().patches().leadingTo(target).findAny().isPresent() || expectsManifests(0));
     }
 
     /**
-     * Returns whether the manifests of a follow's patches may still be on their way. That is so if the target's own manifest has
-     * only just come by gossip, or if a node that was away had to look it up. A small capsule is not worth the wait.
+     * Returns whether the manifests of a follow's patches may still be on their way. A node that was away and had to look the target up
+     * waits for gossip to catch up. A small capsule is not worth any wait.
      */
-    boolean expectsManifests() {
+    boolean expectsManifests(long waitedMillis) {
         Tables.StoredManifest known = parts.catalogue().manifests().get(target.capsuleId());
         return target.description().length() > SwarmFetch.MAX_SMALL_BYTES
                 && options.base().filter(this::isBase).isPresent()
-                && (known == null || parts.time().nowMillis() - known.storedAtMillis() < NEW_MANIFEST_MILLIS);
+                && (known == null
+                        || Math.min(waitedMillis, parts.time().nowMillis() - known.storedAtMillis())
+                                < MANIFEST_WAIT_MILLIS);
     }
 
     /** Returns the cheapest chain, if it takes fewer answers than this. */
@@ -45,6 +48,16 @@ record PatchChoice(Manifest target, FetchOptions options, Transfer.Parts parts) 
                         parts.catalogue(),
                         this::isBase,
                         patch -> isAvailable(patch) && (!needsBase || hasBase(patch)))
+                .filter(chain -> chain.answers() < answers);
+    }
+
+    /** Returns the compressed target, for a fetch whose base has proved useless. A public fetch reuses the sound chunks instead. */
+    Optional<PatchChain> withoutBase(long answers) {
+        return PatchChain.cheapest(
+                        target,
+                        parts.catalogue(),
+                        _ -> false,
+                        patch -> !isListed() && isAvailable(patch) && !hasBase(patch))
                 .filter(chain -> chain.answers() < answers);
     }
 

@@ -25,8 +25,8 @@ import org.nonos.mesh.state.catalogue.Tables;
 
 /**
  * The first part of a fetch for which the publisher has made patches (docs/spec/patches.md). It has the patches fetched and applied,
- * and accepts the result only if that matches the target's manifest. Meanwhile the fetch has no slot and no legs. After any
- * failure it goes on as if there were no patches.
+ * and accepts the result only if that matches the target's manifest. Meanwhile the fetch has no slot and no legs. After a
+ * mismatch it may try the compressed target, and after any other failure it goes on as if there were no patches.
  */
 final class PatchStage {
 
@@ -37,6 +37,7 @@ final class PatchStage {
 
     private enum Stage {
         CHOOSING,
+        CHOOSING_WITHOUT_BASE,
         DOWNLOADING,
         APPLYING,
         APPLIED,
@@ -51,7 +52,7 @@ final class PatchStage {
     private Stage stage;
     private PatchChain chain = new PatchChain(Optional.empty(), List.of(), 0);
     private PatchDownloads downloads;
-    private long chooseByMillis = Long.MAX_VALUE;
+    private long beganAtMillis = Long.MAX_VALUE;
     private long writtenBytes;
 
     /** @param whole is false for a range, which uses no patch */
@@ -75,14 +76,19 @@ final class PatchStage {
      * @param allowedAnswers is what the traffic limit leaves
      */
     void advance(Transfers transfers, long allowedAnswers, long nowMillis, Effects<StateEffect> out) {
+        long maxAnswers = Math.min(window.missingChunks(), allowedAnswers);
         if (stage == Stage.CHOOSING) {
-            chooseByMillis = Math.min(chooseByMillis, nowMillis + MANIFEST_TIMEOUT_MILLIS);
-            Optional<PatchChain> best = choice.below(Math.min(window.missingChunks(), allowedAnswers));
+            beganAtMillis = Math.min(beganAtMillis, nowMillis);
+            long waitedMillis = nowMillis - beganAtMillis;
+            Optional<PatchChain> best = choice.below(maxAnswers);
             if (best.flatMap(PatchChain::base).isPresent()
-                    || nowMillis >= chooseByMillis
-                    || !choice.expectsManifests()) {
+                    || waitedMillis >= MANIFEST_TIMEOUT_MILLIS
+                    || !choice.expectsManifests(waitedMillis)) {
                 best.ifPresentOrElse(it -> download(it, transfers, nowMillis, out), () -> stage = Stage.UNUSED);
             }
+        } else if (stage == Stage.CHOOSING_WITHOUT_BASE) {
+            choice.withoutBase(maxAnswers)
+                    .ifPresentOrElse(it -> download(it, transfers, nowMillis, out), () -> stage = Stage.UNUSED);
         }
         if (stage == Stage.DOWNLOADING && downloads.isComplete()) {
             apply(out);
@@ -94,6 +100,7 @@ final class PatchStage {
     private void download(PatchChain chosen, Transfers transfers, long nowMillis, Effects<StateEffect> out) {
         stage = Stage.DOWNLOADING;
         chain = chosen;
+        writtenBytes = 0;
         chain.base().map(Manifest::capsuleId).ifPresent(catalogue::use);
         catalogue
                 .patches()
@@ -150,6 +157,9 @@ final class PatchStage {
                 }
                 // Nobody is blamed, because this node's copy of the base may be damaged.
                 fallBack("the patched content does not match the manifest", nowMillis, out);
+                if (chain.base().isPresent()) {
+                    stage = Stage.CHOOSING_WITHOUT_BASE;
+                }
             }
         }
         return List.of();
@@ -191,7 +201,7 @@ final class PatchStage {
 
     /** Shows the work on the patches as the fetch's own, because their transfers are not listed. */
     TransferInfo describe(TransferInfo own) {
-        if (stage == Stage.UNUSED) {
+        if (stage == Stage.UNUSED || stage == Stage.CHOOSING_WITHOUT_BASE) {
             return own;
         }
         List<TransferInfo> parts = downloads.infos();

@@ -284,8 +284,24 @@ class PatchedFetchTest {
     }
 
     @Test
-    void aFollowerThatHearsOfTheReleaseFirstWaitsForThePatch() {
+    void aMismatchFallsBackToTheCompressedCapsule() {
+        Bytes32 zeros = publish(new byte[1_000_000]);
+        publishPatch(
+                publisher, new PatchName(Optional.of(first), zeros), encode(contents.get(first), contents.get(first)));
+        follower.searchMillis = 5_000;
+        begin(follower, Optional.of(first), zeros, Long.MAX_VALUE);
+        mesh.run(2_000);
+        publishPatch(publisher, new PatchName(Optional.empty(), zeros), encode(new byte[0], contents.get(zeros)));
+
+        assertThat(finish(follower, zeros)).isEqualTo(2);
+        assertThat(follower.files()).containsOnlyKeys(first, zeros);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 60_000})
+    void aFollowerThatHearsOfTheReleaseFirstWaitsForThePatch(int encodingMillis) {
         Bytes32 second = publishAfter(first);
+        mesh.run(encodingMillis);
         begin(follower, Optional.of(first), second, Long.MAX_VALUE);
         mesh.run(1_000);
         publishPatch(publisher, first, second);

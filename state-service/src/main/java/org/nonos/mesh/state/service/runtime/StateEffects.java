@@ -23,9 +23,13 @@ import org.nonos.mesh.state.service.storage.ContentRecovery;
 import org.nonos.mesh.state.service.transfer.ContentWorker;
 import org.nonos.mesh.state.service.transfer.FarStreams;
 import org.nonos.mesh.state.service.transfer.ServedStreams;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Carries out what the core wants, by handing it to whoever does it. */
 final class StateEffects implements EffectHandler<StateEffect> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StateEffects.class);
 
     private final GatewayAttachment gateway;
     private final FarStreams farStreams;
@@ -113,12 +117,21 @@ final class StateEffects implements EffectHandler<StateEffect> {
             case StateEffect.DoubleSignalled seen -> publish(GossipKind.SLASHING, seen.record());
             case StateEffect.Penalise penalty -> gateway.penalise(penalty.peer(), penalty.reason(), penalty.weight());
             case StateEffect.Advertise advertise -> advertiser.closed(advertise.cycle(), advertise.anchor());
-            case StateEffect.Notify(String type, Map<String, String> attributes) ->
-                gateway.event(type, attributes, System.currentTimeMillis());
+            case StateEffect.Notify(String type, Map<String, String> attributes) -> report(type, attributes);
             case StateEffect.Refused refused -> refusals.count(refused.reason());
             case StateEffect.Counted counted -> metrics.count(counted.happening(), counted.amount());
             case StateEffect.Condition condition -> findings.trouble(condition.trouble(), condition.stands());
         }
+    }
+
+    private void report(String type, Map<String, String> attributes) {
+        if (type.equals("patch-failed")) {
+            LOG.warn(
+                    "transfer {} downloads the whole capsule, because a patch has failed: {}",
+                    attributes.get("transferId"),
+                    attributes.get("reason"));
+        }
+        gateway.event(type, attributes, System.currentTimeMillis());
     }
 
     @Override
