@@ -78,6 +78,7 @@ final class FollowSignals {
         }
         List<SignalInbox.Heard> news = parts.inbox().after(cursor);
         if (!news.isEmpty()) {
+            boolean catchingUp = cursor == 0;
             cursor = news.getLast().cursor();
             reader.ifPresent(signals -> {
                 news.stream()
@@ -85,7 +86,7 @@ final class FollowSignals {
                         .max(Comparator.naturalOrder())
                         .filter(this::isNews)
                         .ifPresent(this::moved);
-                takeNewestCandidate(signals, news);
+                takeNewestCandidate(signals, catchingUp ? sinceLastKnownMove(signals, news) : news);
             });
         }
     }
@@ -97,6 +98,15 @@ final class FollowSignals {
         dueAtMillis = behind ? Math.min(dueAtMillis, atMillis) : atMillis;
         signalled = behind && signalled.compareTo(version) > 0 ? signalled : version;
         lookups = 0;
+    }
+
+    /** A candidate from before a move that the follow already knows is probably an old release. If not, its signal is repeated. */
+    private List<SignalInbox.Heard> sinceLastKnownMove(ZoneSignals signals, List<SignalInbox.Heard> news) {
+        return news.reversed().stream()
+                .takeWhile(
+                        it -> signals.versionIn(it.record()).map(this::isNews).orElse(true))
+                .toList()
+                .reversed();
     }
 
     private void takeNewestCandidate(ZoneSignals signals, List<SignalInbox.Heard> news) {

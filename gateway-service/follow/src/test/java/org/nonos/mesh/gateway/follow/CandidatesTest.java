@@ -58,6 +58,22 @@ class CandidatesTest extends WithSignals {
     }
 
     @Test
+    void aNewFollowSkipsTheCandidatesOfEarlierReleases() {
+        follow("start stable.shop");
+        propose(2);
+        point(2);
+        point(3);
+        run(1);
+
+        follow("seed stable.shop");
+        gossiped.forEach(this::deliver);
+        run(5);
+
+        assertThat(running()).isEqualTo(capsule(3));
+        assertThat(host.fetched).doesNotContain(capsule(2));
+    }
+
+    @Test
     void aHiddenSiteDoesNothing() {
         follow("start stable.shop");
         int before = requests();
