@@ -59,6 +59,17 @@ class CapsuleFetchTest extends WithFakeNode {
     }
 
     @Test
+    void aFileThatCannotFitIsRefusedBeforeTheFetch() {
+        node.on(START, 409, "{\"status\":409,\"detail\":\"The fetch has begun.\"}")
+                .on("GET capsules/" + CAPSULE, 200, "{\"length\":" + (1L << 60) + "}");
+
+        Ran ran = fetch(CAPSULE, "-o", folder.resolve("file").toString());
+
+        assertThat(ran.status()).isOne();
+        assertThat(ran.err()).contains("are needed, and " + folder);
+    }
+
+    @Test
     void anotherConflictIsToldAsItIs() {
         node.on(START, 409, "{\"status\":409,\"detail\":\"The capsule is larger than this node takes.\"}")
                 .on("GET capsules/" + CAPSULE, 200, "{\"held\":false}");

@@ -270,8 +270,8 @@ public final class ContentRoom {
         if (missing > 0) {
             String others = expected == 0 ? "" : ", for capsules being transferred: " + DiskRoom.text(expected);
             throw new NoRoomException(
-                    "The disk is too full: this takes " + DiskRoom.text(bytes) + ", "
-                            + DiskRoom.text(missing) + " more than there is room for (free: "
+                    "The disk is too full: this takes " + DiskRoom.text(bytes) + ", and " + DiskRoom.text(missing)
+                            + " must be freed to keep the node's reserve (free: "
                             + DiskRoom.text(free.getAsLong()) + "; kept free: " + DiskRoom.text(reserveBytes)
                             + others
                             + "). Free some space or remove capsules, and try again. mesh.state.storage.free-floor-bytes sets how much is kept free.");

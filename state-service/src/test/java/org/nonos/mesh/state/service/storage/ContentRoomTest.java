@@ -25,7 +25,7 @@ class ContentRoomTest {
     void saysWhatIsMissing() {
         assertThatThrownBy(() -> room.promise(45 * MB))
                 .isInstanceOf(NoRoomException.class)
-                .hasMessageContaining("takes 45 MB, 17 MB more than there is room for");
+                .hasMessageContaining("takes 45 MB, and 17 MB must be freed");
         assertThat(room.isFull()).isFalse();
     }
 
@@ -90,6 +90,6 @@ class ContentRoomTest {
 
         assertThatCode(() -> room.requirePossible(Bytes32.ZERO, 38 * MB)).doesNotThrowAnyException();
         assertThatThrownBy(() -> room.requirePossible(Bytes32.ZERO, 39 * MB))
-                .hasMessageContainingAll("takes 39 MB, 11 MB more", "Free some space", "free-floor-bytes");
+                .hasMessageContainingAll("takes 39 MB, and 11 MB", "Free some space", "free-floor-bytes");
     }
 }

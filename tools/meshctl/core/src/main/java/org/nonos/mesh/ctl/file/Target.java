@@ -60,6 +60,13 @@ public final class Target {
         }
     }
 
+    /** A symbolic link may lead to another disk, so the disk of its target counts. */
+    public void requireSpace(long bytes) {
+        if (!isStream()) {
+            FreeSpace.require(Files.isSymbolicLink(path) ? path : folderOf(path), bytes);
+        }
+    }
+
     public boolean isStandardOutput() {
         return path.equals(STANDARD_OUTPUT) || path.equals(SystemPaths.STANDARD_OUTPUT);
     }

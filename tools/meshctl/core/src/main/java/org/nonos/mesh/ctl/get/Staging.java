@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.file.FreeSpace;
 import org.nonos.mesh.ctl.file.ScratchFolder;
-import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.platform.file.DiskProbe;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileLocks;
@@ -259,14 +259,7 @@ public final class Staging implements AutoCloseable {
             // The download may still fit without the reserve.
             makeRoom(bytes);
         }
-        long free = folder.toFile().getUsableSpace();
-        // Some network file systems report no size at all.
-        if (bytes > free && folder.toFile().getTotalSpace() > 0) {
-            throw new CtlFailure(
-                    ExitCode.FAILED,
-                    Sizes.bytes(bytes) + " are needed, and " + folder.getParent() + " has " + Sizes.bytes(free)
-                            + " free; make room, or choose another place with -o");
-        }
+        FreeSpace.require(Objects.requireNonNull(folder.toAbsolutePath().getParent()), bytes);
     }
 
     /** Before files are moved out: what then remains is not the beginning of a download. */

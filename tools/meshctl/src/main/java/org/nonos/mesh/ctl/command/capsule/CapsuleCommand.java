@@ -12,6 +12,7 @@ import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.file.Target;
 import org.nonos.mesh.ctl.option.FareOptions;
 import org.nonos.mesh.ctl.option.NodeOptions;
@@ -157,6 +158,9 @@ public final class CapsuleCommand {
             PrintStream out = target != null && target.isStandardOutput() ? System.err : System.out;
             boolean terminal = Terminal.isInteractive() && !node.json;
             try (NodeClient client = node.connect()) {
+                if (target != null) {
+                    target.requireSpace(knownLength(client, id));
+                }
                 Answer<TransferJson> done = new CapsuleFetch(client, id, System.err, required)
                         .run(
                                 new FetchOptions(legs, profile, false, fare.fare, fare.atMost, direct.isGiven()),
@@ -177,6 +181,15 @@ public final class CapsuleCommand {
                 });
             }
             return ExitCode.OK;
+        }
+
+        /** Returns 0 if the node cannot describe the capsule yet. The fetch then waits for it, or explains the failure. */
+        private static long knownLength(NodeClient client, String id) {
+            try {
+                return client.send(CapsuleApi.show(id)).length();
+            } catch (NodeRefusal _) {
+                return 0;
+            }
         }
 
         private static String summary(TransferJson transfer) {

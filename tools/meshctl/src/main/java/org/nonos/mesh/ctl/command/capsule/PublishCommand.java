@@ -183,7 +183,8 @@ public final class PublishCommand implements Callable<Integer> {
             String chosen = inherited.isPresent() ? inherited.get() : nameFor(client, source, usualName);
             label.capsuleName()
                     .filter(it -> !it.equals(chosen))
-                    .ifPresent(it -> System.err.println("note: the previous version was named \"" + PeerText.plain(it)
+                    .ifPresent(it -> System.err.println("note: the previous version was named \""
+                            + PeerText.plain(isFolder() ? it.replace(FolderCapsule.ENDING, "") : it)
                             + "\"; keep one name with --name, so that followers can reuse it even without a patch"));
             CapsuleHeader header = new CapsuleHeader(chosen, version, dataShards, attached);
             return upload(source, bar -> label.upload(header, source, bar));
