@@ -864,6 +864,14 @@
       </properties>
     </profile>
     <profile>
+      <!-- CI adds this profile to "containers", after which it must stand. Nodes would take -Dmesh.… for a mistyped setting. -->
+      <id>without-long</id>
+      <properties>
+        <mesh.test.excluded-tags>long</mesh.test.excluded-tags>
+        <mesh.it.tags>!long</mesh.it.tags>
+      </properties>
+    </profile>
+    <profile>
       <!-- "mvn -DskipTests package" makes the jars for the images. -->
       <id>service-jars</id>
       <activation>
