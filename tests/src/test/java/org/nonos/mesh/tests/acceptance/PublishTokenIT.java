@@ -119,6 +119,8 @@ class PublishTokenIT {
     @Test
     void theTokenDoesNotSignInToThePage() {
         assertThat(send("GET /login?token=" + token, "").statusCode()).isEqualTo(401);
+        assertThat(send("POST /login", "{\"token\":\"" + token + "\"}").statusCode())
+                .isEqualTo(401);
         String cookie = "mesh-admin-" + node.client().url().getPort() + "=" + token;
         assertThat(send("GET " + OWN + "status", "", "Cookie", cookie).statusCode())
                 .isEqualTo(401);
@@ -236,7 +238,7 @@ class PublishTokenIT {
                         .flatMap(route -> route.getMethodsCondition().getMethods().stream()
                                 .flatMap(method -> route.getPatternsCondition().getPatterns().stream()
                                         .map(path -> method + " " + path)))
-                        .filter(it -> !it.matches("GET /(login|healthz)"))
+                        .filter(it -> !it.matches("GET /(login|healthz)|POST /login"))
                         .map(it -> it.replace("{capsuleId}", ID).replaceAll("\\{.*?}", label));
     }
 
