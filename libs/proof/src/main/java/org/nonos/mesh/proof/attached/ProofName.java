@@ -1,9 +1,12 @@
 package org.nonos.mesh.proof.attached;
 
+import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -17,6 +20,11 @@ public sealed interface ProofName {
     /** This name is written {@code groth16:KEY@1,2}. */
     record OfCircuit(Bytes32 key, HashInputs hashInputs) implements ProofName {
         @Override
+        public boolean fixes(int place) {
+            return place == hashInputs.first() || place == hashInputs.second();
+        }
+
+        @Override
         public String toString() {
             return "groth16:" + key.hex() + "@" + hashInputs;
         }
@@ -29,14 +37,88 @@ public sealed interface ProofName {
      */
     record OfProgram(Zkvm zkvm, Bytes32 program, OptionalInt hashOffset) implements ProofName {
         @Override
+        public boolean fixes(int place) {
+            return hashOffset.stream().allMatch(offset -> place >= offset && place < offset + Bytes32.LENGTH);
+        }
+
+        @Override
         public String toString() {
             return zkvm.scheme() + ":" + program.hex() + (hashOffset.isPresent() ? "@" + hashOffset.getAsInt() : "");
         }
     }
 
+    /**
+     * This name also demands values in the statement, as in {@code groth16:KEY@1,2+0=1}. It never equals a proof's own name, so code
+     * that only compares names refuses every proof.
+     */
+    record Fixed(ProofName open, List<FixedValue> values) implements ProofName {
+        public Fixed {
+            values = values.stream()
+                    .sorted(Comparator.comparingInt(FixedValue::position))
+                    .toList();
+        }
+
+        @Override
+        public boolean fixes(int place) {
+            return open.fixes(place) || values.stream().anyMatch(value -> value.covers(place));
+        }
+
+        @Override
+        public boolean accepts(AttachedProof proof) {
+            return open.accepts(proof) && otherValue(proof).isEmpty();
+        }
+
+        private Optional<String> otherValue(AttachedProof proof) {
+            return values.stream()
+                    .flatMap(value -> value.mismatch(proof).stream())
+                    .findFirst();
+        }
+
+        @Override
+        public String toString() {
+            return open + values.stream().map(value -> "+" + value).collect(Collectors.joining());
+        }
+    }
+
+    /** Tells whether the content or the name determines this public input, or this byte of the journal. The prover chooses the others. */
+    default boolean fixes(int place) {
+        return false;
+    }
+
+    /** Tells whether the proof has this name and its values. The caller must have verified the proof and its zkVM's release. */
+    default boolean accepts(AttachedProof proof) {
+        return equals(proof.name());
+    }
+
+    /** Returns empty if one of the names accepts the proof. Otherwise it continues a sentence that begins with "the proof". */
+    static Optional<String> mismatch(List<? extends ProofName> anyOf, AttachedProof proof) {
+        if (anyOf.stream().anyMatch(name -> name.accepts(proof))) {
+            return Optional.empty();
+        }
+        for (ProofName name : anyOf) {
+            if (name instanceof Fixed fixed && fixed.open().accepts(proof)) {
+                return fixed.otherValue(proof);
+            }
+        }
+        return Optional.of("uses " + proof.name());
+    }
+
     /** Reads a name in either case, with or without {@code 0x}, quotes and space. */
     static Decoded<ProofName> parse(String typed) {
-        String[] schemeAndRest = TypedText.word(typed).toLowerCase(Locale.ROOT).split(":", 2);
+        String[] parts =
+                TypedText.word(withPlusSigns(typed)).toLowerCase(Locale.ROOT).split("\\+", 2);
+        return parseOpen(parts[0])
+                .then(open -> parts.length == 1 ? Decoded.ok(open) : FixedValueSyntax.parse(open, parts[1]));
+    }
+
+    /** A plus sign in a URL's query arrives as a space. Dropping that space would join two numbers. */
+    private static String withPlusSigns(String typed) {
+        int at = typed.indexOf('@');
+        return at < 0 ? typed : typed.substring(0, at) + typed.substring(at).replaceAll("(?<=[\\w=]) ++(?=\\w)", "+");
+    }
+
+    private static Decoded<ProofName> parseOpen(String word) {
+        String[] schemeAndRest = word.split(":", 2);
         Optional<Zkvm> zkvm = Zkvm.named(schemeAndRest[0]);
         if (schemeAndRest.length < 2 || (zkvm.isEmpty() && !schemeAndRest[0].equals("groth16"))) {
             return refuse(

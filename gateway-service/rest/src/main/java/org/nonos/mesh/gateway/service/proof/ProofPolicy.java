@@ -120,7 +120,7 @@ public final class ProofPolicy {
                 JsonEnums.text(binding == ContentBinding.MATCHES ? State.BOUND : State.VERIFIED),
                 proof.name().toString(),
                 circuit ? "Groth16 over " + proof.curve().title() : release,
-                forRunning.anyOf().contains(proof.name()),
+                forRunning.anyOf().stream().anyMatch(name -> name.accepts(proof)),
                 proof.contentHash().hex(),
                 circuit ? proof.inputs().stream().map(BigInteger::toString).toList() : List.of(),
                 proof.journal().length == 0 ? null : HexFormat.of().formatHex(proof.journal()),
