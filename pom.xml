@@ -31,6 +31,7 @@
     <module>libs/zone</module>
     <module>libs/proof</module>
     <module>libs/archive</module>
+    <module>libs/unpack</module>
     <module>libs/capsule</module>
     <module>libs/local-api</module>
     <module>libs/admin-api</module>
@@ -407,6 +408,11 @@
       <dependency>
         <groupId>org.nonos.mesh</groupId>
         <artifactId>mesh-archive</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>mesh-unpack</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

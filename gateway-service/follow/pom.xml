@@ -19,6 +19,10 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-unpack</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
       <artifactId>gateway-zones</artifactId>
     </dependency>
     <dependency>

@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-unpack</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-admin-api</artifactId>
     </dependency>
     <dependency>

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
@@ -20,11 +19,9 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.commons.compress.archivers.zip.ZipShort;
 import org.nonos.mesh.capsule.zip.ZipLinks;
-import org.nonos.mesh.ctl.view.NameNotes;
 import org.nonos.mesh.platform.file.DiskProbe;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.UnixModes;
-import org.nonos.mesh.platform.name.Substitute;
 
 /** A ZIP of files and folders. It has no times and no owners, so the same files give the same bytes. */
 public final class Archive implements AutoCloseable {
@@ -97,11 +94,11 @@ public final class Archive implements AutoCloseable {
                 ScratchFolder scratch = ScratchFolder.in(
                         folder.toAbsolutePath().normalize().resolveSibling(".").normalize())) {
             Path part = scratch.path().resolve("unpacked");
-            List<Substitute> substitutes = Unpacking.plan(
+            Unpacking.Written written = Unpacking.plan(
                             BufferedArchive.of(channel), false, () -> !secret && DiskProbe.holdsLinks(scratch.path()))
                     .writeInto(part, DiskProbe.rules(scratch.path(), folder), secret, progress);
             DurableFiles.move(part, folder);
-            substitutes.forEach(NameNotes::saved);
+            UnpackNotes.print(written);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

@@ -118,7 +118,7 @@ public final class Target {
             write(download.stream(), packed, progress);
             Archive.unpack(packed, path, false, progress);
         } catch (ZipException e) {
-            throw withFate(Unpacking.capsuleFailure(e));
+            throw withFate(UnpackNotes.failure(e));
         } catch (IOException e) {
             throw failure(e);
         } catch (CtlFailure e) {

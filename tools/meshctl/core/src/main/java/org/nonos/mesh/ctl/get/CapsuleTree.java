@@ -7,11 +7,10 @@ import java.util.zip.ZipException;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.ctl.file.BufferedArchive;
 import org.nonos.mesh.ctl.file.FileTrouble;
-import org.nonos.mesh.ctl.file.Unpacking;
+import org.nonos.mesh.ctl.file.UnpackNotes;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
-import org.nonos.mesh.ctl.view.NameNotes;
+import org.nonos.mesh.unpack.Unpacking;
 
 /**
  * Unpacks a capsule for {@code get} and {@code follow}. It reads ranges of the node's copy, so the disk needs no second copy of the archive.
@@ -39,14 +38,13 @@ public record CapsuleTree(NodeClient client, CapsuleJson capsule, boolean reques
         fetch.run();
         boolean whole = false;
         try {
-            Unpacking unpacking = Unpacking.plan(BufferedArchive.held(client, capsule), requested, staging::holdsLinks);
+            Unpacking unpacking = Unpacking.plan(CapsuleArchives.held(client, capsule), requested, staging::holdsLinks);
             staging.requireSpace(unpacking.diskBytes());
-            unpacking
-                    .writeInto(staging.createContent(), staging.rules(), false, progress.apply(unpacking.bytes()))
-                    .forEach(NameNotes::saved);
+            UnpackNotes.print(unpacking.writeInto(
+                    staging.createContent(), staging.rules(), false, progress.apply(unpacking.bytes())));
             whole = true;
         } catch (ZipException e) {
-            throw Unpacking.capsuleFailure(e);
+            throw UnpackNotes.failure(e);
         } catch (IOException e) {
             throw FileTrouble.writing(staging.content(), e);
         } finally {

@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.Target;
+import org.nonos.mesh.zone.follow.ArchiveNames;
 
 /**
  * The capsule that a followed label names, as one version of a folder. A published folder is always unpacked, and another ZIP file
@@ -26,11 +26,6 @@ import org.nonos.mesh.ctl.file.Target;
 public record CapsuleVersion(NodeClient client, CapsuleJson capsule, boolean unpack, Runnable fetch)
         implements VersionSource {
 
-    /** These formats are ZIP files inside, but programs open them as they are. */
-    private static final Pattern USED_AS_A_FILE = Pattern.compile(
-            "(?is).*\\.(jar|war|ear|aar|apk|aab|ipa|whl|egg|pyz|pex|conda|nupkg|vsix|xpi|appx|msix|epub|cbz|kmz|3mf|npz"
-                    + "|pt|pth|keras|(doc|xls|ppt)[xm]|od[tspg])");
-
     /** Returns whether the capsule is unpacked, so that its files become the folder's content. */
     public boolean isTree() {
         return unpack || CapsuleTree.isPublishedFolder(capsule);
@@ -41,7 +36,7 @@ public record CapsuleVersion(NodeClient client, CapsuleJson capsule, boolean unp
      * so this may fetch the capsule. Formats that are used without unpacking, such as JAR files and Python wheels, do not count.
      */
     public boolean isBareArchive() {
-        if (isTree() || USED_AS_A_FILE.matcher(capsule.name()).matches() || capsule.length() < 4) {
+        if (isTree() || ArchiveNames.isUsedAsAFile(capsule.name()) || capsule.length() < 4) {
             return false;
         }
         fetch.run();

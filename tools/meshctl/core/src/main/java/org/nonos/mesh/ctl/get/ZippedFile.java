@@ -15,11 +15,11 @@ import org.nonos.mesh.capsule.zip.ZipNames;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.ctl.file.BufferedArchive;
 import org.nonos.mesh.ctl.file.Target;
-import org.nonos.mesh.ctl.file.Unpacking;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.unpack.BufferedArchive;
+import org.nonos.mesh.unpack.Unpacking;
 
 /** Reads one file of a ZIP capsule. The node fetches only the directory at the capsule's end, and that file. */
 public final class ZippedFile {
@@ -35,7 +35,7 @@ public final class ZippedFile {
 
     /** @throws CtlFailure if the capsule has no such file, or the file cannot be read */
     public ZippedFile(NodeClient client, CapsuleJson capsule, String path) throws IOException {
-        archive = BufferedArchive.remote(client, capsule);
+        archive = CapsuleArchives.remote(client, capsule);
         member = switch (ZipIndex.findFile(archive, path)) {
             case Decoded.Ok<Optional<ZipMember>>(Optional<ZipMember> found) -> requireFile(found, path);
             case Decoded.Refused<Optional<ZipMember>>(String code, String detail) ->

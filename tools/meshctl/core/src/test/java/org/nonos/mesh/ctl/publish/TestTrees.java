@@ -13,9 +13,10 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.ctl.file.Archive;
-import org.nonos.mesh.ctl.file.Unpacking;
+import org.nonos.mesh.ctl.file.UnpackNotes;
 import org.nonos.mesh.platform.file.DiskProbe;
 import org.nonos.mesh.platform.file.SystemPaths;
+import org.nonos.mesh.unpack.Unpacking;
 
 /** Builds, packs and describes small trees. In their notation {@code a=1} is a file, {@code b>a} is a link, and spaces separate them. */
 public final class TestTrees {
@@ -71,8 +72,8 @@ public final class TestTrees {
     }
 
     public static Path unpack(byte[] zip, Path folder, boolean links) throws IOException {
-        Unpacking.plan(ArchiveBytes.of(zip), true, () -> links)
-                .writeInto(folder, DiskProbe.rules(folder.getParent(), folder), false, _ -> {});
+        UnpackNotes.print(Unpacking.plan(ArchiveBytes.of(zip), true, () -> links)
+                .writeInto(folder, DiskProbe.rules(folder.getParent(), folder), false, _ -> {}));
         return folder;
     }
 }

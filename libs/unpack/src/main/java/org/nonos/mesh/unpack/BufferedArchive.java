@@ -1,15 +1,11 @@
-package org.nonos.mesh.ctl.file;
+package org.nonos.mesh.unpack;
 
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import org.nonos.mesh.admin.capsule.CapsuleApi;
-import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
-import org.nonos.mesh.ctl.client.Download;
-import org.nonos.mesh.ctl.client.NodeClient;
 
 /**
  * Reads an archive from a file or a node through one window, so that the many small reads of a ZIP cost few large ones. A failed read
@@ -18,13 +14,10 @@ import org.nonos.mesh.ctl.client.NodeClient;
 public final class BufferedArchive implements ArchiveBytes {
 
     private static final int CHUNK_BYTES = 64 * 1024;
-    private static final int LOCAL_WINDOW_BYTES = 4 << 20;
 
-    /** Each request for bytes that the node lacks waits for other nodes, so those requests are larger. */
-    private static final int REMOTE_WINDOW_BYTES = 16 << 20;
-
+    /** Fills the beginning of the target with a range of the archive. */
     @FunctionalInterface
-    private interface Source {
+    public interface Source {
         void read(long position, byte[] target, int length) throws IOException;
     }
 
@@ -36,7 +29,7 @@ public final class BufferedArchive implements ArchiveBytes {
     private int windowBytes;
     private long readAheadEnd;
 
-    private BufferedArchive(Source source, long archiveBytes, int maxWindowBytes) {
+    public BufferedArchive(Source source, long archiveBytes, int maxWindowBytes) {
         this.source = source;
         this.archiveBytes = archiveBytes;
         this.maxWindowBytes = maxWindowBytes;
@@ -44,7 +37,7 @@ public final class BufferedArchive implements ArchiveBytes {
     }
 
     /** The caller closes the file. */
-    static BufferedArchive of(FileChannel file) throws IOException {
+    public static BufferedArchive of(FileChannel file) throws IOException {
         Source source = (position, target, length) -> {
             ByteBuffer buffer = ByteBuffer.wrap(target, 0, length);
             while (buffer.hasRemaining()) {
@@ -54,26 +47,6 @@ public final class BufferedArchive implements ArchiveBytes {
             }
         };
         return new BufferedArchive(source, file.size(), CHUNK_BYTES);
-    }
-
-    /** Reads a capsule that the node has fetched. */
-    public static BufferedArchive held(NodeClient client, CapsuleJson capsule) {
-        return new BufferedArchive(ranges(client, capsule), capsule.length(), LOCAL_WINDOW_BYTES);
-    }
-
-    /** Reads a capsule that the node may lack. The node then fetches only the ranges that are read. */
-    public static BufferedArchive remote(NodeClient client, CapsuleJson capsule) {
-        return new BufferedArchive(ranges(client, capsule), capsule.length(), REMOTE_WINDOW_BYTES);
-    }
-
-    private static Source ranges(NodeClient client, CapsuleJson capsule) {
-        return (position, target, length) -> {
-            try (Download download = client.download(CapsuleApi.range(capsule.capsuleId(), position, length))) {
-                if (download.stream().readNBytes(target, 0, length) < length) {
-                    throw new EOFException("the node sent fewer bytes of the capsule than were asked for");
-                }
-            }
-        };
     }
 
     /** Says up to where the next reads will go. At first that is the archive's end. */

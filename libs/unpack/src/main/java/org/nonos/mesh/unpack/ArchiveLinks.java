@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.file;
+package org.nonos.mesh.unpack;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.file;
+package org.nonos.mesh.unpack;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.zip.ZipException;
@@ -21,8 +22,6 @@ import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.capsule.zip.ZipIndex;
 import org.nonos.mesh.capsule.zip.ZipLimits;
 import org.nonos.mesh.capsule.zip.ZipMember;
-import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.platform.file.PrivateFiles;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.platform.name.NameMapping;
@@ -55,6 +54,15 @@ public final class Unpacking {
     public interface LinkSupport {
         boolean isPresent() throws IOException;
     }
+
+    /**
+     * Says where the written folder may behave differently from the one that was packed.
+     *
+     * @param substitutes are the names that the disk could not hold
+     * @param leavingLinks lead to nothing within the folder, and are given with their targets
+     * @param linksCopied whether copies have taken the place of links
+     */
+    public record Written(List<Substitute> substitutes, SortedMap<String, String> leavingLinks, boolean linksCopied) {}
 
     /** Its message is a clause about the archive, and the remedy applies to a capsule. */
     private static final class Refusal extends ZipException {
@@ -132,7 +140,7 @@ public final class Unpacking {
                 throw unsupportedLink(member);
             }
         }
-        System.err.println("note: symbolic links cannot be created here, so copies of their targets take their place");
+
         return ArchiveLinks.none();
     }
 
@@ -196,11 +204,9 @@ public final class Unpacking {
     }
 
     /** Turns a refusal of {@link #plan} or {@link #writeInto} into the sentence for a capsule. */
-    public static CtlFailure capsuleFailure(ZipException refusal) {
-        return new CtlFailure(
-                ExitCode.FAILED,
-                "the capsule cannot be unpacked, because " + refusal.getMessage() + "; "
-                        + (refusal instanceof Refusal known ? known.remedy : PACK_AGAIN));
+    public static String sentence(ZipException refusal) {
+        return "the capsule cannot be unpacked, because " + refusal.getMessage() + "; "
+                + (refusal instanceof Refusal known ? known.remedy : PACK_AGAIN);
     }
 
     /** Returns the room that the files and folders need, in whole blocks. */
@@ -228,11 +234,9 @@ public final class Unpacking {
      *
      * @param secret whether only the owner may read what is in it
      * @param progress is told after each file how many bytes have been written
-     * @return the names that the disk could not hold
      * @throws ZipException if a file is damaged, or a marked copy has other bytes than its original
      */
-    public List<Substitute> writeInto(Path folder, NameRules rules, boolean secret, LongConsumer progress)
-            throws IOException {
+    public Written writeInto(Path folder, NameRules rules, boolean secret, LongConsumer progress) throws IOException {
         if (!Files.isDirectory(folder, NOFOLLOW_LINKS)) {
             createFolder(folder, secret);
         }
@@ -250,8 +254,10 @@ public final class Unpacking {
             done += file.bytes();
             progress.accept(done);
         }
-        LinkNotes.leaving(links.create(folder, local));
-        return substitutes;
+        return new Written(
+                substitutes,
+                links.create(folder, local),
+                links.isEmpty() && members.stream().anyMatch(ArchiveLinks::isLink));
     }
 
     /** In this order the archive is read from its beginning to its end, once for the originals and once for their copies. */
