@@ -79,6 +79,8 @@ public final class ErrorCodes {
     /** 400: the node's own address has another service on that port. */
     public static final String PORT_IN_USE = "port-in-use";
 
+    public static final String FOLDER_UNWRITABLE = "folder-unwritable";
+
     /** 400: the node exposes as many services as it may. */
     public static final String TOO_MANY_SERVICES = "too-many-services";
 

@@ -187,6 +187,16 @@ final class StateHost implements CapsuleHost {
     }
 
     @Override
+    public void stage(String folder, Bytes32 capsule) {
+        throw new AssertionError("The model declares no folder.");
+    }
+
+    @Override
+    public void show(String folder, Bytes32 capsule) {
+        throw new AssertionError("The model declares no folder.");
+    }
+
+    @Override
     public void serve(FollowSpec spec, Release release, long sinceMillis) {
         machine.step();
         Published next = publisher.release(release.capsule());

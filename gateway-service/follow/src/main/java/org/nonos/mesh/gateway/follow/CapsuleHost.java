@@ -47,6 +47,12 @@ public interface CapsuleHost {
     /** Requests the probe's path from a capsule that has been judged, where no visitor sees it. */
     void probe(FollowSpec spec, Bytes32 capsule);
 
+    /** Writes a judged capsule into a follow's folder, where no reader sees it yet. It does nothing if the files are there and unedited. */
+    void stage(String folder, Bytes32 capsule);
+
+    /** Switches the folder to a staged capsule. */
+    void show(String folder, Bytes32 capsule);
+
     /** Has the release answer all further requests. If it fails, nothing has changed. */
     void serve(FollowSpec spec, Release release, long sinceMillis);
 

@@ -13,6 +13,8 @@ import org.nonos.mesh.zone.follow.LabelName;
  * @param link the zone's link; it is empty if the node knows the zone by its name
  * @param reportAs is present if the follow reports; an empty text stands for the machine's host name
  * @param direct whether fetches skip the relays; lookups of the label never do
+ * @param listen is the ordinary HTTP port of a site
+ * @param folder is the absolute path at which the node writes the files of each version; only the settings can name one
  */
 public record FollowSpec(
         LabelName name,
@@ -22,7 +24,9 @@ public record FollowSpec(
         String probePath,
         boolean live,
         Optional<String> reportAs,
-        boolean direct) {
+        boolean direct,
+        Optional<ListenAddress> listen,
+        Optional<String> folder) {
 
     /**
      * The conditions under which a version runs. When they change, the running version is checked again.
@@ -49,14 +53,16 @@ public record FollowSpec(
                 probePath,
                 live,
                 reportAs,
-                direct);
+                direct,
+                listen,
+                folder);
     }
 
     public String action() {
         return terms.serves() ? "start" : "seed";
     }
 
-    /** Returns the words from which {@link FollowSyntax#entry} makes the same follow. They include the link. */
+    /** Returns the words from which {@link FollowSyntax#entry} makes the same follow. They include the link, but not the folder, which is read from the settings at each start. */
     List<String> secretWords() {
         List<String> words = new ArrayList<>(List.of(action(), name.text(), "delay=" + delay.text()));
         link.ifPresent(it -> words.add("link=" + it.secretText()));
@@ -68,6 +74,7 @@ public record FollowSpec(
         words.addAll(live ? List.of("live") : List.of());
         words.addAll(direct ? List.of("direct") : List.of());
         reportAs.ifPresent(it -> words.addAll(it.isEmpty() ? List.of("report") : List.of("report", "report-as=" + it)));
+        listen.ifPresent(it -> words.add("listen=" + it.text()));
         return words;
     }
 }

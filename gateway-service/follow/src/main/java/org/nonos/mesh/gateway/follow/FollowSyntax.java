@@ -31,7 +31,8 @@ public final class FollowSyntax {
 
     private static final Pattern PATH = Pattern.compile("/(?:[\\w.~!$&'()*+,;=:@/?-]|%\\p{XDigit}{2}){0,255}");
     private static final Set<String> FLAGS = Set.of("public", "listed", "direct", "live", "report");
-    private static final Set<String> SINGLE = Set.of("link", "link-file", "delay", "probe", "report-as");
+    private static final Set<String> SINGLE =
+            Set.of("link", "link-file", "delay", "probe", "report-as", "listen", "folder");
     private static final Set<String> REPEATABLE = Set.of("allow", "require");
     private static final int MAX_WORD_CHARS = 16_384;
 
@@ -64,6 +65,7 @@ public final class FollowSyntax {
                         !spec.terms().atNode()
                                 || specs.stream().noneMatch(it -> it.terms().atNode()),
                         "only one entry can be public, because the node's address has one port 80");
+                specs.forEach(it -> requireApart(it, spec));
                 specs.add(spec);
             } catch (IllegalArgumentException e) {
                 String name = words.stream()
@@ -78,11 +80,13 @@ public final class FollowSyntax {
         return List.copyOf(specs);
     }
 
-    /** Reads one follow that does not come from the settings, and so may not name a file. */
+    /** Reads one follow that does not come from the settings, and so may name neither a file nor a folder. */
     public static FollowSpec entry(List<String> words) {
-        return read(words, _ -> {
+        FollowSpec spec = read(words, _ -> {
             throw new IllegalArgumentException("link-file is allowed only in the settings");
         });
+        require(spec.folder().isEmpty(), "folder is allowed only in the settings");
+        return spec;
     }
 
     private static FollowSpec read(List<String> words, UnaryOperator<String> files) {
@@ -109,7 +113,38 @@ public final class FollowSyntax {
                 probe,
                 syntax.has("live"),
                 syntax.reportAs(terms),
-                syntax.has("direct"));
+                syntax.has("direct"),
+                syntax.one("listen").map(FollowSyntax::listen),
+                syntax.one("folder").map(FollowSyntax::folder));
+    }
+
+    private static ListenAddress listen(String typed) {
+        return ListenAddress.parse(typed)
+                .orElseThrow(
+                        () -> new IllegalArgumentException(
+                                "listen takes a port such as 8080, which only this machine can reach, or an IP address and a port such as 0.0.0.0:8080 or [::]:8080"));
+    }
+
+    private static String folder(String typed) {
+        String path = typed.replaceAll("/+", "/").replaceFirst("/$", "");
+        require(
+                path.matches("(/(?!\\.\\.?(/|$))[^/\\p{C}]+){1,64}"),
+                "folder must be an absolute Unix path such as /releases/app, without dots as names");
+        return path;
+    }
+
+    private static void requireApart(FollowSpec earlier, FollowSpec spec) {
+        require(
+                earlier.listen()
+                        .flatMap(it -> spec.listen().filter(it::collidesWith))
+                        .isEmpty(),
+                "an earlier entry listens on the same port; give each site its own");
+        require(
+                earlier.folder()
+                        .flatMap(one -> spec.folder()
+                                .filter(other -> (one + "/").startsWith(other + "/") || other.startsWith(one + "/")))
+                        .isEmpty(),
+                "its folder overlaps that of an earlier entry; give each follow its own");
     }
 
     private void add(String word) {
@@ -123,7 +158,7 @@ public final class FollowSyntax {
             require(
                     SINGLE.contains(key) || REPEATABLE.contains(key),
                     (key.matches("[a-z_-]{1,16}") ? key : "one word")
-                            + " is not an option; use link=, link-file=, public, listed, direct, allow=, require=, delay=, probe=, live, report or report-as=");
+                            + " is not an option; use link=, link-file=, public, listed, direct, allow=, require=, delay=, probe=, listen=, folder=, live, report or report-as=");
             require(!value.isBlank(), key + " is empty; write " + key + "=VALUE without spaces, or leave it out");
         }
         require(!has(key) || REPEATABLE.contains(key), key + " is given twice");
@@ -141,7 +176,7 @@ public final class FollowSyntax {
     }
 
     private FollowSpec.Terms terms(boolean serves) {
-        for (String key : List.of("public", "allow", "probe")) {
+        for (String key : List.of("public", "allow", "probe", "listen")) {
             require(serves || !has(key), key + " applies only to start, because a seed runs nothing");
         }
         List<String> allowed = all("allow").stream()

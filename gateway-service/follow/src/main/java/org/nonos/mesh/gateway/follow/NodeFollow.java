@@ -142,6 +142,8 @@ final class NodeFollow implements RolloutHost {
             host.offer(release.capsule());
             offered = true;
         }
+        // This also fills a folder that was emptied, even while the label names a version that is refused.
+        details.ifPresent(_ -> stage(release));
         return details;
     }
 
@@ -161,7 +163,14 @@ final class NodeFollow implements RolloutHost {
         if (spec.terms().serves() && wanted.getAsBoolean()) {
             host.probe(spec, release.capsule());
         }
+        if (wanted.getAsBoolean()) {
+            stage(release);
+        }
         return details;
+    }
+
+    private void stage(Release release) {
+        spec.folder().ifPresent(it -> host.stage(it, release.capsule()));
     }
 
     @Override
@@ -174,6 +183,7 @@ final class NodeFollow implements RolloutHost {
         if (spec.terms().serves()) {
             host.serve(spec, release, sinceMillis);
         }
+        spec.folder().ifPresent(it -> host.show(it, release.capsule()));
     }
 
     @Override

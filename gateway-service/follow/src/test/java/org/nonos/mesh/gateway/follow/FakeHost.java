@@ -101,6 +101,16 @@ final class FakeHost implements CapsuleHost {
     }
 
     @Override
+    public void stage(String folder, Bytes32 capsule) {
+        beforeStep.accept("stage " + capsule.hex());
+    }
+
+    @Override
+    public void show(String folder, Bytes32 capsule) {
+        beforeStep.accept("show " + capsule.hex());
+    }
+
+    @Override
     public void serve(FollowSpec spec, Release release, long sinceMillis) {
         if (!release.capsule().equals(served.get(spec.name()))) {
             beforeStep.accept("serve " + release.capsule().hex());

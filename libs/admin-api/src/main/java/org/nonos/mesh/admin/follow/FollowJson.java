@@ -27,6 +27,8 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param switches the number of versions taken since the follow was started
  * @param jobId the job that writes the folder; {@code GET /jobs} has its path
  * @param direct whether its fetches skip the relays where they can
+ * @param listen the IP address and port at which the site answers ordinary HTTP while a version runs
+ * @param folder the folder that a declared follow writes; its link {@code current} leads to the version's files
  */
 public record FollowJson(
         String name,
@@ -52,7 +54,9 @@ public record FollowJson(
         boolean expiresSoon,
         long switches,
         @Nullable String jobId,
-        boolean direct) {
+        boolean direct,
+        @Nullable String listen,
+        @Nullable String folder) {
 
     /** The action of a follow that a command runs. */
     public static final String FOLDER = "folder";
@@ -111,7 +115,9 @@ public record FollowJson(
                 expiresSoon,
                 switches,
                 jobId,
-                false);
+                false,
+                null,
+                null);
     }
 
     /** Describes a site or seed as release 0.4.0 did. */

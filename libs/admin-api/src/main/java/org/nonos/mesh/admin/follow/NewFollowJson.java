@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param report whether the node tells the holders of the zone's link how the follow stands; a hidden site cannot
  * @param reportAs the name in those reports, instead of the machine's host name
  * @param direct whether fetches skip the relays, which shows this node's id and address to each source; a hidden site cannot
+ * @param listen the port, or the IP address and port, at which a site also answers ordinary HTTP; a port alone is on loopback
  */
 public record NewFollowJson(
         @Nullable String action,
@@ -33,7 +34,8 @@ public record NewFollowJson(
         @Nullable Boolean dropRequire,
         @Nullable Boolean report,
         @Nullable String reportAs,
-        @Nullable Boolean direct) {
+        @Nullable Boolean direct,
+        @Nullable String listen) {
 
     /** Makes a request for a follow that fetches through relays. */
     public NewFollowJson(
@@ -49,7 +51,21 @@ public record NewFollowJson(
             @Nullable Boolean dropRequire,
             @Nullable Boolean report,
             @Nullable String reportAs) {
-        this(action, link, atNode, listed, allow, require, delay, probe, live, dropRequire, report, reportAs, null);
+        this(
+                action,
+                link,
+                atNode,
+                listed,
+                allow,
+                require,
+                delay,
+                probe,
+                live,
+                dropRequire,
+                report,
+                reportAs,
+                null,
+                null);
     }
 
     /** Makes a request for a follow that does not report. */

@@ -133,7 +133,8 @@ public class FollowConfiguration {
     }
 
     @Bean
-    FollowLifecycle gatewayFollowLifecycle(FollowTable follows, FolderFollows folders, EventBus events) {
-        return new FollowLifecycle(follows, folders, events);
+    FollowLifecycle gatewayFollowLifecycle(
+            FollowTable follows, FolderFollows folders, EventBus events, FollowedSites sites) {
+        return new FollowLifecycle(follows, folders, events, sites);
     }
 }

@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.admin.event.NodeEvent;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.service.event.EventBus;
+import org.nonos.mesh.gateway.service.runtime.FollowedSites;
 import org.nonos.mesh.kit.local.LocalServer;
 import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.zone.rollout.Release;
@@ -24,10 +25,12 @@ final class FollowLifecycle implements SmartLifecycle {
     private final FollowTable follows;
     private final FolderFollows folders;
     private final EventBus events;
+    private final FollowedSites sites;
     private Disposable sweeps = () -> {};
     private Disposable subscription = () -> {};
 
-    FollowLifecycle(FollowTable follows, FolderFollows folders, EventBus events) {
+    FollowLifecycle(FollowTable follows, FolderFollows folders, EventBus events, FollowedSites sites) {
+        this.sites = sites;
         this.folders = folders;
         this.follows = follows;
         this.events = events;
@@ -53,6 +56,7 @@ final class FollowLifecycle implements SmartLifecycle {
         subscription.dispose();
         sweeps.dispose();
         follows.stop();
+        sites.drain();
     }
 
     @Override

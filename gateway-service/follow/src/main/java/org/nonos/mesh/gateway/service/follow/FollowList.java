@@ -13,6 +13,7 @@ import org.nonos.mesh.admin.follow.FollowedVersionJson;
 import org.nonos.mesh.gateway.follow.FollowSpec;
 import org.nonos.mesh.gateway.follow.FollowStatus;
 import org.nonos.mesh.gateway.follow.FollowTable;
+import org.nonos.mesh.gateway.follow.ListenAddress;
 import org.nonos.mesh.gateway.service.zone.FollowedLabels;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Label;
@@ -84,7 +85,9 @@ public final class FollowList implements FollowedLabels {
                         status.clocks().wallMillis()),
                 status.switches(),
                 null,
-                follow.spec().direct());
+                follow.spec().direct(),
+                follow.spec().listen().map(ListenAddress::text).orElse(null),
+                follow.spec().folder().orElse(null));
     }
 
     private static @Nullable FollowedVersionJson version(Optional<Release> release) {

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import org.nonos.mesh.gateway.service.proof.RequirementGuard;
 import org.nonos.mesh.gateway.service.runtime.CapsuleClient;
 import org.nonos.mesh.gateway.service.runtime.FollowedSites;
 import org.nonos.mesh.gateway.service.runtime.RunningTree;
+import org.nonos.mesh.gateway.service.volume.VolumeFolders;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.local.state.CapsuleView;
 import org.nonos.mesh.local.state.FetchRequest;
@@ -43,8 +46,11 @@ final class NodeCapsules implements CapsuleHost {
     private static final int MAX_CHECKED = 256;
     private static final Set<String> REFUSALS =
             Set.of(ErrorCodes.PROOF_REQUIRED, ErrorCodes.NOT_RUNNABLE, ErrorCodes.NEEDS_PERMISSION, ErrorCodes.DENIED);
-    private static final Set<String> OBSTACLES =
-            Set.of(ErrorCodes.PORT_IN_USE, ErrorCodes.RESOURCE_EXHAUSTED, ErrorCodes.TRAFFIC_POSTPONED);
+    private static final Set<String> OBSTACLES = Set.of(
+            ErrorCodes.PORT_IN_USE,
+            ErrorCodes.FOLDER_UNWRITABLE,
+            ErrorCodes.RESOURCE_EXHAUSTED,
+            ErrorCodes.TRAFFIC_POSTPONED);
 
     private record Check(Bytes32 capsule, List<String> allowed) {}
 
@@ -52,6 +58,7 @@ final class NodeCapsules implements CapsuleHost {
     private final FollowedSites sites;
     private final RequirementGuard guard;
     private final RunningTree running;
+    private final VolumeFolders folders;
     /**
      * The kinds of the capsules that the runtime has accepted. Its settings last as long as this process, and asking it again each minute
      * would keep the sandbox of an idle program alive.
@@ -63,6 +70,7 @@ final class NodeCapsules implements CapsuleHost {
         this.sites = sites;
         this.guard = guard;
         this.running = running;
+        this.folders = new VolumeFolders(capsules);
     }
 
     @Override
@@ -170,6 +178,16 @@ final class NodeCapsules implements CapsuleHost {
     }
 
     @Override
+    public void stage(String folder, Bytes32 capsule) {
+        run(() -> folders.stage(folder, capsule));
+    }
+
+    @Override
+    public void show(String folder, Bytes32 capsule) {
+        run(() -> folders.show(folder, capsule));
+    }
+
+    @Override
     public void serve(FollowSpec spec, Release release, long sinceMillis) {
         String serviceId = Hashes.domain(
                         "followed-service",
@@ -184,7 +202,8 @@ final class NodeCapsules implements CapsuleHost {
                         spec.terms().atNode(),
                         release.capsule(),
                         release.details().kind(),
-                        sinceMillis)));
+                        sinceMillis,
+                        spec.listen().map(it -> new InetSocketAddress(InetAddress.ofLiteral(it.host()), it.port())))));
     }
 
     @Override

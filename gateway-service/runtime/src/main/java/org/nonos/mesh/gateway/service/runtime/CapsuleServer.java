@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.runtime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.site.Exchange;
 import org.nonos.mesh.gateway.service.site.Site;
 import org.nonos.mesh.gateway.service.site.SitePolicy;
+import org.nonos.mesh.gateway.service.site.SitePort;
 import org.nonos.mesh.gateway.service.site.SiteServer;
 import org.nonos.mesh.gateway.service.site.StaticFiles;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -28,7 +30,7 @@ import reactor.netty.DisposableServer;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 
-/** Serves the sites and web capsules that this node hosts. It answers only to names of the mesh. */
+/** Serves the sites and web capsules that this node hosts.  */
 record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxes, LongSupplier clock) {
 
     private static final Duration RUN_TIMEOUT = Duration.ofSeconds(5);
@@ -45,7 +47,7 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
     }
 
     /**
-     * Serves the whole mesh, so the cause of a failed request goes to the log and not to the visitor. Each request asks once which capsule
+     * Answers to names of the mesh. It serves anybody, so the cause of a failed request goes to the log and not to the visitor. Each request asks once which capsule
      * is current, and stays with that capsule to its end.
      */
     DisposableServer host(Supplier<Served> current, CapsuleLog log) {
@@ -72,6 +74,28 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
                                 .serve();
                     } else {
                         run(served.id(), exchange, runs, log);
+                    }
+                },
+                failure -> explain(failure, log));
+    }
+
+    /** Serves an ordinary port. Its answers tell no time of modification, so that all replicas of a site give the same validators. */
+    SitePort open(
+            InetSocketAddress address,
+            Supplier<Bytes32> current,
+            Function<Bytes32, Optional<Site>> previous,
+            CapsuleLog log) {
+        Semaphore runs = new Semaphore(MAX_RUNS);
+        return server.open(
+                address,
+                current,
+                exchange -> {
+                    Bytes32 id = current.get();
+                    Optional<CapsuleSite> site = sites.find(id);
+                    if (site.isPresent()) {
+                        new StaticFiles(site.get(), () -> previous.apply(id), server.caching(id, exchange)).serve();
+                    } else {
+                        run(id, exchange, runs, log);
                     }
                 },
                 failure -> explain(failure, log));
@@ -112,7 +136,7 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
             sandboxes
                     .ask(id, new SandboxMessage.Run(invocation, body, Engine.QUICKEST), RUN_TIMEOUT)
                     .flatMap(answer -> send(answer, exchange.response(), log))
-                    .block(Exchange.WRITE_TIMEOUT);
+                    .block(exchange.writeTimeout());
         } finally {
             runs.release();
         }

@@ -1,17 +1,26 @@
 package org.nonos.mesh.gateway.service.runtime;
 
+import java.net.InetSocketAddress;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
+import org.nonos.mesh.gateway.service.site.SitePort;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.rendezvous.ExposedService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.netty.DisposableServer;
 
 /**
@@ -20,21 +29,30 @@ import reactor.netty.DisposableServer;
  */
 public final class FollowedSites implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(FollowedSites.class);
     private static final int PORT = 80;
 
     /**
      * @param serviceId decides the hidden address
      * @param kind what {@link #check} returned for the capsule
+     * @param listen is the address of the site's ordinary port
      */
-    public record Deployment(String serviceId, boolean atNode, Bytes32 capsule, String kind, long sinceMillis) {}
+    public record Deployment(
+            String serviceId,
+            boolean atNode,
+            Bytes32 capsule,
+            String kind,
+            long sinceMillis,
+            Optional<InetSocketAddress> listen) {}
 
     private final class Serving {
-        final CapsuleLog log = new CapsuleLog();
+        final CapsuleLog log;
         final DisposableServer listener;
         final ExposedService service;
         volatile Deployment current;
 
-        Serving(String name, Deployment first) {
+        Serving(String name, Deployment first, CapsuleLog log) {
+            this.log = log;
             current = first;
             listener = server.host(this::served, capsule -> previous.get().before(name, capsule), log);
             service = new ExposedService(first.serviceId(), first.atNode(), PORT, listener.port(), List.of());
@@ -57,10 +75,14 @@ public final class FollowedSites implements AutoCloseable {
         }
     }
 
+    /** A port outlasts a change of the site's mesh address, so it has its own reference to the capsule. */
+    private record Port(SitePort socket, AtomicReference<Bytes32> capsule) {}
+
     private final CapsuleServer server;
     private final ExposeHandler exposed;
     private final Supplier<PreviousSites> previous;
     private final Map<String, Serving> byName = new ConcurrentHashMap<>();
+    private final Map<String, Port> ports = new HashMap<>();
 
     /** @param previous is supplied late, because the follows that provide it depend on this object */
     FollowedSites(CapsuleServer server, ExposeHandler exposed, Supplier<PreviousSites> previous) {
@@ -89,6 +111,7 @@ public final class FollowedSites implements AutoCloseable {
         if (before != null
                 && before.service.id().equals(next.serviceId())
                 && before.service.atNode() == next.atNode()) {
+            listen(name, next, before.log);
             before.current = next;
             return;
         }
@@ -104,13 +127,70 @@ public final class FollowedSites implements AutoCloseable {
                     ErrorCodes.PORT_IN_USE,
                     "Port 80 of this node's address is taken; stop the other service, or serve this one hidden.");
         }
-        Serving serving = new Serving(name, next);
-        withdraw(name);
+        CapsuleLog log = before == null ? new CapsuleLog() : before.log;
+        listen(name, next, log);
+        Serving serving = new Serving(name, next, log);
+        withdrawFromMesh(name);
         exposed.addUnstored(serving.service);
         byName.put(name, serving);
     }
 
+    /** The earlier port stays open if the new one cannot be bound. */
+    private void listen(String name, Deployment next, CapsuleLog log) {
+        Optional<Port> before = Optional.ofNullable(ports.get(name));
+        if (before.map(it -> it.socket().address()).equals(next.listen())) {
+            before.ifPresent(it -> it.capsule().set(next.capsule()));
+            return;
+        }
+        if (next.listen().isEmpty()) {
+            closePort(name);
+            return;
+        }
+        InetSocketAddress address = next.listen().get();
+        Optional<Port> inTheWay = before.filter(it -> it.socket().address().getPort() == address.getPort());
+        inTheWay.ifPresent(_ -> closePort(name));
+        try {
+            openPort(name, address, new AtomicReference<>(next.capsule()), log);
+        } catch (CallFailure e) {
+            inTheWay.ifPresent(it -> openPort(name, it.socket().address(), it.capsule(), log));
+            throw e;
+        }
+        if (!next.atNode() && !address.getAddress().isLoopbackAddress()) {
+            LOG.warn(
+                    "{} listens on the public port {}, so whoever reaches that port learns which machine hosts the hidden site",
+                    name,
+                    address.getPort());
+        }
+    }
+
+    private void openPort(String name, InetSocketAddress address, AtomicReference<Bytes32> capsule, CapsuleLog log) {
+        SitePort socket = server.open(
+                address,
+                () -> Objects.requireNonNull(capsule.get()),
+                id -> previous.get().before(name, id),
+                log);
+        closePort(name);
+        ports.put(name, new Port(socket, capsule));
+    }
+
+    private void closePort(String name) {
+        Optional.ofNullable(ports.remove(name)).ifPresent(it -> it.socket().close());
+    }
+
+    /** Closes all ordinary ports once their requests are answered. The node calls this while the state layer still runs. */
+    public synchronized void drain() {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            ports.values().forEach(it -> threads.execute(it.socket()::drain));
+        }
+        ports.clear();
+    }
+
     public synchronized void withdraw(String name) {
+        closePort(name);
+        withdrawFromMesh(name);
+    }
+
+    private void withdrawFromMesh(String name) {
         Serving serving = byName.remove(name);
         if (serving != null) {
             exposed.withdraw(serving.service.id());
@@ -140,6 +220,7 @@ public final class FollowedSites implements AutoCloseable {
 
     @Override
     public void close() {
+        drain();
         byName.values().forEach(it -> it.listener.dispose());
     }
 }

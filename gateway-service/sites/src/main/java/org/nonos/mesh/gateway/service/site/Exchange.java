@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.http.HttpHeaders;
@@ -18,8 +19,17 @@ import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 
-/** A request and its response, for a virtual thread that may block. */
-public record Exchange(HttpServerRequest request, HttpServerResponse response) {
+/**
+ * A request and its response, for a virtual thread that may block.
+ *
+ * @param writeTimeout applies to each piece of the body
+ * @param cache is given the headers and the body of a successful answer that has only one piece
+ */
+public record Exchange(
+        HttpServerRequest request,
+        HttpServerResponse response,
+        Duration writeTimeout,
+        BiConsumer<HttpHeaders, byte[]> cache) {
 
     /** All of a body that is in memory at a time. */
     private static final int PIECE_BYTES = 64 * 1024;
@@ -30,6 +40,15 @@ public record Exchange(HttpServerRequest request, HttpServerResponse response) {
     private static final int HTTP_PORT = 80;
     private static final Pattern UP_TO_PATH = Pattern.compile("^(?:(?i)https?://[^/?]*)?/?");
     private static final Pattern HOST = Pattern.compile("([a-z0-9_.-]{1,253}?|\\[::1])\\.?(?::(\\d{1,5}))?");
+
+    Exchange(HttpServerRequest request, HttpServerResponse response, Duration writeTimeout) {
+        this(request, response, writeTimeout, (_, _) -> {});
+    }
+
+    /** Returns this exchange for an answer that depends on more than the site's version and the path. */
+    Exchange uncached() {
+        return new Exchange(request, response, writeTimeout);
+    }
 
     /** All lines of a request header, joined; empty if there is none. */
     public String header(String name) {
@@ -77,7 +96,7 @@ public record Exchange(HttpServerRequest request, HttpServerResponse response) {
     }
 
     public void sendEmpty(HttpStatus status) {
-        response.status(status.value()).send().block(WRITE_TIMEOUT);
+        response.status(status.value()).send().block(writeTimeout);
     }
 
     /** Sends a text that this node wrote. */
@@ -97,7 +116,10 @@ public record Exchange(HttpServerRequest request, HttpServerResponse response) {
         response.status(status.value());
         headers.forEach(response.responseHeaders()::set);
         if (first.length == length) {
-            response.sendByteArray(Mono.just(first)).then().block(WRITE_TIMEOUT);
+            if (status == HttpStatus.OK && !isHead()) {
+                cache.accept(headers, first);
+            }
+            response.sendByteArray(Mono.just(first)).then().block(writeTimeout);
             return;
         }
         write(first);
@@ -116,7 +138,7 @@ public record Exchange(HttpServerRequest request, HttpServerResponse response) {
 
     private void write(byte[] piece) {
         // Reactor Netty would take a publisher of one value for the whole body.
-        response.sendByteArray(Flux.just(piece).hide()).then().block(WRITE_TIMEOUT);
+        response.sendByteArray(Flux.just(piece).hide()).then().block(writeTimeout);
     }
 
     /** Host and path may be secrets. */

@@ -70,7 +70,7 @@ final class FileResponse {
             return false;
         }
         headers.setVary(List.of(HttpHeaders.ACCEPT_ENCODING));
-        return exchange.header(HttpHeaders.ACCEPT_ENCODING).contains("gzip")
+        return AcceptEncoding.allowsGzip(exchange.request())
                 && exchange.header(HttpHeaders.RANGE).isEmpty()
                 && exchange.header(HttpHeaders.IF_MATCH).isEmpty();
     }

@@ -1,5 +1,7 @@
 package org.nonos.mesh.gateway.service.site;
 
+import io.netty.handler.codec.http.HttpHeaders;
+
 /** The response headers that confine a site in the browser; docs/spec/sites.md has the reasons. */
 public final class SitePolicy {
 
@@ -28,6 +30,11 @@ public final class SitePolicy {
             // Outside a secure context, browsers ignore it with an error on the console.
             exchange.response().header("Cross-Origin-Opener-Policy", "same-origin");
         }
+    }
+
+    /** A visitor of an ordinary port is not anonymous, so the site may load from anywhere, as it could on any other web server. */
+    static void ordinary(HttpHeaders headers) {
+        headers.set("X-Content-Type-Options", "nosniff");
     }
 
     /** For capsules under {@code .mesh}, which are public: they may embed and fetch from each other. */

@@ -2,15 +2,18 @@ package org.nonos.mesh.gateway.service.site;
 
 import io.micrometer.core.instrument.Counter;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
 import reactor.netty.DisposableServer;
@@ -19,13 +22,13 @@ import reactor.netty.http.logging.HttpMessageArgProvider;
 import reactor.netty.http.logging.ReactorNettyHttpMessageLogFactory;
 import reactor.netty.http.server.HttpServer;
 
-/** Starts HTTP listeners on the loopback address. Each request has a virtual thread, and each failure becomes a page. */
+/** Starts the HTTP listeners of sites. Each request has a virtual thread, and each failure becomes a page. */
 public final class SiteServer {
 
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
     /** Of one listener: twice the connections that SOCKS or exposed services admit by default. */
-    private static final int MAX_REQUESTS = 512;
+    static final int MAX_REQUESTS = 512;
 
     /** Room for the longest path of a zone, percent-encoded. */
     private static final int MAX_HEAD_BYTES = 16 * 1024;
@@ -37,40 +40,85 @@ public final class SiteServer {
     }
 
     private final Counter requests;
+    private final ResponseCache cache = new ResponseCache(System::nanoTime);
 
     public SiteServer(Counter requests) {
         this.requests = requests;
     }
 
-    /** @param explanation what the visitor is told of a failure */
+    /**
+     * Listens on a free port of the loopback address, for visitors who must stay anonymous.
+     *
+     * @param explanation what the visitor is told of a failure
+     */
     public DisposableServer listen(Handler handler, Function<CallFailure, String> explanation) {
         Semaphore running = new Semaphore(MAX_REQUESTS);
-        return HttpServer.create()
+        Handler isolated = exchange -> {
+            SitePolicy.isolate(exchange);
+            handler.handle(exchange);
+        };
+        return bounded()
                 .host("127.0.0.1")
                 .port(0)
+                .handle((request, response) -> {
+                    requests.increment();
+                    return dispatch(
+                            running, isolated, explanation, new Exchange(request, response, Exchange.WRITE_TIMEOUT));
+                })
+                .bindNow();
+    }
+
+    /**
+     * Opens an ordinary HTTP port.
+     *
+     * @param version returns the version of the site that is current, and must not block
+     * @throws CallFailure if the address cannot be bound
+     */
+    public SitePort open(
+            InetSocketAddress address,
+            Supplier<Bytes32> version,
+            Handler handler,
+            Function<CallFailure, String> explanation) {
+        return new SitePort(
+                address,
+                (request, response) -> {
+                    requests.increment();
+                    return cache.answer(version.get(), request, response);
+                },
+                handler,
+                explanation);
+    }
+
+    /** Confirms that a version may be served, and returns an exchange whose answer the ordinary ports may repeat. */
+    public Exchange caching(Bytes32 version, Exchange exchange) {
+        return cache.recording(version, exchange);
+    }
+
+    static HttpServer bounded() {
+        return HttpServer.create()
                 .idleTimeout(IDLE_TIMEOUT)
                 .requestTimeout(IDLE_TIMEOUT)
                 .httpRequestDecoder(
                         decoder -> decoder.maxInitialLineLength(MAX_HEAD_BYTES).maxHeaderSize(MAX_HEAD_BYTES))
-                .httpMessageLogFactory(new NoMessages())
-                .handle((request, response) -> {
-                    requests.increment();
-                    if (!running.tryAcquire()) {
-                        return response.status(503).header("Retry-After", "1").send();
-                    }
-                    return Mono.fromFuture(
-                            CompletableFuture.runAsync(
-                                    () -> {
-                                        try {
-                                            serve(handler, explanation, new Exchange(request, response));
-                                        } finally {
-                                            running.release();
-                                        }
-                                    },
-                                    Thread::startVirtualThread),
-                            true);
-                })
-                .bindNow();
+                .httpMessageLogFactory(new NoMessages());
+    }
+
+    static Mono<Void> dispatch(
+            Semaphore running, Handler handler, Function<CallFailure, String> explanation, Exchange exchange) {
+        if (!running.tryAcquire()) {
+            return exchange.response().status(503).header("Retry-After", "1").send();
+        }
+        return Mono.fromFuture(
+                CompletableFuture.runAsync(
+                        () -> {
+                            try {
+                                serve(handler, explanation, exchange);
+                            } finally {
+                                running.release();
+                            }
+                        },
+                        Thread::startVirtualThread),
+                true);
     }
 
     private static void serve(Handler handler, Function<CallFailure, String> explanation, Exchange exchange) {
@@ -79,7 +127,6 @@ public final class SiteServer {
                 .withConnection(connection ->
                         close.set(() -> connection.channel().pipeline().close()));
         try {
-            SitePolicy.isolate(exchange);
             handler.handle(exchange);
         } catch (IOException | RuntimeException e) {
             if (!explain(Exceptions.unwrap(e), explanation, exchange)) {

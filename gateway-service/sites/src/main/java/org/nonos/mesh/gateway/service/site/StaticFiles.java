@@ -66,7 +66,7 @@ public record StaticFiles(Site site, Supplier<Optional<Site>> previous, Exchange
     }
 
     private boolean servePrevious(String path) throws IOException {
-        Optional<StaticFiles> older = previous.get().map(it -> new StaticFiles(it, exchange));
+        Optional<StaticFiles> older = previous.get().map(it -> new StaticFiles(it, exchange.uncached()));
         return older.isPresent() && older.get().send(older.get().file(path));
     }
 
@@ -75,7 +75,7 @@ public record StaticFiles(Site site, Supplier<Optional<Site>> previous, Exchange
         boolean route =
                 !asked.path().substring(asked.path().lastIndexOf('/') + 1).contains(".")
                         || exchange.header(HttpHeaders.ACCEPT).contains("text/html");
-        if (!(route && send(file(FALLBACK)))) {
+        if (!(route && new StaticFiles(site, exchange.uncached()).send(file(FALLBACK)))) {
             Site.Entry page = file(NOT_FOUND)
                     .orElseThrow(() -> CallFailure.notFound(
                             ErrorCodes.NOT_FOUND,

@@ -22,6 +22,8 @@ import org.nonos.mesh.capsule.zip.ZipLinks;
 import org.nonos.mesh.platform.file.DiskProbe;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.UnixModes;
+import org.nonos.mesh.unpack.BufferedArchive;
+import org.nonos.mesh.unpack.Unpacking;
 
 /** A ZIP of files and folders. It has no times and no owners, so the same files give the same bytes. */
 public final class Archive implements AutoCloseable {

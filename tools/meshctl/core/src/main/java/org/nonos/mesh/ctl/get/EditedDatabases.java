@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.file.Databases;
+import org.nonos.mesh.platform.file.FileSync;
 
 /**
  * Keeps an update away from all files of a database if the user has changed one of them. Merely opening a database can merge its

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.apache.commons.io.file.PathUtils;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.platform.file.FileSync;
 import org.nonos.mesh.platform.file.FileTrees;
 
 /** Moves a downloaded version into a followed folder. Every step can be repeated after a crash. */

@@ -26,6 +26,7 @@ import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.file.Databases;
 import org.nonos.mesh.ctl.view.NameNotes;
+import org.nonos.mesh.platform.file.FileSync;
 import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.platform.name.NameMapping;

@@ -20,6 +20,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.FileSync;
 import org.nonos.mesh.platform.file.MountPoints;
 
 /**

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.FileSync;
 
 /**
  * This journal lists the files that an update takes from other paths of the folder instead of downloading them. They are all gathered

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.nonos.mesh.platform.file.FileSync;
 import org.nonos.mesh.platform.file.FileTrees;
 
 /** Compares a downloaded release with its listing, after a program may have run in it. */

@@ -8,6 +8,7 @@ import java.util.Objects;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.FileSync;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -37,6 +37,13 @@ public final class FollowText {
         table.print(out, "");
         for (FollowJson follow : follows) {
             String name = follow.jobId() == null ? follow.name() : follow.name() + " in " + place(follow, folders);
+            if (follow.listen() != null) {
+                out.println(name + ": The site's HTTP port is " + follow.listen() + ".");
+            }
+            if (follow.folder() != null) {
+                out.println(
+                        name + ": The node writes each version to " + PeerText.plain(follow.folder()) + "/current.");
+            }
             if (follow.switchAtMillis() > 0) {
                 out.println(name + ": The delay ends at " + ZoneText.time(follow.switchAtMillis()) + ".");
             }

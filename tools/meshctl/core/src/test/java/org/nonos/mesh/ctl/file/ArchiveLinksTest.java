@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
+import org.nonos.mesh.unpack.Unpacking;
 
 class ArchiveLinksTest {
     @TempDir

@@ -129,11 +129,17 @@ public final class FollowOptions {
                         dropRequire(required),
                         reports(),
                         report.name,
-                        fetchesDirectly()));
+                        fetchesDirectly(),
+                        null));
     }
 
     Answer<FollowJson> start(
-            NodeClient client, CapsuleToRun capsule, boolean atNode, boolean listed, @Nullable String probe) {
+            NodeClient client,
+            CapsuleToRun capsule,
+            boolean atNode,
+            boolean listed,
+            @Nullable String probe,
+            @Nullable String listen) {
         if (direct.isGiven() && !atNode && !listed) {
             throw new CtlFailure(
                     ExitCode.USAGE,
@@ -160,7 +166,8 @@ public final class FollowOptions {
                         dropRequire(capsule.required),
                         reports(),
                         report.name,
-                        fetchesDirectly()));
+                        fetchesDirectly(),
+                        listen));
     }
 
     /** A node of release 0.4.0 refuses the field, so it is sent only when it is true. */
@@ -183,8 +190,8 @@ public final class FollowOptions {
     /** Returns once a version runs. */
     private Answer<FollowJson> begin(NodeClient client, String typed, NewFollowJson request) {
         String name = name("--follow", typed).text();
-        find(client, name)
-                .filter(it -> !it.declared() && !it.action().equals(request.action()))
+        Optional<FollowJson> before = find(client, name);
+        before.filter(it -> !it.declared() && !it.action().equals(request.action()))
                 .ifPresent(other -> {
                     throw new CtlFailure(
                             ExitCode.FAILED,
@@ -206,6 +213,7 @@ public final class FollowOptions {
             System.err.println("note: the follow still requires a proof for "
                     + String.join(" or ", answer.value().require()) + "; --drop-require ends that");
         }
+        printPortNotes(before, answer.value(), request);
         Polling polling = Polling.every(POLL_MILLIS);
         while (answer.value().knownState() == FollowJson.State.FETCHING) {
             polling.pause();
@@ -228,6 +236,18 @@ public final class FollowOptions {
                     "warning: the version that runs may not be the newest. " + PeerText.plain(result.lookupProblem()));
         }
         return answer;
+    }
+
+    private static void printPortNotes(Optional<FollowJson> before, FollowJson follow, NewFollowJson request) {
+        String listen = follow.listen();
+        if (listen == null) {
+            before.map(FollowJson::listen)
+                    .ifPresent(it -> System.err.println("note: the site no longer listens on " + it
+                            + "; repeat the command with --listen " + it + " to keep that port"));
+        } else if (!Boolean.TRUE.equals(request.atNode()) && !listen.matches("(127\\.|\\[::1]).*")) {
+            System.err.println("warning: whoever can reach " + listen
+                    + " learns that this machine hosts the hidden site; give only a port to keep it on loopback");
+        }
     }
 
     private static int exitCode(String problemCode) {

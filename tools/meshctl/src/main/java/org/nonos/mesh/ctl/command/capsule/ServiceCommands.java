@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.Page;
@@ -65,14 +66,23 @@ final class ServiceCommands {
         @Nullable
         String probe;
 
+        @Option(
+                names = "--listen",
+                paramLabel = "[ADDRESS:]PORT",
+                description =
+                        "With --follow, also serve the site on this ordinary HTTP port, for any host name. A port alone is on loopback; 0.0.0.0:PORT is open to other machines, and reveals which machine hosts a hidden site.")
+        @Nullable
+        String listen;
+
         @Override
         public Integer call() {
             if (follow.isGiven()) {
                 try (NodeClient client = node.connect()) {
                     node.show(
                             System.out,
-                            follow.start(client, capsule, atNode, listed, probe),
-                            it -> System.out.println("http://" + it.address() + "/"));
+                            follow.start(client, capsule, atNode, listed, probe, listen),
+                            it -> Stream.concat(Stream.ofNullable(it.address()), Stream.ofNullable(it.listen()))
+                                    .forEach(host -> System.out.println("http://" + host + "/")));
                 }
                 return ExitCode.OK;
             }
@@ -80,6 +90,10 @@ final class ServiceCommands {
                 throw new CtlFailure(
                         ExitCode.USAGE,
                         "--direct needs --follow with --listed or --public; for one capsule, run mesh capsule fetch --direct first");
+            }
+            if (listen != null) {
+                throw new CtlFailure(
+                        ExitCode.USAGE, "--listen applies only with --follow and a label such as stable.shop");
             }
             if (listed || probe != null || LabelName.parse(capsule.capsule).isOk()) {
                 throw new CtlFailure(ExitCode.USAGE, "a label, --listed and --probe apply only with --follow");

@@ -30,6 +30,7 @@ final class FollowMapper {
         addValue(words, "allow", asked.allow());
         addValue(words, "delay", asked.delay());
         addValue(words, "probe", asked.probe());
+        addValue(words, "listen", asked.listen());
         addFlag(words, "public", asked.atNode());
         addFlag(words, "listed", asked.listed());
         addFlag(words, "direct", asked.direct());

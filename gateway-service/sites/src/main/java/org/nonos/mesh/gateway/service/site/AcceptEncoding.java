@@ -1,0 +1,22 @@
+package org.nonos.mesh.gateway.service.site;
+
+import io.netty.handler.codec.http.HttpHeaderNames;
+import java.util.regex.Pattern;
+import reactor.netty.http.server.HttpServerRequest;
+
+/** Reads which compression a visitor accepts (RFC 9110 §12.5.3). */
+final class AcceptEncoding {
+
+    private static final Pattern GZIP_REFUSED = Pattern.compile("gzip\\s*;\\s*[qQ]=0(\\.0*)?\\s*(,|$)");
+
+    private AcceptEncoding() {}
+
+    static boolean allowsGzip(HttpServerRequest request) {
+        for (String line : request.requestHeaders().getAll(HttpHeaderNames.ACCEPT_ENCODING)) {
+            if (line.contains("gzip")) {
+                return line.indexOf(';') < 0 || !GZIP_REFUSED.matcher(line).find();
+            }
+        }
+        return false;
+    }
+}
