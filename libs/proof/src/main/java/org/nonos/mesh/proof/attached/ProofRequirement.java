@@ -65,7 +65,6 @@ public record ProofRequirement(List<ProofName> anyOf) {
         if (releases.accept(verifiedProof.get()) instanceof Decoded.Refused<String> refused) {
             return Optional.of(refused.detail());
         }
-        ProofName name = verifiedProof.get().name();
-        return anyOf.contains(name) ? Optional.empty() : Optional.of("the capsule's proof uses " + name + required);
+        return ProofName.mismatch(anyOf, verifiedProof.get()).map(why -> "the capsule's proof " + why + required);
     }
 }
