@@ -30,6 +30,7 @@
     <module>libs/rendezvous</module>
     <module>libs/zone</module>
     <module>libs/proof</module>
+    <module>libs/approval</module>
     <module>libs/archive</module>
     <module>libs/unpack</module>
     <module>libs/capsule</module>
@@ -404,6 +405,11 @@
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-generator-annprocess</artifactId>
         <version>${jmh.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>mesh-approval</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.nonos.mesh</groupId>

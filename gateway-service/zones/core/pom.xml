@@ -22,6 +22,10 @@
       <artifactId>mesh-zone</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-approval</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
     </dependency>

@@ -6,6 +6,7 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.NoContent;
+import org.nonos.mesh.admin.PagedList;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 
 /**
@@ -28,6 +29,11 @@ public final class RolloutApi {
     public static final Duration MOVE_TIMEOUT = Duration.ofDays(1);
 
     private RolloutApi() {}
+
+    /** Lists this node's labels that have had a release. */
+    public static PagedList<RolloutJson> list() {
+        return new PagedList<>(RolloutJson.class, "rollouts");
+    }
 
     /** Lists the label's revisions. */
     public static Call<ReleaseHistoryJson> history(String name) {

@@ -1,5 +1,7 @@
 package org.nonos.mesh.proof.attached;
 
+import java.util.Locale;
+import org.nonos.mesh.protocol.text.TypedText;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -15,6 +17,14 @@ import org.nonos.mesh.protocol.wire.Decoded;
 public record ProofRequirement(List<ProofName> anyOf) {
 
     public static final int MAX_NAMES = 64;
+
+/** The name of a policy of maintainers begins with this. Such a name is no {@link ProofName}, and only a follow can require it. */
+public static final String POLICY_PREFIX = "approved:";
+
+/** This clause refuses a policy's name anywhere else. */
+public static final String ONLY_FOR_FOLLOWS = "approved:POLICY applies only to a follow, because approvals belong to a label and their order must be remembered;"
+ + " use mesh follow LABEL.ZONE -o DIR --once, or --follow";
+
     public static final ProofRequirement NONE = new ProofRequirement(List.of());
 
     /** A comma separates names unless a digit follows it, as in {@code @1,2}. */
@@ -33,14 +43,18 @@ public record ProofRequirement(List<ProofName> anyOf) {
         if (parts.length > MAX_NAMES) {
             return Decoded.refused("bad-proof-name", "a requirement can list at most " + MAX_NAMES + " names");
         }
-        Decoded<ProofRequirement> result = Decoded.ok(NONE);
+        if (Stream.of(parts).anyMatch(ProofRequirement::namesPolicy)) { return Decoded.refused("bad-proof-name", ONLY_FOR_FOLLOWS); }
+Decoded<ProofRequirement> result = Decoded.ok(NONE);
         for (String part : parts) {
             result = result.then(earlier -> ProofName.parse(part).then(name -> Decoded.ok(earlier.or(name))));
         }
         return result;
     }
 
-    private ProofRequirement or(ProofName name) {
+    /** Returns whether the text is meant as the name of a policy. */
+public static boolean namesPolicy(String typed) { return TypedText.word(typed).toLowerCase(Locale.ROOT).startsWith(POLICY_PREFIX); }
+
+private ProofRequirement or(ProofName name) {
         return new ProofRequirement(
                 Stream.concat(anyOf.stream(), Stream.of(name)).distinct().toList());
     }

@@ -16,9 +16,15 @@ public record Release(Bytes32 zone, ZoneVersion version, Bytes32 capsule, Detail
      * @param series the publisher and the capsule's name, which later releases are expected to share
      * @param version the publisher's own text
      * @param kind says how the host uses the capsule, and means nothing to the core
+     * @param approvalExpiresAtMillis is 0 unless approvals are required; it is not stored, because each judgement sets it
      */
-    public record Details(String series, String version, String kind) {
+    public record Details(String series, String version, String kind, long approvalExpiresAtMillis) {
         public static final Details UNKNOWN = new Details("", "", "");
+
+/** Describes a release that needs no approvals. */
+public Details(String series, String version, String kind) { this(series, version, kind, 0); }
+
+public Details approvedUntil(long expiresAtMillis) { return new Details(series, version, kind, expiresAtMillis); }
 
         /** Returns the series of the capsules that one publisher has given one name. */
         public static String series(String publisher, String name) {

@@ -10,6 +10,7 @@ import org.nonos.mesh.zone.ZoneVersion;
  * @param signedAtMillis when the owner signed the zone's head, or 0 if the caller does not know
  * @param capsule is empty if the zone lacks the label, or if the label names something else
  * @param confirmed whether another node showed this head
+ * @param companion is the capsule with the label's approvals, if the same head names one
  */
 public record Sighting(
         Bytes32 zone,
@@ -17,4 +18,9 @@ public record Sighting(
         long signedAtMillis,
         long expiresAtMillis,
         Optional<Bytes32> capsule,
-        boolean confirmed) {}
+        boolean confirmed, Optional<Bytes32> companion) {
+
+/** Describes a label without approvals. */
+public Sighting(Bytes32 zone, ZoneVersion version, long signedAtMillis, long expiresAtMillis, Optional<Bytes32> capsule, boolean confirmed) {
+this(zone, version, signedAtMillis, expiresAtMillis, capsule, confirmed, Optional.empty()); }
+}

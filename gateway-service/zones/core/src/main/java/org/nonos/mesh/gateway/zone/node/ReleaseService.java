@@ -73,6 +73,23 @@ public final class ReleaseService {
         this.patches = new ReleasePatches(store);
     }
 
+    /** Returns the labels that have a history, including removed ones, unless their zone is withdrawn. */
+    public List<LabelName> names() {
+        return table.names().stream()
+                .filter(name -> table.of(name).latest().isPresent())
+                .filter(name -> roles.owned()
+                        .withLabelledName(name.zone())
+                        .filter(zone -> !zone.head().isWithdrawn())
+                        .isPresent())
+                .toList();
+    }
+
+    /** Returns a label's newest recorded revision, without waiting for a move that is under way. */
+    public Optional<Entry> latest(LabelName name) {
+        LabelHistory history = table.of(name);
+        return history.latest().map(it -> entry(history, it, labels.findIfPossible(it.capsule())));
+    }
+
     public Listing history(LabelName name) {
         LabelHistory history = labels.locked(labels.name(name), ReleaseService::requireReleases);
         return new Listing(
