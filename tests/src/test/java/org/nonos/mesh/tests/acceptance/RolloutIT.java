@@ -2,6 +2,7 @@ package org.nonos.mesh.tests.acceptance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -32,8 +33,10 @@ import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.run.FreePorts;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.service.event.EventBus;
+import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.proof.attached.TrapdoorKey;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -48,6 +51,10 @@ class RolloutIT {
 
     @TempDir
     Path work;
+
+    /** The declared follow outlasts its test, and so does its folder. */
+    @TempDir
+    static Path volume;
 
     private TestMesh mesh;
     private TestNode publisher;
@@ -76,8 +83,10 @@ class RolloutIT {
     void visitorsSeeOnlyGoodVersionsAndNoError() throws Exception {
         String first = publishSite("one", true, true);
         String link = linkOf("shop");
-        String setting =
-                "--mesh.gateway.follows=start " + SHOP + " link=" + link + " probe=/health require=" + KEY.name();
+        String port = "127.0.0.1:" + FreePorts.tcp();
+        Path shared = volume.resolve("shop");
+        String setting = "--mesh.gateway.follows=start " + SHOP + " link=" + link + " probe=/health require="
+                + KEY.name() + " listen=" + port + " folder=" + shared;
         declared.restart(setting);
         commanded.mesh("name", "add", "shop", link).done();
         String open = commanded
@@ -87,6 +96,11 @@ class RolloutIT {
         awaitBoth("current", first, first);
         String hidden = "http://" + follow(declared, SHOP).address() + "/";
 
+        assertThat(new SiteVisitor(commanded).curl("--fail", open))
+                .as("a node opens its own public address")
+                .isEqualTo("one");
+        assertThat(browse(declared, SHOP)).as("a follow's link names its zone").isEqualTo("one");
+        assertDelivered("one", port, shared);
         try (Visits atNode = new Visits(open);
                 Visits anonymous = new Visits(hidden)) {
             String second = publishSite("two", true, true);
@@ -97,6 +111,7 @@ class RolloutIT {
             assertReported("404", link);
             awaitBoth("failed", publishSite("unproved", true, false), second);
             assertReported("carries no proof", link);
+            assertDelivered("two", port, shared);
 
             assertThat(declared.client().send(CapsuleApi.show(first)).pinned()).isTrue();
             declared.mesh("name", "add", "alias", link).done();
@@ -120,12 +135,25 @@ class RolloutIT {
                 .doesNotContain(addressOf(declared));
         assertThat(declared.mesh("capsule", "stop", SHOP).refused()).contains("mesh.gateway.follows");
         assertThat(commanded.mesh("capsule", "stop", first).refused()).contains(SHOP);
+        assertThat(commanded
+                        .mesh("capsule", "start", SHOP, "--follow", "--listen", port)
+                        .refused())
+                .contains(port, "in use");
+        int free = FreePorts.tcp();
+        assertThat(commanded
+                        .mesh("capsule", "start", SHOP, "--follow", "--listen", free)
+                        .done())
+                .contains("http://127.0.0.1:" + free + "/");
+        assertThat(pageAt("127.0.0.1:" + free)).isEqualTo("one");
         commanded.mesh("capsule", "stop", SHOP).done();
+        assertThatThrownBy(() -> pageAt("127.0.0.1:" + free)).isInstanceOf(AssertionError.class);
         assertThat(commanded.mesh("capsule", "ps").done()).doesNotContain(SHOP, first);
         assertThat(metrics(commanded)).doesNotContain(SHOP);
 
+        FileTrees.delete(shared);
         declared.restart(setting);
         awaitState(declared, SHOP, "current", first, first);
+        assertDelivered("one", port, shared);
         assertThat("http://" + follow(declared, SHOP).address() + "/").isEqualTo(hidden);
     }
 
@@ -225,6 +253,15 @@ class RolloutIT {
             command.interrupt();
             command.join();
         }
+    }
+
+    private void assertDelivered(String text, String port, Path shared) throws IOException {
+        assertThat(pageAt(port)).isEqualTo(text);
+        assertThat(shared.resolve("current/index.html")).hasContent(text);
+    }
+
+    private String pageAt(String port) throws IOException {
+        return new SiteVisitor(publisher).curl("--fail", "--header", "Host: shop.example.org", "http://" + port + "/");
     }
 
     /** Returns what a browser on the node's own machine gets under the label. */

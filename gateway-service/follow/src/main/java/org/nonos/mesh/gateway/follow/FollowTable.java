@@ -13,6 +13,8 @@ import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.store.RowTable;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.Petname;
+import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.follow.LabelName;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
 import org.nonos.mesh.zone.rollout.RolloutInput;
@@ -234,6 +236,18 @@ public final class FollowTable {
     /** Tells the follows of a manifest that gossip is bringing to every node. It does not block. */
     public void heardOf(String series, String capsuleId) {
         follows.values().forEach(it -> it.heardOf(series, capsuleId));
+    }
+
+    /** Returns the link that the follows have for a zone's name, unless they disagree about the zone. It does not block. */
+    public Optional<ZoneLink> linkOf(Petname zone) {
+        List<ZoneLink> links = follows.values().stream()
+                .map(it -> it.follow().spec())
+                .filter(it -> it.name().zone().equals(zone))
+                .flatMap(it -> it.link().stream())
+                .toList();
+        return links.stream()
+                .findFirst()
+                .filter(first -> links.stream().allMatch(it -> it.address().equals(first.address())));
     }
 
     public FollowStatus status(LabelName name) {

@@ -29,6 +29,47 @@ class FollowSyntaxTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "8080,127.0.0.1:8080",
+        "LocalHost:80,127.0.0.1:80",
+        "*:80,0.0.0.0:80",
+        "[::]:80,[::]:80",
+        "http://10.0.0.1:80/,10.0.0.1:80"
+    })
+    void aPortIsOnLoopbackUnlessAnAddressIsGiven(String typed, String address) {
+        FollowSpec spec = read("start stable.shop listen=" + typed).getFirst();
+
+        assertThat(spec.listen().map(ListenAddress::text)).contains(address);
+        assertThat(FollowSyntax.entry(spec.secretWords())).isEqualTo(spec);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "start a.b listen=:8080,0.0.0.0:8080",
+        "start a.b listen=8080:80,IP address",
+        "start a.b listen=65536,IP address",
+        "seed a.b listen=80,only to start",
+        "start a.b listen=80; start c.b listen=0.0.0.0:80,same port",
+        "seed a.b folder=app,absolute",
+        "seed a.b folder=/,absolute",
+        "seed a.b folder=/a/../b,absolute",
+        "seed a.b folder=/a/; seed c.b folder=/a/b,overlaps"
+    })
+    void mistakesInPortsAndFoldersAreExplained(String setting, String cause) {
+        assertThatThrownBy(() -> read(setting)).hasMessageContaining(cause);
+    }
+
+    @Test
+    void onlyTheSettingsCanNameAFolder() {
+        assertThat(read("seed a.b folder=/releases//app/; seed c.b folder=/releases/app2")
+                        .getFirst()
+                        .folder())
+                .contains("/releases/app");
+        assertThatThrownBy(() -> FollowSyntax.entry(List.of("seed", "a.b", "folder=/etc")))
+                .hasMessageContaining("only in the settings");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {", ", ";", "\n", " ;\r\n\r\n"})
     void entriesKeepTheCommasOfTheirValues(String separator) {
         List<FollowSpec> specs =

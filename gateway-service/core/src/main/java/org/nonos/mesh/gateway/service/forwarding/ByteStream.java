@@ -17,6 +17,9 @@ public interface ByteStream {
         return Carrier.UNKNOWN;
     }
 
+    /** Says that the other end has fallen silent. The stream goes on, but its circuit takes no new streams. */
+    default void markSilent() {}
+
     /** Returns once all is on its way. */
     void write(byte[] bytes, int offset, int length) throws StreamFailure;
 

@@ -79,6 +79,11 @@ public final class FramedStream implements ByteStream {
     }
 
     @Override
+    public void markSilent() {
+        stream.markSilent();
+    }
+
+    @Override
     public byte[] read(long deadlineNanos) throws StreamFailure {
         return consumed == ahead.length ? stream.read(deadlineNanos) : exactly(ahead.length - consumed, deadlineNanos);
     }

@@ -32,6 +32,7 @@ public final class MeshStream implements StreamSide, ByteStream {
     /** Set on the plane's thread, so that nothing overtakes what arrived before it. */
     private @Nullable Receiver receiver;
 
+    private volatile Runnable whenSilent = () -> {};
     private int leave;
     private int waiters;
     private boolean connected;
@@ -67,6 +68,15 @@ public final class MeshStream implements StreamSide, ByteStream {
     @Override
     public Carrier carrier() {
         return carrier;
+    }
+
+    void onSilence(Runnable listener) {
+        whenSilent = listener;
+    }
+
+    @Override
+    public void markSilent() {
+        whenSilent.run();
     }
 
     @Override

@@ -135,6 +135,7 @@ public final class SharedCircuits {
                 Circuit circuit = circuit(share, key, avoid, deadlineNanos);
                 MeshStream stream = MeshStream.open(
                         loop, circuit.handle(), service, circuit.carrier(), reason -> giveBack(share, reason));
+                stream.onSilence(() -> markSilent(share));
                 try {
                     if (!isFirstUse(share)) {
                         stream.awaitConnected(deadlineNanos);
@@ -297,6 +298,11 @@ public final class SharedCircuits {
                 path.isEmpty() ? path : path.subList(0, path.size() - 1));
     }
 
+    private synchronized void markSilent(Share share) {
+        share.broken = true;
+        share.silent = true;
+    }
+
     private synchronized void breakOff(Share share) {
         share.broken = true;
     }
@@ -307,8 +313,7 @@ public final class SharedCircuits {
      */
     private synchronized void giveBack(Share share, EndReason reason) {
         if (reason == EndReason.TIMEOUT) {
-            share.broken = true;
-            share.silent = true;
+            markSilent(share);
         }
         share.streams--;
         share.idleSinceNanos = System.nanoTime();

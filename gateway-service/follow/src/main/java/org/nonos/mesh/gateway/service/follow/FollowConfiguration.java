@@ -55,7 +55,7 @@ public class FollowConfiguration {
             FollowProperties properties,
             Environment environment) {
         try {
-            return new FollowTable(
+            FollowTable table = new FollowTable(
                     context,
                     new ZoneLabels(roles),
                     capsules,
@@ -64,6 +64,8 @@ public class FollowConfiguration {
                             properties.specs(),
                             MeteredDefaults.isMetered(environment),
                             environment.containsProperty(FOR_ONE_COMMAND)));
+            roles.resolver().fallBackTo(table::linkOf);
+            return table;
         } catch (ZoneFailure e) {
             throw new OperatorError("data-folder-unusable", e.sentence(), e);
         }

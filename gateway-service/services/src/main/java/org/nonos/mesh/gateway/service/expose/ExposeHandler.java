@@ -4,12 +4,14 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.MeshStream;
 import org.nonos.mesh.gateway.service.forwarding.StreamServices;
 import org.nonos.mesh.gateway.stream.ServiceLimits;
@@ -162,14 +164,22 @@ public final class ExposeHandler implements StreamServices {
 
     @Override
     public @Nullable Consumer<MeshStream> find(String service) {
+        return service.equals(ServiceRequest.SERVICE)
+                ? hidden::serve
+                : findAtNode(service)
+                        .<Consumer<MeshStream>>map(it -> it::accept)
+                        .orElse(null);
+    }
+
+    Optional<Consumer<ByteStream>> findAtNode(String service) {
         for (ExposedService exposed : served()) {
             if (exposed.atNode() && service.equals(ServiceGreeting.nodeService(exposed.port()))) {
-                return stream -> targets.open(stream, exposed);
+                return Optional.of(stream -> targets.open(stream, exposed));
             }
             if (exposed.atNode() && service.equals(ServiceGreeting.nodeServiceLeg(exposed.port()))) {
-                return stream -> targets.join(stream, exposed.id());
+                return Optional.of(stream -> targets.join(stream, exposed.id()));
             }
         }
-        return service.equals(ServiceRequest.SERVICE) ? hidden::serve : null;
+        return Optional.empty();
     }
 }

@@ -8,7 +8,7 @@ import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
 import org.nonos.mesh.onion.cell.EndReason;
 
-/** One end of a stream within this node: for requests to its own relay core, where no circuit leads back. */
+/** One end of a stream within this node: for its own public address, and for its own relay core where no circuit leads back. */
 final class LoopStream implements ByteStream {
 
     private static final int MAX_WAITING_BYTES = 256 * 1024;

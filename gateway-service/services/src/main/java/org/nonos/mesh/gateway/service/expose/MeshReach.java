@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
@@ -33,12 +34,15 @@ public final class MeshReach implements SocksServer.Reach {
     private final SharedCircuits circuits;
     private final OnionServices hidden;
     private final BondedStreams streams;
+    private final ExposeHandler own;
     private final PreferredPaths preferred = new PreferredPaths();
     private final Map<Target, Long> connectedAtNanos = Collections.synchronizedMap(new BoundedMap<>(MAX_TARGETS));
 
     private record Target(Bytes32 service, int port, String isolation) {}
 
-    public MeshReach(SharedCircuits circuits, OnionServices hidden, BondedStreams streams) {
+    /** @param own has the services at this node's own address */
+    public MeshReach(SharedCircuits circuits, OnionServices hidden, BondedStreams streams, ExposeHandler own) {
+        this.own = own;
         this.circuits = circuits;
         this.hidden = hidden;
         this.streams = streams;
@@ -47,12 +51,44 @@ public final class MeshReach implements SocksServer.Reach {
     @Override
     public StreamEnd connect(String host, int port, String isolation, long deadlineNanos) throws StreamFailure {
         if (OnionAddress.parse(host) instanceof Decoded.Ok<OnionAddress>(OnionAddress address)) {
-            return streams.open(new ToNode(address.nodeId(), port, isolation), deadlineNanos);
+            return streams.open(
+                    address.nodeId().equals(hidden.self())
+                            ? new ToSelf(port)
+                            : new ToNode(address.nodeId(), port, isolation),
+                    deadlineNanos);
         }
         if (ServiceAddress.parse(host) instanceof Decoded.Ok<ServiceAddress>(ServiceAddress address)) {
             return streams.open(new ToHidden(address, port, isolation), deadlineNanos);
         }
         throw new StreamFailure(EndReason.FAILED, "the name is not an onion address of this mesh");
+    }
+
+    /** Legs stay within this process, so a node reaches its own public address without any peer. */
+    private final class ToSelf implements LegSource {
+        private final int port;
+
+        ToSelf(int port) {
+            this.port = port;
+        }
+
+        @Override
+        public ByteStream first(long deadlineNanos) throws StreamFailure {
+            return open(ServiceGreeting.nodeService(port));
+        }
+
+        @Override
+        public ByteStream further(int legIndex, Set<NodeId> avoid, long deadlineNanos) throws StreamFailure {
+            return open(ServiceGreeting.nodeServiceLeg(port));
+        }
+
+        private ByteStream open(String service) throws StreamFailure {
+            Consumer<ByteStream> server = own.findAtNode(service)
+                    .orElseThrow(
+                            () -> new StreamFailure(EndReason.NO_SERVICE, "this node exposes nothing on that port"));
+            LoopStream[] ends = LoopStream.pair();
+            CoreStream.THREADS.execute(() -> server.accept(ends[1]));
+            return ends[0];
+        }
     }
 
     /** Legs are circuits whose last hop is the node. */

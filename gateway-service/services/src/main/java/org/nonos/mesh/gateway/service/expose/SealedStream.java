@@ -34,6 +34,11 @@ final class SealedStream implements ByteStream {
     }
 
     @Override
+    public void markSilent() {
+        records.markSilent();
+    }
+
+    @Override
     public byte[] read(long deadlineNanos) throws StreamFailure {
         if (ended) {
             return new byte[0];

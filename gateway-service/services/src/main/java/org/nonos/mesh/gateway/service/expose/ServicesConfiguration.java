@@ -103,6 +103,7 @@ public class ServicesConfiguration {
     @Bean(destroyMethod = "")
     SocksServer gatewaySocks(
             Optional<LocalNames> localNames,
+            ExposeHandler exposed,
             ServicesProperties properties,
             SharedCircuits gatewaySharedCircuits,
             OnionServices gatewayOnionServices,
@@ -113,7 +114,7 @@ public class ServicesConfiguration {
                 properties.socksPort(),
                 properties.socksClients(),
                 properties.serviceLimits(),
-                new MeshReach(gatewaySharedCircuits, gatewayOnionServices, gatewayBondedStreams),
+                new MeshReach(gatewaySharedCircuits, gatewayOnionServices, gatewayBondedStreams, exposed),
                 localNames,
                 gatewayForwarding.eventLoop(),
                 gatewayRefusals::count,

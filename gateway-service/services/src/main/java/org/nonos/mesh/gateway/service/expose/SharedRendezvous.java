@@ -1,11 +1,13 @@
 package org.nonos.mesh.gateway.service.expose;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -21,8 +23,16 @@ import org.nonos.mesh.onion.cell.EndReason;
 /** Runs a {@link Multiplexer} over a rendezvous on two virtual threads, and gives its channels out as streams. */
 final class SharedRendezvous implements Multiplexer.Listener {
 
-    /** A channel that times out ends all others too if nothing has arrived for this long. */
-    private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /**
+     * Says how long a rendezvous may be silent. Closing it resets the connections that the service has not greeted yet, because they cannot
+     * move to another. A node that merely stalls must not cause that.
+     *
+     * @param retireAfter is the silence after which a channel's timeout sends new connections elsewhere
+     * @param grace is the further silence after which the remaining channels end
+     */
+    record Silence(Duration retireAfter, Duration grace) {
+        static final Silence DEFAULT = new Silence(Duration.ofSeconds(1), Duration.ofSeconds(15));
+    }
 
     /** The service's side. Called under the lock: it must not block. */
     interface Acceptor {
@@ -33,6 +43,7 @@ final class SharedRendezvous implements Multiplexer.Listener {
     private final ByteStream records;
     private final Optional<Acceptor> acceptor;
     private final IdleRendezvous idle;
+    private final Silence silence;
     private final Multiplexer multiplexer;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition sendable = lock.newCondition();
@@ -40,12 +51,19 @@ final class SharedRendezvous implements Multiplexer.Listener {
     private final Queue<ChannelStream> full = new ArrayDeque<>();
     private volatile long heardAtNanos = System.nanoTime();
     private boolean closed;
+    private boolean retired;
+    private boolean inGrace;
 
     /**
      * @param records each read and each write is one record
      * @param acceptor empty for the client
      */
     SharedRendezvous(ByteStream records, Optional<Acceptor> acceptor, IdleRendezvous idle) {
+        this(records, acceptor, idle, Silence.DEFAULT);
+    }
+
+    SharedRendezvous(ByteStream records, Optional<Acceptor> acceptor, IdleRendezvous idle, Silence silence) {
+        this.silence = silence;
         this.records = records;
         this.acceptor = acceptor;
         this.idle = idle;
@@ -80,7 +98,7 @@ final class SharedRendezvous implements Multiplexer.Listener {
     }
 
     private Optional<ChannelStream> request(int port) {
-        return locked(() -> closed || records.carrier().drains()
+        return locked(() -> closed || retired || records.carrier().drains()
                 ? Optional.empty()
                 : multiplexer.open(port).map(this::add));
     }
@@ -93,7 +111,7 @@ final class SharedRendezvous implements Multiplexer.Listener {
     @Override
     public void opened(MultiplexChannel channel) {
         ByteStream stream = add(channel);
-        if (!records.carrier().drains() && acceptor.orElseThrow().accept(channel.port(), stream)) {
+        if (!retired && !records.carrier().drains() && acceptor.orElseThrow().accept(channel.port(), stream)) {
             channel.accept();
         } else {
             stream.fail(EndReason.FAILED);
@@ -118,6 +136,10 @@ final class SharedRendezvous implements Multiplexer.Listener {
     private void forget(MultiplexChannel channel) {
         if (streams.remove(channel) != null && streams.isEmpty() && !closed) {
             idle.add(this);
+            // Only the client knows that no request is on its way.
+            if (retired && acceptor.isEmpty()) {
+                CoreStream.THREADS.execute(this::closeIfIdle);
+            }
         }
     }
 
@@ -183,6 +205,26 @@ final class SharedRendezvous implements Multiplexer.Listener {
             sendable.signal();
         }
         lock.unlock();
+    }
+
+    private void retire() {
+        records.markSilent();
+        long silentSinceNanos = heardAtNanos;
+        change(() -> {
+            retired = true;
+            if (!inGrace) {
+                inGrace = true;
+                CompletableFuture.delayedExecutor(silence.grace().toNanos(), TimeUnit.NANOSECONDS, CoreStream.THREADS)
+                        .execute(() -> endGrace(silentSinceNanos));
+            }
+        });
+    }
+
+    private void endGrace(long silentSinceNanos) {
+        change(() -> inGrace = false);
+        if (heardAtNanos == silentSinceNanos) {
+            close(EndReason.TIMEOUT);
+        }
     }
 
     void closeIfIdle() {
@@ -261,8 +303,9 @@ final class SharedRendezvous implements Multiplexer.Listener {
 
         @Override
         public void fail(EndReason reason) {
-            if (reason == EndReason.TIMEOUT && System.nanoTime() - heardAtNanos >= SILENT_NANOS) {
-                close(reason);
+            if (reason == EndReason.TIMEOUT
+                    && System.nanoTime() - heardAtNanos >= silence.retireAfter().toNanos()) {
+                retire();
             }
             change(() -> {
                 channel.reset();

@@ -109,10 +109,14 @@ public final class SitePort implements AutoCloseable {
 
     /** Refuses new connections, lets the requests under way finish for a few seconds, and then closes the port. */
     public void drain() {
+        drain(MAX_DRAIN);
+    }
+
+    void drain(Duration timeout) {
         draining = true;
         listener.channel().close().awaitUninterruptibly();
         connections.newCloseFuture().awaitUninterruptibly(LAST_REQUEST.toMillis());
-        long deadlineNanos = System.nanoTime() + MAX_DRAIN.minus(LAST_REQUEST).toNanos();
+        long deadlineNanos = System.nanoTime() + timeout.minus(LAST_REQUEST).toNanos();
         while (running.availablePermits() < SiteServer.MAX_REQUESTS && System.nanoTime() - deadlineNanos < 0) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -40,9 +41,14 @@ public final class SiteServer {
     }
 
     private final Counter requests;
-    private final ResponseCache cache = new ResponseCache(System::nanoTime);
+    private final ResponseCache cache;
 
     public SiteServer(Counter requests) {
+        this(requests, System::nanoTime);
+    }
+
+    SiteServer(Counter requests, LongSupplier nanos) {
+        this.cache = new ResponseCache(nanos);
         this.requests = requests;
     }
 

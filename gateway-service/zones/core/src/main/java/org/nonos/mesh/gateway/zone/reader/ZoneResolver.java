@@ -44,6 +44,7 @@ public final class ZoneResolver {
     private final DenyList denied;
     private final ChunkCache cache;
     private final Function<Petname, Optional<ZoneLink>> names;
+    private volatile Function<Petname, Optional<ZoneLink>> followedNames = _ -> Optional.empty();
 
     public ZoneResolver(
             ZoneContext context,
@@ -57,7 +58,12 @@ public final class ZoneResolver {
         this.highest = tables.openConcealed("highest", RowFormat.HEAD);
         this.denied = denied;
         this.cache = cache;
-        this.names = names;
+        this.names = name -> names.apply(name).or(() -> followedNames.apply(name));
+    }
+
+    /** Lets the links of the node's follows stand for their zones' names, where the node has no other meaning for a name. */
+    public void fallBackTo(Function<Petname, Optional<ZoneLink>> followed) {
+        followedNames = followed;
     }
 
     /** Follows labels to a zone, which is not looked up itself, or to another target. */
