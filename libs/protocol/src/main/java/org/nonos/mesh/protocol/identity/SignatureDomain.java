@@ -26,7 +26,8 @@ public enum SignatureDomain {
     ATTACHED_PROOF("attached-proof"),
     REPORT("report"),
     REPORT_ENVELOPE("report-envelope"),
-    REPORT_SLOT("report-slot");
+    REPORT_SLOT("report-slot"),
+    KEY_REPORT("key-report");
 
     private final String label;
 

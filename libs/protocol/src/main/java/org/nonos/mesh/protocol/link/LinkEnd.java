@@ -72,7 +72,13 @@ public enum LinkEnd {
     POST_QUANTUM_PROOF,
 
     /** This node has reached its monthly traffic limit. */
-    TRAFFIC_LIMIT;
+    TRAFFIC_LIMIT,
+    /** The peer's mesh is closed, and this node has no realm key. */
+    REALM_KEY_NEEDED,
+    /** This node's mesh is closed, and the peer has no realm key. */
+    REALM_KEY_ABSENT,
+    /** Both ends have realm keys, but none in common. */
+    REALM_KEYS_DIFFER;
 
     private static final Map<String, LinkEnd> BY_CODE =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(LinkEnd::code, Function.identity()));
@@ -96,5 +102,10 @@ public enum LinkEnd {
     /** Whether this is what comes of two clocks that are days apart. */
     public boolean suggestsClockSkew() {
         return this == CERTIFICATE_EXPIRED || this == IDENTITY_EXPIRED;
+    }
+
+    /** Returns whether a realm key keeps the two nodes apart, so that only an operator can help. */
+    public boolean isAboutRealmKey() {
+        return this == REALM_KEY_NEEDED || this == REALM_KEY_ABSENT || this == REALM_KEYS_DIFFER;
     }
 }

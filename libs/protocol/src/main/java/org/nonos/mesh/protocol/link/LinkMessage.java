@@ -20,7 +20,11 @@ public enum LinkMessage {
     /** Asks for a burst of {@link #PROBE}, to measure how fast the receiver can send. */
     PROBE_ASK(11),
     PROBE(12),
-    PROBE_RESULT(13);
+    PROBE_RESULT(13),
+    /** Proves the sender's realm keys. In a closed mesh it comes before HELLO, and again when the keys change. */
+    KEY_PROOF(14),
+    /** Tells which members of a closed mesh accept which keys. */
+    ROSTER(15);
 
     private final int wireNumber;
 

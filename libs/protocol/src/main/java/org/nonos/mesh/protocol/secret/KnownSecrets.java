@@ -62,7 +62,14 @@ public final class KnownSecrets {
 
     /** @param hashKey random */
     public KnownSecrets(List<SecretFile> files, long hashKey) {
-        this.hashKey = new SplittableRandom(hashKey).nextLong() | 1;
+        this(List.of(), List.of(), files, new SplittableRandom(hashKey).nextLong() | 1);
+    }
+
+    private KnownSecrets(
+            List<Fingerprint> earlier, List<Fingerprint> searchedEarlier, List<SecretFile> files, long hashKey) {
+        this.hashKey = hashKey;
+        all.addAll(earlier);
+        searchedEarlier.forEach(this::searchFor);
         for (SecretFile file : files) {
             byte[] secret = normalise(file.content());
             if (secret.length > 0) {
@@ -73,15 +80,24 @@ public final class KnownSecrets {
                 searched.stream().mapToInt(it -> it.windows().length).min().orElse(MAX_STRIDE_BYTES);
     }
 
+    /** Returns these secrets together with further ones. */
+    public KnownSecrets and(List<SecretFile> files) {
+        return new KnownSecrets(all, searched, files, hashKey);
+    }
+
     private void add(String kind, byte[] secret) {
         long[] windows = new long[Math.clamp(secret.length - WINDOW_BYTES + 1L, 0, MAX_STRIDE_BYTES)];
         Arrays.setAll(windows, at -> hash(secret, at));
         Fingerprint print = new Fingerprint(kind, secret.length, windows, Hashes.sha256(secret));
         all.add(print);
         if (secret.length >= WINDOW_BYTES && !SecretFormat.TOKEN.startsAt(secret, 0, secret.length)) {
-            searched.add(print);
-            Arrays.stream(windows).forEach(hash -> filter[slot(hash)] = true);
+            searchFor(print);
         }
+    }
+
+    private void searchFor(Fingerprint print) {
+        searched.add(print);
+        Arrays.stream(print.windows()).forEach(hash -> filter[slot(hash)] = true);
     }
 
     /** A file's text in UTF-8, without the white space around it. */
