@@ -9,6 +9,7 @@ import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.backup.BackupRules;
+import org.nonos.mesh.protocol.realm.RealmKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,8 +17,8 @@ import org.slf4j.LoggerFactory;
 final class BackupRulesFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupRulesFile.class);
-    private static final BackupRules CORE =
-            new BackupRules(Set.of(IdentityCustody.KEY_FILE, "passphrase", "realm", BackupRules.FILE), Set.of());
+    private static final BackupRules CORE = new BackupRules(
+            Set.of(IdentityCustody.KEY_FILE, "passphrase", "realm", RealmKeys.MARK_FILE, BackupRules.FILE), Set.of());
 
     private BackupRulesFile() {}
 

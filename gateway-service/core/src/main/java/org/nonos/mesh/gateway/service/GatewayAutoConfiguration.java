@@ -5,10 +5,12 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
+import org.nonos.mesh.gateway.realm.RealmGate;
 import org.nonos.mesh.gateway.service.attach.AttachmentHandler.GatewayParts;
 import org.nonos.mesh.gateway.service.attach.Attachments;
 import org.nonos.mesh.gateway.service.attach.CircuitConversations;
@@ -36,6 +38,7 @@ import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.gateway.service.network.NetworkWatch;
+import org.nonos.mesh.gateway.service.realm.RealmKeyFile;
 import org.nonos.mesh.gateway.service.traffic.MonthlyTraffic;
 import org.nonos.mesh.gateway.traffic.TrafficStage;
 import org.nonos.mesh.kit.boot.MeshProperties;
@@ -82,8 +85,19 @@ public class GatewayAutoConfiguration {
         return new Refusals(registry, Layer.GATEWAY.id());
     }
 
+    @Bean
+    RealmGate gatewayGate(MeshProperties mesh, SecureRandom gatewayRandom) {
+        return new RealmGate(
+                mesh.meshRealm(),
+                RealmKeyFile.atStart(mesh),
+                gatewayRandom,
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    }
+
+    /** It depends on the gate, so that an unusable key file stops the start before the folder is touched. */
     @Bean(destroyMethod = "close")
     IdentityCustody gatewayIdentity(
+            RealmGate gatewayGate,
             MeshProperties mesh,
             GatewayProperties properties,
             HiddenMode hidden,
@@ -97,6 +111,7 @@ public class GatewayAutoConfiguration {
         IdentityCustody custody =
                 IdentityCustody.open(mesh.folder(Layer.GATEWAY), properties.passphraseFile(), gatewayRandom);
         hidden.mark(custody.folder().path());
+        RealmKeyFile.mark(mesh);
         BackupRulesFile.write(custody.folder().path(), features);
         GatewayStatus.raiseStanding(properties, custody.passphraseBesideKey(), gatewayFindings);
         return custody;
@@ -157,7 +172,7 @@ public class GatewayAutoConfiguration {
 
     @Bean(destroyMethod = "")
     Links gatewayLinks(
-            MeshProperties mesh,
+            RealmGate gatewayGate,
             GatewayProperties properties,
             HybridIdentity gatewayHybridIdentity,
             SecureRandom gatewayRandom,
@@ -167,7 +182,7 @@ public class GatewayAutoConfiguration {
         return new Links(
                 hidden.isOn() ? properties.linkSettings().hiding() : properties.linkSettings(),
                 properties.limits(),
-                mesh.meshRealm(),
+                gatewayGate,
                 gatewayHybridIdentity,
                 gatewayRandom,
                 System::currentTimeMillis,
@@ -274,12 +289,17 @@ public class GatewayAutoConfiguration {
 
     @Bean
     GatewaySockets gatewaySockets(
-            GatewayProperties properties, HiddenMode hidden, Attachments gatewayAttachments, Refusals gatewayRefusals) {
+            RealmGate gatewayGate,
+            GatewayProperties properties,
+            HiddenMode hidden,
+            Attachments gatewayAttachments,
+            Refusals gatewayRefusals) {
         return new GatewaySockets(
                 properties.beaconEnabled() && !hidden.isOn()
                         ? new BeaconSockets(
                                 properties.beaconSettings(),
                                 properties.limits(),
+                                gatewayGate,
                                 System::currentTimeMillis,
                                 gatewayRefusals::count,
                                 gatewayAttachments::datagram)

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.identity.TestIdentities;
+import org.nonos.mesh.gateway.realm.TestKeys;
 import org.nonos.mesh.gateway.service.feature.InvitationFilter;
 import org.nonos.mesh.gateway.service.key.PinStore;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
@@ -29,7 +30,6 @@ import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.identity.IdentityKey;
-import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 class PinningInvitationsTest {
@@ -50,7 +50,7 @@ class PinningInvitationsTest {
         links = new Links(
                 settings,
                 GatewayLimits.defaults(),
-                new Realm("test"),
+                TestKeys.gate(),
                 TestIdentities.of(2),
                 new SecureRandom(),
                 System::currentTimeMillis,

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.nonos.mesh.protocol.air.AirBeacon;
 import org.nonos.mesh.protocol.air.AirFrame;
 import org.nonos.mesh.protocol.air.AirSymbol;
@@ -48,6 +49,7 @@ public final class Receiver {
 
     private final Realm realm;
     private final NodeId self;
+    private final Optional<Predicate<NodeId>> members;
     private final StationTable stations = new StationTable();
     private final Map<ObjectHead, Reception> open = new LinkedHashMap<>();
     private final Set<ObjectHead> whole = Collections.newSetFromMap(new NewestMap<>(MAX_REMEMBERED));
@@ -58,6 +60,12 @@ public final class Receiver {
     private final TokenBucket dials = new TokenBucket(0.1, 8, Long.MIN_VALUE / 2);
 
     public Receiver(Realm realm, NodeId self) {
+        this(realm, self, Optional.empty());
+    }
+
+    /** @param members is present in a closed mesh, whose ports hear only the stations that it accepts */
+    public Receiver(Realm realm, NodeId self, Optional<Predicate<NodeId>> members) {
+        this.members = members;
         this.realm = realm;
         this.self = self;
     }
@@ -119,6 +127,15 @@ public final class Receiver {
         }
     }
 
+    /** The operator vouches for a file by bringing it. */
+    private boolean hearsOnlyMembers(String port) {
+        return members.isPresent() && !port.equals(FILE);
+    }
+
+    private boolean hears(String port, NodeId station) {
+        return !hearsOnlyMembers(port) || members.orElseThrow().test(station);
+    }
+
     private boolean mayCheck(String port, long nowMillis) {
         return port.equals(FILE) || checks.take(port, nowMillis);
     }
@@ -128,6 +145,9 @@ public final class Receiver {
         Optional<StationTable.Station> known = stations.find(claim.station());
         if (!beacon.claims(realm)) {
             return "wrong-realm";
+        }
+        if (!hears(port, claim.station())) {
+            return "no-member";
         }
         if (known.isPresent() && claim.sequence() <= known.get().claim().sequence()) {
             return claim.sequence() == known.get().claim().sequence() ? "" : "replayed";
@@ -166,7 +186,12 @@ public final class Receiver {
         if (whole.contains(symbol.head())) {
             return "";
         }
-        List<NodeId> senders = stations.startingWith(symbol.stationStart());
+        List<NodeId> senders = stations.startingWith(symbol.stationStart()).stream()
+                .filter(it -> hears(port, it))
+                .toList();
+        if (senders.isEmpty() && hearsOnlyMembers(port)) {
+            return "no-member";
+        }
         if (senders.isEmpty()) {
             waiting.add(new Waiting(port, symbol));
             return waiting.size() > MAX_WAITING && waiting.poll() != null ? "unknown-station" : "";

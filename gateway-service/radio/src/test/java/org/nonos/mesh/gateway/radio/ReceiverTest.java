@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.air.AirBeacon;
@@ -16,6 +19,7 @@ import org.nonos.mesh.protocol.air.Fountain;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 
@@ -176,5 +180,22 @@ class ReceiverTest {
         wallMillis = NOW;
         hear(beacon(key()));
         assertThat(all(RadioEffect.Dial.class)).hasSize(1);
+    }
+
+    @Test
+    void aClosedNodeHearsAStationOnlyWhileItIsAMember() {
+        Set<NodeId> members = new HashSet<>();
+        receiver = new Receiver(REALM, key().nodeId(), Optional.of(members::contains));
+        hear(beacon(honest));
+        send(carousel(cargo), honest, 40);
+        assertThat(effects).containsOnly(new RadioEffect.Refused("no-member"));
+        assertThat(receiver.stations().all()).isEmpty();
+
+        members.add(honest.nodeId());
+        hear(beacon(honest));
+        send(carousel(cargo), honest, 40);
+        members.clear();
+        send(carousel(cargo(100)), honest, 40);
+        assertReceivedOnce();
     }
 }

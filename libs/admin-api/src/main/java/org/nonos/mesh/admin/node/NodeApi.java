@@ -19,6 +19,11 @@ public final class NodeApi {
         return Call.get(DiagnosisJson.class, "doctor");
     }
 
+    /** Returns whether the mesh is closed, and which members hold which realm keys. */
+    public static Call<RealmJson> realm() {
+        return Call.get(RealmJson.class, "realm");
+    }
+
     /** The state roots, and which peers agree. */
     public static Call<RootsJson> roots() {
         return Call.get(RootsJson.class, "state");

@@ -6,8 +6,14 @@ import org.nonos.mesh.admin.JsonEnums;
  * Whether there is a link with a node, or why there is none.
  *
  * @param state linked, dialling, failed or none
+ * @param reason is the code of a failure, such as realm-keys-differ, and otherwise empty
  */
-public record LinkJson(String state, String sentence, String remedy) {
+public record LinkJson(String state, String sentence, String remedy, String reason) {
+
+    /** Creates an answer without a reason. */
+    public LinkJson(String state, String sentence, String remedy) {
+        this(state, sentence, remedy, "");
+    }
 
     /** The values of {@code state}; {@code UNKNOWN} stands for any other. */
     public enum State {

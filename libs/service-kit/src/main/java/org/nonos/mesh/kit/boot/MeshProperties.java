@@ -6,6 +6,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -14,13 +15,21 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param dataDir the node's folder; each layer keeps its own below it; default .nonos-mesh in the home folder
  * @param realm nodes of other realms are ignored
  * @param cycleSeconds length of a proof cycle, the same on all nodes of a realm
+ * @param realmKeyFile holds the keys of a closed mesh, and only the gateway opens it; without it the mesh is open
  */
 @ConfigurationProperties("mesh")
 public record MeshProperties(
         @Nullable Path dataDir,
         @DefaultValue("nonos") String realm,
-        @DefaultValue("60") long cycleSeconds) {
+        @DefaultValue("60") long cycleSeconds,
+        @Nullable Path realmKeyFile) {
 
+    /** Creates the settings of a node in an open mesh. */
+    public MeshProperties(@Nullable Path dataDir, String realm, long cycleSeconds) {
+        this(dataDir, realm, cycleSeconds, null);
+    }
+
+    @ConstructorBinding
     public MeshProperties {
         new Realm(realm);
         ProofCycles.ofSeconds(cycleSeconds);

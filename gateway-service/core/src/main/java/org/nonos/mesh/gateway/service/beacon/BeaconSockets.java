@@ -14,10 +14,12 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.realm.RealmGate;
 import org.nonos.mesh.gateway.service.link.Endpoints;
 import org.nonos.mesh.gateway.service.link.Interfaces;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.protocol.bound.TokenBuckets;
+import org.nonos.mesh.protocol.wire.Decoded;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +37,7 @@ public final class BeaconSockets implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BeaconSockets.class);
 
     private final BeaconSettings settings;
+    private final RealmGate gate;
     private final LongSupplier clock;
     private final Consumer<String> refusals;
     private final Receiver receiver;
@@ -53,10 +56,12 @@ public final class BeaconSockets implements AutoCloseable {
     public BeaconSockets(
             BeaconSettings settings,
             GatewayLimits limits,
+            RealmGate gate,
             LongSupplier clock,
             Consumer<String> refusals,
             Receiver receiver) {
         this.settings = settings;
+        this.gate = gate;
         this.clock = clock;
         this.refusals = refusals;
         this.receiver = receiver;
@@ -115,6 +120,13 @@ public final class BeaconSockets implements AutoCloseable {
             refusals.accept("datagram-too-long");
             return;
         }
+        switch (gate.admit(payload)) {
+            case Decoded.Ok<byte[]>(byte[] beacon) -> admitted(source, beacon);
+            case Decoded.Refused<byte[]>(String code, String _) -> refusals.accept(code);
+        }
+    }
+
+    private void admitted(InetSocketAddress source, byte[] payload) {
         boolean allowed;
         synchronized (rates) {
             allowed = rates.take(source, clock.getAsLong());
@@ -138,7 +150,9 @@ public final class BeaconSockets implements AutoCloseable {
         if (target.equals(MULTICAST)) {
             int sent = 0;
             for (BeaconSocket socket : sockets()) {
-                sent += socket.multicast(payload);
+                sent += gate.datagramsOf(payload).stream()
+                        .mapToInt(socket::multicast)
+                        .sum();
             }
             multicastRefused = sent == 0;
             return sent > 0;
@@ -164,7 +178,11 @@ public final class BeaconSockets implements AutoCloseable {
 
     private boolean unicast(InetSocketAddress target, byte[] payload) {
         BeaconSocket socket = target.getAddress() instanceof Inet4Address ? ipv4 : ipv6;
-        return socket != null && socket.send(target, payload);
+        boolean sent = false;
+        for (byte[] datagram : gate.datagramsOf(payload)) {
+            sent |= socket != null && socket.send(target, datagram);
+        }
+        return sent;
     }
 
     /** Names of the interfaces on which multicast works, each once. */

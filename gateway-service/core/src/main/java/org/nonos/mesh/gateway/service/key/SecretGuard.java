@@ -10,9 +10,12 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.kit.store.DataFolder;
+import org.nonos.mesh.protocol.realm.RealmKeys;
 import org.nonos.mesh.protocol.secret.FoundSecret;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.nonos.mesh.protocol.secret.SecretScanner;
@@ -23,14 +26,22 @@ import org.nonos.mesh.protocol.secret.SecretScanner;
  */
 public final class SecretGuard {
 
-    private final KnownSecrets known;
+    private record Searched(RealmKeys keys, KnownSecrets all, KnownSecrets unguessable) {}
+
+    private final Supplier<KnownSecrets> known;
+    private final Supplier<KnownSecrets> unguessable;
 
     public SecretGuard(KnownSecrets known) {
+        this(() -> known, () -> KnownSecrets.NONE);
+    }
+
+    private SecretGuard(Supplier<KnownSecrets> known, Supplier<KnownSecrets> unguessable) {
         this.known = known;
+        this.unguessable = unguessable;
     }
 
     /** @param files that hold this node's secrets, with the kind of each; those that are missing, or pipes, are skipped */
-    public static SecretGuard of(Map<Path, String> files, SecureRandom random) {
+    public static SecretGuard of(Map<Path, String> files, Supplier<RealmKeys> realmKeys, SecureRandom random) {
         List<KnownSecrets.SecretFile> secrets = new ArrayList<>();
         files.forEach((file, kind) -> {
             if (Files.isRegularFile(file) && Files.isReadable(file)) {
@@ -41,12 +52,26 @@ public final class SecretGuard {
                 }
             }
         });
-        return new SecretGuard(new KnownSecrets(secrets, random.nextLong()));
+        KnownSecrets fixed = new KnownSecrets(secrets, random.nextLong());
+        KnownSecrets none = new KnownSecrets(List.of(), random.nextLong());
+        AtomicReference<Searched> cached = new AtomicReference<>(new Searched(RealmKeys.NONE, fixed, none));
+        Supplier<Searched> current = () -> cached.updateAndGet(last -> {
+            RealmKeys keys = realmKeys.get();
+            return last.keys().equals(keys)
+                    ? last
+                    : new Searched(keys, fixed.and(keys.asSecrets()), none.and(keys.asSecrets()));
+        });
+        return new SecretGuard(() -> current.get().all(), () -> current.get().unguessable());
+    }
+
+    /** Returns a guard for callers without the admin token. It finds only what nobody can guess: realm keys, and the formats of secrets. */
+    public SecretGuard withoutGuessable() {
+        return new SecretGuard(unguessable, unguessable);
     }
 
     /** For content that arrives in pieces. */
     public SecretScanner scanner(String name) {
-        return new SecretScanner(known, name);
+        return new SecretScanner(known.get(), name);
     }
 
     /**

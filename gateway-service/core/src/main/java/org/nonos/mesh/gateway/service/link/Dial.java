@@ -86,7 +86,7 @@ final class Dial implements LinkDialer.Attempt {
                         false,
                         end -> loop.execute(() -> {
                             onDetour = false;
-                            reason = end;
+                            reason = reason.isAboutRealmKey() ? reason : end;
                             next();
                         })));
     }
@@ -139,7 +139,9 @@ final class Dial implements LinkDialer.Attempt {
         connecting.remove(target);
         greeting.remove(target);
         // What an address answered says more than the silence of another.
-        reason = end == LinkEnd.UNREACHABLE && reason != LinkEnd.NO_USABLE_ENDPOINT ? reason : end;
+        boolean saysLess = end == LinkEnd.UNREACHABLE && reason != LinkEnd.NO_USABLE_ENDPOINT;
+        // A refusal for a realm key has come from the peer itself, so no other address can explain more.
+        reason = saysLess || reason.isAboutRealmKey() ? reason : end;
         if (mayBeThePort && target.fromListener()) {
             untried.add(new Target(target.address(), false));
         }

@@ -27,6 +27,11 @@ public interface Link {
 
     boolean postQuantum();
 
+    /** Returns the fingerprints of the realm keys that both ends have proved. There are none in an open mesh. */
+    default List<String> realmKeys() {
+        return List.of();
+    }
+
     long establishedAtMillis();
 
     /** Where the peer says that it listens. */

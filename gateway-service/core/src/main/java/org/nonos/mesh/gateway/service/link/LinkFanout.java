@@ -53,4 +53,9 @@ public final class LinkFanout implements LinkListener {
     public void events(Link link, byte[] payload) {
         listeners.forEach(l -> l.events(link, payload));
     }
+
+    @Override
+    public void roster(Link link, byte[] payload) {
+        listeners.forEach(l -> l.roster(link, payload));
+    }
 }

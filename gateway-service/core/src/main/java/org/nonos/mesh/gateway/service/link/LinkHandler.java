@@ -37,13 +37,14 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
- * One connection's life on its event loop: TLS, both HELLOs, both post-quantum proofs, then frames. Nothing that a peer sends before its
+ * One connection's life on its event loop: TLS, the realm keys of a closed mesh, both HELLOs, both post-quantum proofs, then frames. Nothing that a peer sends before its
  * identity is proven and its HELLO heard goes any further than here.
  */
 final class LinkHandler extends ChannelInboundHandlerAdapter {
 
     private enum Stage {
         TLS,
+        KEYS,
         HELLO,
         PROOF,
         UP,
@@ -110,20 +111,50 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             refuse(context, LinkEnd.ofCode(proof.refusalCode()));
             return;
         }
-        peer = proven;
         LinkEnd refusal = judge(proven);
         if (refusal != null) {
             refuse(context, refusal);
             return;
         }
-        if (opening.isCheck()) {
-            end(context, LinkEnd.UNUSED);
-            return;
-        }
         LinkTls.channelBinding(context.pipeline().get(SslHandler.class))
                 .ifPresentOrElse(
-                        session -> greet(context, proven, new IdentityHandshake(node.identity(), proven, session)),
-                        () -> refuse(context, LinkEnd.TLS_HANDSHAKE));
+                        session -> proveKeys(context, proven, session), () -> refuse(context, LinkEnd.TLS_HANDSHAKE));
+    }
+
+    private void proveKeys(ChannelHandlerContext context, NodeId proven, Bytes32 session) {
+        if (!node.gate().isClosed()) {
+            admitted(context, proven, session);
+            return;
+        }
+        expect(context, Stage.KEYS, _ -> {});
+        KeyProofHandler proofs = new KeyProofHandler(
+                node,
+                node.gate().handshake(node.self(), proven, session),
+                () -> admitted(context, proven, session),
+                why -> exclude(context, why));
+        context.pipeline().addBefore(context.name(), null, proofs);
+    }
+
+    /** Only from here on can the peer be penalised, so a stranger to a closed mesh takes no room in that table. */
+    private void admitted(ChannelHandlerContext context, NodeId proven, Bytes32 session) {
+        if (stage == Stage.CLOSED) {
+            return;
+        }
+        peer = proven;
+        if (opening.isCheck()) {
+            end(context, LinkEnd.UNUSED);
+        } else {
+            greet(context, proven, new IdentityHandshake(node.identity(), proven, session));
+        }
+    }
+
+    /** A link stops sending at once, because its socket may stay open while the peer does not read. */
+    private void exclude(ChannelHandlerContext context, LinkEnd reason) {
+        node.gate().note(reason);
+        if (link != null) {
+            link.markDown();
+        }
+        refuse(context, reason);
     }
 
     private void greet(ChannelHandlerContext context, NodeId proven, IdentityHandshake handshake) {
@@ -155,7 +186,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private static void write(ChannelHandlerContext context, LinkMessage message, byte[] payload) {
+    static void write(ChannelHandlerContext context, LinkMessage message, byte[] payload) {
         context.writeAndFlush(FrameBytes.of(context.alloc(), gatewayFrame(message, payload)));
     }
 
@@ -254,6 +285,10 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     private void frame(Frame frame) {
         long now = heardAtMillis;
         NettyLink standing = link;
+        if (isGreeting() && is(frame, LinkMessage.KEY_PROOF) && node.gate().isClosed()) {
+            // The peer's keys have changed during the greeting, and its new proofs have been checked.
+            return;
+        }
         if (isGreeting()) {
             expected.accept(frame);
         } else if (stage == Stage.UP && standing != null && standing.isUp()) {
@@ -267,12 +302,18 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private static boolean is(Frame frame, LinkMessage message) {
+    static boolean is(Frame frame, LinkMessage message) {
         return frame.layer() == Layer.GATEWAY.wireNumber() && frame.message() == message.wireNumber();
     }
 
     /** Ends the connection if the frame is none. */
     private Optional<Hello> readHello(ChannelHandlerContext context, Frame frame) {
+        if (is(frame, LinkMessage.KEY_PROOF)) {
+            // This end may have held its HELLO back. The empty answer tells the closed node that there is no key here.
+            write(context, LinkMessage.KEY_PROOF, new byte[0]);
+            exclude(context, LinkEnd.REALM_KEY_NEEDED);
+            return Optional.empty();
+        }
         if (!is(frame, LinkMessage.HELLO)) {
             refuse(context, LinkEnd.NO_HELLO);
             return Optional.empty();
@@ -331,6 +372,8 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         dialer.reached(proven);
         if (stands) {
             standing.startPinging(() -> heardAtMillis);
+            // A change of keys during the greeting has not found this link in the table.
+            standing.keysChanged();
             if (referral) {
                 context.executor()
                         .schedule(
@@ -377,6 +420,10 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             case RESTS -> standing.peerRests();
             case SHORT_CELL -> node.refused("bad-short-cell");
             case EVENTS -> node.listener().events(standing, frame.payload());
+            case KEY_PROOF -> {
+                // In a closed mesh, KeyProofHandler has checked it.
+            }
+            case ROSTER -> node.listener().roster(standing, frame.payload());
             case HELLO, IDENTITY -> node.refused("second-hello");
         }
     }

@@ -30,4 +30,7 @@ public interface LinkListener {
 
     /** The payload of the gateway's own frame about operator events. */
     default void events(Link link, byte[] payload) {}
+
+    /** Takes the payload of a frame about the keys of a closed mesh's members. */
+    default void roster(Link link, byte[] payload) {}
 }

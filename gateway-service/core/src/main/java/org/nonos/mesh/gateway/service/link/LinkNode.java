@@ -7,6 +7,7 @@ import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.link.ProbeBudget;
+import org.nonos.mesh.gateway.realm.RealmGate;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.protocol.identity.NodeId;
 
@@ -20,6 +21,7 @@ record LinkNode(
         HybridIdentity identity,
         LinkSettings settings,
         GatewayLimits limits,
+        RealmGate gate,
         OwnHello hello,
         AtomicLong clockCorrectionMillis,
         BandwidthCap sending,

@@ -18,13 +18,14 @@ import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.link.ClockVote;
 import org.nonos.mesh.gateway.link.ProbeBudget;
+import org.nonos.mesh.gateway.realm.RealmGate;
 import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.link.Carrier;
 import org.nonos.mesh.protocol.link.LinkEnd;
+import org.nonos.mesh.protocol.realm.RealmKeys;
 
 /** All links of this node, as the rest of the gateway uses them. */
 public final class Links implements AutoCloseable {
@@ -42,7 +43,7 @@ public final class Links implements AutoCloseable {
     public Links(
             LinkSettings settings,
             GatewayLimits limits,
-            Realm realm,
+            RealmGate gate,
             HybridIdentity identity,
             SecureRandom random,
             LongSupplier clock,
@@ -51,7 +52,7 @@ public final class Links implements AutoCloseable {
         this(
                 settings,
                 limits,
-                realm,
+                gate,
                 identity,
                 new LinkTls(identity.classical(), random, clock, settings.postQuantumRequired()),
                 random,
@@ -63,7 +64,7 @@ public final class Links implements AutoCloseable {
     Links(
             LinkSettings settings,
             GatewayLimits limits,
-            Realm realm,
+            RealmGate gate,
             HybridIdentity identity,
             LinkTls tls,
             SecureRandom random,
@@ -74,7 +75,8 @@ public final class Links implements AutoCloseable {
                 identity,
                 settings,
                 limits,
-                new OwnHello(realm, random),
+                gate,
+                new OwnHello(gate.realm(), random),
                 new AtomicLong(),
                 new BandwidthCap(settings.capBytesPerSecond()),
                 new BandwidthCap(settings.capBytesPerSecond()),
@@ -250,6 +252,16 @@ public final class Links implements AutoCloseable {
     /** Says goodbye on all links and makes no new ones, until the suspension is lifted. */
     public void suspend(boolean suspended) {
         table.suspend(suspended);
+    }
+
+    public RealmGate gate() {
+        return node.gate();
+    }
+
+    /** Proves the new realm keys on every link, and ends the links that rest on none of them. */
+    public void replaceKeys(RealmKeys keys) {
+        node.gate().replace(keys);
+        table.standing().forEach(NettyLink::keysChanged);
     }
 
     public Admission admission() {

@@ -187,6 +187,15 @@ final class NettyLink implements Link {
         return punched;
     }
 
+    void keysChanged() {
+        channel.pipeline().fireUserEventTriggered(KeyProofHandler.Event.KEYS_CHANGED);
+    }
+
+    @Override
+    public List<String> realmKeys() {
+        return KeyProofHandler.sharedKeys(channel);
+    }
+
     LinkClaim claim() {
         return claim;
     }

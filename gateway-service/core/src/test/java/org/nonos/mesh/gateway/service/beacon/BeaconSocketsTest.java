@@ -1,10 +1,12 @@
 package org.nonos.mesh.gateway.service.beacon;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -13,6 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.realm.TestKeys;
 
 class BeaconSocketsTest {
 
@@ -20,11 +23,12 @@ class BeaconSocketsTest {
 
     private record Heard(String source, byte[] payload) {}
 
-    private BeaconSockets open(int port, BlockingQueue<Heard> heard) {
+    private BeaconSockets open(int port, BlockingQueue<Heard> heard, int... keys) {
         BeaconSettings settings = new BeaconSettings(port, "239.255.77.78", "ff02::4e4f:4e4f", List.of(), true);
         BeaconSockets sockets = new BeaconSockets(
                 settings,
                 GatewayLimits.defaults(),
+                TestKeys.gate(keys),
                 () -> 0,
                 reason -> refusals.merge(reason, 1, Integer::sum),
                 (source, payload) -> heard.add(new Heard(source, payload)));
@@ -81,6 +85,44 @@ class BeaconSocketsTest {
             assertThat(heard).hasSizeBetween(1, 60);
             assertThat(a.send("not a target", new byte[1])).isFalse();
             assertThat(a.send("127.0.0.1:" + port, new byte[1_201])).isFalse();
+        }
+    }
+
+    @Test
+    void aClosedNodesBeaconsReachOnlyWhoSharesAKey() throws Exception {
+        int port = freePort();
+        BlockingQueue<Heard> byMember = new LinkedBlockingQueue<>();
+        BlockingQueue<Heard> byStrangers = new LinkedBlockingQueue<>();
+        try (BeaconSockets sender = open(port, new LinkedBlockingQueue<>(), 1);
+                BeaconSockets _ = open(port, byMember, 2, 1);
+                BeaconSockets _ = open(port, byStrangers, 3);
+                BeaconSockets _ = open(port, byStrangers)) {
+            sender.send(BeaconSockets.MULTICAST, new byte[] {1, 2, 3});
+            assertThat(byMember.poll(15, TimeUnit.SECONDS).payload()).containsExactly(1, 2, 3);
+            await().until(() -> refusals.getOrDefault("beacon-key", 0) >= 2);
+            assertThat(byStrangers).isEmpty();
+        }
+    }
+
+    @Test
+    void aClosedNodeSealsUnicastsUnderEachKeyAndDropsPlainOnes() throws Exception {
+        int port = freePort();
+        BlockingQueue<Heard> heard = new LinkedBlockingQueue<>();
+        try (BeaconSockets closed = open(port, heard, 2, 1);
+                DatagramSocket other = new DatagramSocket()) {
+            other.setSoTimeout(15_000);
+            closed.send("127.0.0.1:" + other.getLocalPort(), new byte[] {7});
+            for (int key : List.of(2, 1)) {
+                DatagramPacket packet = new DatagramPacket(new byte[100], 100);
+                other.receive(packet);
+                assertThat(TestKeys.gate(key)
+                                .admit(Arrays.copyOf(packet.getData(), packet.getLength()))
+                                .asOptional())
+                        .contains(new byte[] {7});
+            }
+            other.send(new DatagramPacket(new byte[100], 100, InetAddress.getLoopbackAddress(), port));
+            await().until(() -> refusals.containsKey("unsealed-beacon"));
+            assertThat(heard).isEmpty();
         }
     }
 }

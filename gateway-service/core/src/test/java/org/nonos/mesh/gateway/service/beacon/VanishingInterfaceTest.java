@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.realm.TestKeys;
 import org.nonos.mesh.gateway.service.link.Interfaces;
 
 /** Deletes a real interface after the node has listed it. The test needs a network namespace, so it runs a JVM of its own. */
@@ -47,8 +48,8 @@ class VanishingInterfaceTest {
         run("ip", "link", "delete", "vanishes");
 
         BeaconSettings settings = new BeaconSettings(40512, "239.255.77.78", "ff02::4e4f:4e4f", names, false);
-        try (BeaconSockets sockets =
-                new BeaconSockets(settings, GatewayLimits.defaults(), () -> 0, _ -> {}, (_, _) -> {})) {
+        try (BeaconSockets sockets = new BeaconSockets(
+                settings, GatewayLimits.defaults(), TestKeys.gate(), () -> 0, _ -> {}, (_, _) -> {})) {
             sockets.start(listed);
             System.out.println("joined " + sockets.multicastInterfaces());
         }

@@ -30,10 +30,10 @@ import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.admission.CarrierBudget;
 import org.nonos.mesh.gateway.identity.TestIdentities;
 import org.nonos.mesh.gateway.link.KeepAlive;
+import org.nonos.mesh.gateway.realm.TestKeys;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
-import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.link.Carrier;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.link.LinkMessage;
@@ -193,7 +193,7 @@ class CarriedLinksTest {
         try (Links hidden = new Links(
                 settings,
                 GatewayLimits.defaults(),
-                new Realm("test"),
+                TestKeys.gate(),
                 TestIdentities.of(0),
                 new SecureRandom(),
                 System::currentTimeMillis,

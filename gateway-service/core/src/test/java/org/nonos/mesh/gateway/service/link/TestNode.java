@@ -15,6 +15,8 @@ import java.util.function.Consumer;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.identity.TestIdentities;
+import org.nonos.mesh.gateway.realm.RealmGate;
+import org.nonos.mesh.gateway.realm.TestKeys;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
@@ -40,18 +42,22 @@ final class TestNode implements AutoCloseable, LinkListener {
     }
 
     TestNode(int seed, GatewayLimits limits, String realm, LinkTls tls) {
-        this(TestIdentities.of(seed), limits, realm, tls, DialFilter.NONE);
+        this(TestIdentities.of(seed), limits, TestKeys.gate(new Realm(realm)), tls, DialFilter.NONE);
+    }
+
+    TestNode(HybridIdentity keys, RealmGate gate) {
+        this(keys, GatewayLimits.defaults(), gate, null, DialFilter.NONE);
     }
 
     TestNode(HybridIdentity keys) {
-        this(keys, GatewayLimits.defaults(), "test", null, DialFilter.NONE);
+        this(keys, TestKeys.gate());
     }
 
     TestNode(int seed, DialFilter filter) {
-        this(TestIdentities.of(seed), GatewayLimits.defaults(), "test", null, filter);
+        this(TestIdentities.of(seed), GatewayLimits.defaults(), TestKeys.gate(), null, filter);
     }
 
-    private TestNode(HybridIdentity keys, GatewayLimits limits, String realm, LinkTls tls, DialFilter filter) {
+    private TestNode(HybridIdentity keys, GatewayLimits limits, RealmGate gate, LinkTls tls, DialFilter filter) {
         identity = (IdentityKey) keys.classical();
         LinkSettings settings = new LinkSettings(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -67,7 +73,7 @@ final class TestNode implements AutoCloseable, LinkListener {
         links = new Links(
                 settings,
                 limits,
-                new Realm(realm),
+                gate,
                 keys,
                 own,
                 random,

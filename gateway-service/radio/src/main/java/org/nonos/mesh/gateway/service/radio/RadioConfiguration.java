@@ -6,6 +6,7 @@ import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.feature.InvitationFilter;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
@@ -26,6 +27,7 @@ public class RadioConfiguration {
     RadioService gatewayRadio(
             RadioProperties properties,
             MeshProperties mesh,
+            RealmService gatewayRealm,
             IdentityCustody gatewayIdentity,
             CargoClient gatewayCargo,
             Links gatewayLinks,
@@ -35,6 +37,7 @@ public class RadioConfiguration {
         return new RadioService(
                 properties,
                 mesh.meshRealm(),
+                gatewayRealm,
                 gatewayIdentity,
                 gatewayCargo,
                 gatewayLinks,

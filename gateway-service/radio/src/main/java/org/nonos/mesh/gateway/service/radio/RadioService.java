@@ -39,6 +39,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.loop.PeriodicTask;
@@ -62,6 +63,11 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
     /** With so many, discovery finds the rest. */
     private static final int ENOUGH_LINKS = 8;
 
+    private static final Finding OUTSIDE = Finding.info(
+            "GATEWAY-RADIO-OUTSIDE",
+            "The mesh is closed, but radio is not encrypted. Anybody in range can read this node's id, the addresses in its beacons, and all that it broadcasts.",
+            "If that is not intended, start the node without --transmit.");
+
     private final RadioSettings settings;
     private final int serialSpeed;
     private final Realm realm;
@@ -84,6 +90,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
     RadioService(
             RadioProperties properties,
             Realm realm,
+            RealmService members,
             IdentityCustody identity,
             CargoClient cargo,
             Links links,
@@ -100,7 +107,8 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         this.refusals = refusals;
         this.store = new RadioStore(identity.folder().path());
         this.own = new OwnBeacon(realm, identity.key(), settings.endpoints(), store.sequence());
-        this.receiver = new Receiver(realm, links.self());
+        this.receiver = new Receiver(
+                realm, links.self(), members.isClosed() ? Optional.of(members::isMember) : Optional.empty());
         this.deliveries = new Deliveries(cargo::deliver, store, this::lost);
     }
 
@@ -116,6 +124,9 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
             }
         }));
         settings.ports().forEach(this::add);
+        if (transmitsOutside()) {
+            LOG.warn("{}", OUTSIDE.sentence());
+        }
         running = true;
     }
 
@@ -222,6 +233,10 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
                 return transmitter.modem().wrap(frame);
             });
         });
+    }
+
+    private boolean transmitsOutside() {
+        return links.gate().isClosed() && transmitters().findAny().isPresent();
     }
 
     private Stream<Transmitter> transmitters() {
@@ -390,6 +405,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
 
     @Override
     public void refresh(Findings findings) {
+        findings.when(transmitsOutside(), OUTSIDE);
         String troubles = ports.stream()
                 .filter(port -> !port.trouble().isEmpty())
                 .map(port -> "Radio port " + port.name + " (" + port.address.text() + ") does not work: "

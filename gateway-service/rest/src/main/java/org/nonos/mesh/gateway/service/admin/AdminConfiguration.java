@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.nonos.mesh.gateway.realm.RealmGate;
 import org.nonos.mesh.gateway.service.GatewayProperties;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.feature.FeatureSettings;
@@ -46,6 +47,7 @@ public class AdminConfiguration {
             MeshProperties mesh,
             GatewayProperties properties,
             LocalProperties local,
+            RealmGate gatewayGate,
             List<FeatureSettings> features,
             SecureRandom gatewayRandom) {
         Map<Path, String> files = new HashMap<>();
@@ -54,7 +56,7 @@ public class AdminConfiguration {
         Optional.ofNullable(properties.passphraseFile()).ifPresent(it -> files.put(it, "this node's passphrase"));
         Optional.ofNullable(local.tokenFile()).ifPresent(it -> files.put(it, "this node's local token"));
         features.forEach(feature -> files.putAll(feature.secretFiles()));
-        return SecretGuard.of(files, gatewayRandom);
+        return SecretGuard.of(files, gatewayGate::keys, gatewayRandom);
     }
 
     @Bean

@@ -4,7 +4,9 @@ import org.nonos.mesh.admin.peer.LinkJson;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.realm.RealmFindings;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -27,7 +29,7 @@ final class ShowLink {
                 .orElseGet(() -> links.isDialling(peer)
                         ? new LinkJson("dialling", "This node is connecting to it.", "")
                         : links.lastFailure(peer)
-                                .map(ShowLink::failed)
+                                .map(this::explain)
                                 .orElse(new LinkJson(
                                         "none",
                                         "This node has not tried to connect to it. A node keeps only a few connections, and"
@@ -43,6 +45,16 @@ final class ShowLink {
                 "linked",
                 "Linked " + how + (link.carrier().isPresent() ? ", " : ", with ") + link.remoteAddress() + ".",
                 "");
+    }
+
+    private LinkJson explain(LinkEnd reason) {
+        // Release 0.4.0 closes without a word if it has pinned this node.
+        LinkJson link = reason == LinkEnd.CLOSED_BEFORE_HELLO && links.gate().isClosed()
+                ? failed(
+                        "It has closed the connection. This mesh needs a key, and it may have none.",
+                        "If it runs release 0.4.0 or older, upgrade it and set its mesh.realm-key-file.")
+                : failed(reason);
+        return new LinkJson(link.state(), link.sentence(), link.remedy(), reason.code());
     }
 
     private static LinkJson failed(LinkEnd reason) {
@@ -82,6 +94,10 @@ final class ShowLink {
                 failed(
                         "This node has reached its monthly traffic limit, so it dials nobody.",
                         "Wait for the next period, or raise mesh.gateway.monthly-traffic-bytes and restart the node.");
+            case REALM_KEY_NEEDED, REALM_KEY_ABSENT, REALM_KEYS_DIFFER -> {
+                Finding mismatch = RealmFindings.mismatch(reason);
+                yield failed(mismatch.sentence(), mismatch.remedy());
+            }
             case OTHER_REALM -> failed("It is in another realm.", "Give both nodes the same mesh.realm.");
             case BANNED ->
                 failed(

@@ -8,6 +8,7 @@ import org.nonos.mesh.admin.node.RootsJson;
 import org.nonos.mesh.admin.node.StatusJson;
 import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.ThisNode;
 import org.nonos.mesh.gateway.service.web.health.HealthReport;
@@ -29,8 +30,10 @@ final class ShowStatus {
     private final LayerCalls layers;
     private final ThisNode self;
     private final HealthService health;
+    private final RealmService realm;
 
-    ShowStatus(LayerCalls layers, ThisNode self, HealthService health) {
+    ShowStatus(LayerCalls layers, ThisNode self, HealthService health, RealmService realm) {
+        this.realm = realm;
         this.health = health;
         this.layers = layers;
         this.self = self;
@@ -57,7 +60,8 @@ final class ShowStatus {
                     parts.getT2().orElse(null),
                     anonymity(parts.getT1().layers()),
                     parts.getT1().processes(),
-                    parts.getT1().disks());
+                    parts.getT1().disks(),
+                    realm.isClosed());
         });
     }
 
