@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -102,5 +103,42 @@ class InitCommandTest {
     void whoHasNoHomeFolderNamesADataFolder() {
         assertThat(Ran.of("init", "--data", "?/.nonos-mesh"))
                 .isEqualTo(new Ran(78, "", "error: this user has no home folder; name a data folder with --data\n"));
+    }
+
+    @Test
+    void aNewRealmKeyIsPrivateAndServesASecondFolder() throws IOException {
+        Path key = home.resolve("first/realm-key");
+        Ran made = Ran.of(
+                "init", "--new-realm-key", "--data", home.resolve("first").toString());
+        Ran.of(
+                "init",
+                "--realm-key-file",
+                key.toString(),
+                "--data",
+                home.resolve("second").toString());
+
+        assertThat(made.out())
+                .contains(key.toString())
+                .doesNotContain(Files.readString(key).strip());
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(key)))
+                .isEqualTo("rw-------");
+        for (String node : List.of("first", "second")) {
+            assertThat(home.resolve(node + "/mesh.properties"))
+                    .content()
+                    .contains("\nmesh.realm-key-file=" + key + "\n");
+        }
+    }
+
+    @Test
+    void aWeakRealmKeyPreparesNothing() throws IOException {
+        Path key = Files.writeString(home.resolve("key"), "1".repeat(64));
+        Ran ran = Ran.of(
+                "init",
+                "--realm-key-file",
+                key.toString(),
+                "--data",
+                home.resolve("node").toString());
+        assertThat(ran.status()).isEqualTo(78);
+        assertThat(home.resolve("node")).doesNotExist();
     }
 }

@@ -12,7 +12,7 @@ import org.nonos.mesh.platform.login.Launch;
 public final class ShellLaunch {
 
     private static final Pattern SETTING = Pattern.compile(
-            "MESH_(REALM|CYCLE_?SECONDS|(CONNECTION|FEES|LOCAL|PROOF|GATEWAY|DISCOVERY|TRUST|ROUTING|GOSSIP|STATE)_.+)");
+            "MESH_(REALM(_?KEY_?FILE)?|CYCLE_?SECONDS|(CONNECTION|FEES|LOCAL|PROOF|GATEWAY|DISCOVERY|TRUST|ROUTING|GOSSIP|STATE)_.+)");
 
     private ShellLaunch() {}
 

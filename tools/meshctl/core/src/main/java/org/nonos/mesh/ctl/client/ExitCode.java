@@ -18,7 +18,7 @@ public final class ExitCode {
     public static final int UNREACHABLE = 69;
     /** What was asked for does not exist. */
     public static final int NOT_FOUND = 66;
-    /** The token is missing or wrong. */
+    /** The token or the realm key is missing or wrong. */
     public static final int DENIED = 77;
     /** A data folder or setting is wrong. */
     public static final int CONFIG = 78;

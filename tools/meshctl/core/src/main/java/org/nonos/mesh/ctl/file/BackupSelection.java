@@ -16,7 +16,7 @@ import org.nonos.mesh.protocol.text.SavedText;
 /** Which files of a data folder go into a backup: by conventions that all layers share, and by the {@link BackupRules} in each layer's folder. */
 final class BackupSelection {
 
-    private static final Set<String> SETTINGS = Set.of("mesh.properties", "passphrase");
+    private static final Set<String> SETTINGS = Set.of("mesh.properties", "passphrase", "realm-key");
     private static final Pattern TRANSIENT = Pattern.compile(
             "node\\.log|local-token|(share-cache|followed-disks)(/.*)?|commands\\.lock|lost\\+found|.*(/lock|\\.db-wal|\\.db-shm|\\.part|\\.new|\\.damaged-.*)");
 

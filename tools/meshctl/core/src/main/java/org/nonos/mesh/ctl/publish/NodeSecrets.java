@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.run.RealmKeySetting;
+import org.nonos.mesh.protocol.realm.RealmKeys;
 import org.nonos.mesh.protocol.secret.FoundSecret;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.nonos.mesh.protocol.secret.SecretScanner;
@@ -39,6 +41,10 @@ public final class NodeSecrets {
                 .matcher(settings)
                 .results()
                 .forEach(it -> files.add(secretFile("this node's passphrase", data.resolve(it.group(1)))));
+        RealmKeySetting.find(data)
+                .flatMap(file ->
+                        RealmKeys.parse(head(file, RealmKeys.MAX_FILE_BYTES)).asOptional())
+                .ifPresent(keys -> files.addAll(keys.asSecrets()));
         return new KnownSecrets(files, new SecureRandom().nextLong());
     }
 

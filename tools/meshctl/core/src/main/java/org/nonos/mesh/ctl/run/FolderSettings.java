@@ -16,6 +16,8 @@ import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.realm.RealmKeys;
+import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.zone.DialPolicy;
 
 /**
@@ -98,8 +100,35 @@ public record FolderSettings(Path data, List<String> lines, List<String> argumen
         return Stream.of(lines.stream(), System.getenv().entrySet().stream().map(String::valueOf), arguments.stream())
                 .flatMap(all -> all.map(FolderSettings::letters))
                 .filter(it -> it.startsWith(prefix))
+                // The key file's setting begins with the name of the realm's.
+                .filter(it -> !it.startsWith(letters(RealmKeys.SETTING)))
                 .map(it -> it.substring(prefix.length()).replaceFirst("[#!;/].*", ""))
                 .reduce((_, later) -> later);
+    }
+
+    /** Returns a value as it is written. An option takes priority over the environment, and that over the file. */
+    Optional<String> textOf(String key, Map<String, String> environment) {
+        return Stream.of(
+                        lines.stream().map(it -> it.replace("\\\\", "\\")),
+                        environment.entrySet().stream().map(String::valueOf),
+                        arguments.stream())
+                .flatMap(all -> all.map(it -> it.split("[=:]", 2)))
+                .filter(parts -> parts.length == 2 && isNameOf(key, parts[0]))
+                .map(parts -> TypedText.line(parts[1]))
+                .filter(it -> !it.isEmpty())
+                .reduce((_, later) -> later);
+    }
+
+    static boolean isNameOf(String key, String spelling) {
+        return letters(spelling).equals(letters(key));
+    }
+
+    /** Returns the key file of the node's last start, unless the node is open. */
+    Optional<Path> lastKeyFile() {
+        return Optional.of(read(data.resolve("gateway").resolve(RealmKeys.MARK_FILE))
+                        .strip())
+                .filter(it -> !it.isEmpty())
+                .map(Path::of);
     }
 
     boolean isHidden() {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.overlay.OverlayApi;
 import org.nonos.mesh.admin.overlay.OverlayJson;
@@ -19,6 +20,8 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.ctl.view.RealmText;
+import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.Reach;
 import org.nonos.mesh.zone.ZoneLink;
@@ -31,6 +34,8 @@ final class MeshEntry {
     /** Dials time out by themselves, except over an overlay within seconds. */
     private static final Duration MAX_WAIT = Duration.ofMinutes(2);
 
+    private static final String KEY_MISMATCH = "GATEWAY-REALM-KEY-MISMATCH";
+
     private final NodeClient client;
     private final boolean looksNearby;
     private final List<String> causes = new ArrayList<>();
@@ -40,7 +45,7 @@ final class MeshEntry {
         this.looksNearby = looksNearby;
     }
 
-    /** @throws CtlFailure with status 75 */
+    /** @throws CtlFailure with status 75, or 77 if a realm key keeps the node out */
     void enter(Optional<ZoneLink> link) {
         List<Endpoint> endpoints = link.map(ZoneLink::endpoints).orElse(List.of());
         Polling polling = new Polling();
@@ -54,10 +59,30 @@ final class MeshEntry {
                                     .knownState()
                             == LinkJson.State.FAILED;
             if (!polling.pauseWithin(!inviterFailed ? MAX_WAIT : looksNearby ? BEACON_TIMEOUT : Duration.ZERO)) {
+                link.ifPresent(this::refuseIfLockedOut);
+                addKeyHint();
                 causes.addFirst(explain(endpoints));
                 throw new CtlFailure(ExitCode.TRY_LATER, PeerText.plain(String.join(" ", causes)));
             }
         }
+    }
+
+    /** Trying again cannot help if the link's own nodes have refused this one for its key. */
+    private void refuseIfLockedOut(ZoneLink link) {
+        Stream.concat(
+                        link.contacts().stream().map(Contact::node),
+                        link.inviter().map(it -> it.record().nodeId()).stream())
+                .forEach(node -> RealmText.refuseIfLockedOut(
+                        client.send(PeerApi.link(node.onionAddress().text()))));
+    }
+
+    /** The beacons of a closed mesh nearby may explain why no node was found. */
+    private void addKeyHint() {
+        client.send(NodeApi.status()).layers().stream()
+                .flatMap(layer -> layer.findings().stream())
+                .filter(finding -> finding.code().equals(KEY_MISMATCH))
+                .findFirst()
+                .ifPresent(finding -> causes.add(finding.sentence() + " " + finding.remedy()));
     }
 
     private void awaitOverlay() {

@@ -17,6 +17,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.client.ProgressTimeout;
 import org.nonos.mesh.platform.process.Processes;
+import org.nonos.mesh.protocol.realm.RealmKeys;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** A node in a process of its own. */
@@ -65,7 +66,11 @@ public final class NodeProcess {
     /** Starts a node that exits when its standard input closes, and so when this process ends in any way. */
     static NodeProcess startAttached(Path data, List<String> arguments) throws IOException {
         JvmOptions options = forCommand().and("-Dnode.exit-with-input=true");
-        return start(program(), NodeMemory.heapMib(NodeMemory.totalMib()), options, data, arguments, Output.FILE);
+        List<String> command = program().command(java(), NodeMemory.heapMib(NodeMemory.totalMib()), options);
+        ProcessBuilder builder = builder(command, data, arguments, Output.FILE);
+        // Only the arguments decide whether the node takes the user's realm key into a link's mesh.
+        builder.environment().keySet().removeIf(name -> FolderSettings.isNameOf(RealmKeys.SETTING, name));
+        return launch(data, builder);
     }
 
     /** Starts a node that exits once that file is unlocked. Ctrl-C does not reach it, since other commands may be using it. */

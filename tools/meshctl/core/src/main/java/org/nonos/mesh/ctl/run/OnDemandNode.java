@@ -22,6 +22,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.platform.file.FileLocks;
+import org.nonos.mesh.protocol.realm.RealmKeys;
 
 /**
  * Keeps the user's own node running for one command, and starts it if necessary. Commands share a node that was started so, by locks
@@ -176,6 +177,9 @@ public final class OnDemandNode implements AutoCloseable {
                 arguments.add("--" + key + "=" + value);
             }
         });
+        if (usual.textOf(RealmKeys.SETTING, System.getenv()).isEmpty()) {
+            usual.lastKeyFile().ifPresent(file -> arguments.add("--" + RealmKeys.SETTING + "=" + file));
+        }
         return arguments;
     }
 

@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.discovery.Reach;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.realm.RealmKeys;
 import org.nonos.mesh.zone.DialPolicy;
 import org.nonos.mesh.zone.ZoneLink;
 
@@ -29,7 +30,7 @@ record TemporarySettings(List<String> lines, List<String> arguments, boolean loo
     private static final String INHERITED =
             "mesh(cycleseconds|connectionmetered|gatewayloopback|gatewayoverlay(control|socks|passwordfile)).*";
     private static final String NEARBY = "|mesh(gatewaybeacon|discoveryunicasttargets).*";
-    private static final String REALM = "|meshrealm.*";
+    private static final String REALM = "|meshrealm(?!keyfile).*";
     private static final Pattern LOOPBACK = Pattern.compile("127(\\.\\d+){3}|[0:]+:1");
 
     /**
@@ -55,6 +56,9 @@ record TemporarySettings(List<String> lines, List<String> arguments, boolean loo
                 "--mesh.discovery.target-links=" + ZoneLink.MAX_CONTACTS,
                 "--" + DialPolicy.SETTING + "=always"));
         realm.ifPresent(tag -> arguments.add("--mesh.realm=" + Realm.ofTag(tag).name()));
+        new RealmKeySetting(own, System.getenv())
+                .forGuestIn(realm)
+                .ifPresent(file -> arguments.add("--" + RealmKeys.SETTING + "=" + file));
         if (!nearby) {
             arguments.add("--mesh.gateway.beacon-enabled=false");
         }

@@ -29,7 +29,12 @@ public final class LinkText {
     }
 
     /** The subject of "… can get it". */
-    public static String readers(ZoneJson zone) {
+    public static String readers(ZoneJson zone, boolean closedMesh) {
+        if (closedMesh) {
+            return zone.opensInBrowsers()
+                    ? "anybody who has the link (even outside this closed mesh)"
+                    : "whoever has the link and this mesh's realm key";
+        }
         return switch (reach(zone)) {
             case INTERNET -> "anybody who has the link";
             case IPV6 -> "whoever has the link and IPv6";

@@ -94,14 +94,14 @@ public final class ZoneText {
                 + (zone.name() == null ? "" : "; the node renews it while it runs"));
     }
 
-    public static void print(ZoneJson zone, PrintStream out) {
+    public static void print(ZoneJson zone, boolean closedMesh, PrintStream out) {
         Table rows = new Table("link", zone.link())
                 .row("name", Objects.requireNonNullElse(zone.name(), "-"))
                 .row("id", zone.zoneId())
                 .row("version", version(zone))
                 .row("holds", title(zone))
                 .row("state", availability(zone))
-                .row("readers", LinkText.readers(zone))
+                .row("readers", LinkText.readers(zone, closedMesh))
                 .row(
                         "until",
                         time(zone.expiresAtMillis()) + (zone.name() == null ? "" : " (renewed while this node runs)"));

@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.ctl.autostart.ShellLaunch;
 import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
@@ -142,5 +144,49 @@ class TemporarySettingsTest {
         FolderSettings.of(data).chooseRealm(2);
 
         assertThat(FolderSettings.of(data).lines()).containsExactly("mesh.realm=tag:0000000000000001");
+    }
+
+    @Test
+    void aGuestTakesTheRealmKeyOnlyIntoItsUsersMesh() {
+        Path key = data.resolve("key");
+        for (String realm : List.of("tag:00000000000000ff", "home")) {
+            FolderSettings.remember(data, List.of("--mesh.realm=" + realm, "--mesh.realmKeyFile=" + key));
+            assertThat(leadingTo(new Endpoint("192.0.2.1", 1), false).arguments())
+                    .filteredOn(it -> it.endsWith("=" + key))
+                    .hasSize(realm.equals("home") ? 0 : 1);
+        }
+    }
+
+    @Test
+    void theEnvironmentCanNameTheKeyOfAnotherMesh() throws IOException {
+        Path own = ranClosed();
+        Path other = data.resolve("other");
+        assertThat(Stream.of(own, other)
+                        .map(it -> new RealmKeySetting(
+                                        FolderSettings.of(data), Map.of("MESH_REALM_KEY_FILE", it.toString()))
+                                .forGuestIn(Optional.of(255L))))
+                .containsExactly(Optional.empty(), Optional.of(other));
+    }
+
+    @Test
+    void aNodeForOneCommandKeepsItsRealmAndKey() throws IOException {
+        String[] expected = {"--mesh.realm-key-file=" + ranClosed(), "--mesh.realm=\"home\""};
+        assertThat(OnDemandNode.arguments(FolderSettings.of(data), false)).containsOnlyOnce(expected);
+        FolderSettings.remember(data, List.of(expected[0]));
+        assertThat(OnDemandNode.arguments(FolderSettings.of(data), false)).containsOnlyOnce(expected);
+    }
+
+    @Test
+    void theLoginServiceIsNotInstalledWithoutTheShellsKey() {
+        assertThatThrownBy(() ->
+                        ShellLaunch.of(data, Map.of("SOVEREIGN_MESH_LAUNCHER", "mesh", "MESH_REALM_KEY_FILE", "key")))
+                .hasMessageContaining("MESH_REALM_KEY_FILE");
+    }
+
+    private Path ranClosed() throws IOException {
+        Path gateway = Files.createDirectory(data.resolve("gateway"));
+        Files.writeString(gateway.resolve("realm"), "home\n");
+        Files.writeString(gateway.resolve("closed"), data.resolve("key") + "\n");
+        return data.resolve("key");
     }
 }

@@ -2,7 +2,10 @@ package org.nonos.mesh.ctl.command.network;
 
 import java.util.concurrent.Callable;
 import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.RealmText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -20,11 +23,15 @@ public final class InviteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return node.ask(PeerApi.invite(), answer -> {
-            System.out.println(answer.uri());
-            if (answer.warning() != null) {
-                System.err.println("note: " + answer.warning());
-            }
-        });
+        try (NodeClient client = node.connect()) {
+            node.show(System.out, client.exchange(PeerApi.invite()), answer -> {
+                System.out.println(answer.uri());
+                if (answer.warning() != null) {
+                    System.err.println("note: " + answer.warning());
+                }
+            });
+            RealmText.noteKeyNeeded(client, "invitation");
+        }
+        return ExitCode.OK;
     }
 }

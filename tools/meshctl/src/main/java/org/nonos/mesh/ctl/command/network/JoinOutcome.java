@@ -6,6 +6,7 @@ import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.view.RealmText;
 
 /** Waits for what comes of an invitation that the node has taken. */
 public final class JoinOutcome {
@@ -35,6 +36,7 @@ public final class JoinOutcome {
                 return;
             }
             if (state == LinkJson.State.FAILED && ++failed == FAILED_LOOKS || look == MOST_LOOKS) {
+                RealmText.refuseIfLockedOut(link);
                 throw new CtlFailure(
                         ExitCode.FAILED, (otherwise + " " + link.sentence() + " " + link.remedy()).strip());
             }

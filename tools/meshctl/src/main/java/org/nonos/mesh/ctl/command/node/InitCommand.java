@@ -5,17 +5,24 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.run.RealmKeySetting;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.process.ShellWords;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.realm.RealmKeys;
 import org.nonos.mesh.protocol.text.Quotes;
 import org.nonos.mesh.protocol.text.TypedText;
+import org.nonos.mesh.protocol.wire.Decoded;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -46,6 +53,19 @@ public final class InitCommand implements Callable<Integer> {
                     + " that only you can read.")
     boolean askPassphrase;
 
+    @Option(
+            names = "--new-realm-key",
+            description = "Begin a closed mesh. This makes a key, and stores it in the data folder as realm-key.")
+    boolean newRealmKey;
+
+    @Option(
+            names = "--realm-key-file",
+            paramLabel = "FILE",
+            description =
+                    "Join a closed mesh with the keys in this file. The node keeps reading the file, so leave it in place.")
+    @Nullable
+    Path realmKeyFile;
+
     @Override
     public Integer call() {
         String name = realmName();
@@ -53,22 +73,59 @@ public final class InitCommand implements Callable<Integer> {
         if (Files.exists(settings)) {
             throw new CtlFailure(ExitCode.CONFIG, settings + " already exists; edit it, or choose another --data");
         }
+        Optional<Path> keyFile = keyFile();
         NodeFolder.make(data);
         try {
             String passphraseLine = askPassphrase ? keepPassphrase() : "#mesh.gateway.passphrase-file=\n";
+            if (newRealmKey) {
+                write(keyFile.orElseThrow(), RealmKeys.generate(new SecureRandom()) + "\n");
+            }
+            String keyLine = keyFile.map(it -> RealmKeys.SETTING + "=" + written(it.toString()))
+                    .orElse("#" + RealmKeys.SETTING + "=");
             write(settings, """
                     # Settings of this node. docs/reference in the source tree lists every key.
                     mesh.realm=%s
+                    # A file with the keys of a closed mesh. Without it, anybody can join.
+                    %s
                     # Where other nodes reach this one; "host:port", several with commas. Empty: found out by itself.
                     #mesh.gateway.advertised-endpoints=
                     # A file that holds the passphrase of the identity key.
-                    %s""".formatted(written(name), passphraseLine));
+                    %s""".formatted(written(name), keyLine, passphraseLine));
         } catch (IOException e) {
             throw new CtlFailure(ExitCode.CONFIG, "cannot prepare " + data + ": " + NodeFolder.reason(e));
+        }
+        if (newRealmKey) {
+            System.out.println(
+                    "made the realm key " + keyFile.orElseThrow() + "; copy it to the other machines in private");
         }
         System.out.println("prepared " + data + "; next: mesh up"
                 + (data.endsWith(".nonos-mesh") ? "" : " --data " + inShell(data.toString())));
         return ExitCode.OK;
+    }
+
+    private Optional<Path> keyFile() {
+        if (realmKeyFile == null) {
+            return Optional.of(data.resolve("realm-key").toAbsolutePath())
+                    .filter(_ -> newRealmKey)
+                    .map(InitCommand::requireNew);
+        }
+        if (newRealmKey) {
+            throw new CtlFailure(ExitCode.USAGE, "give either --new-realm-key or --realm-key-file");
+        }
+        Path file = RealmKeySetting.toPath(realmKeyFile.toString());
+        byte[] text = TextInput.read(file, RealmKeys.MAX_FILE_BYTES).getBytes(StandardCharsets.UTF_8);
+        if (RealmKeys.parse(text) instanceof Decoded.Refused<RealmKeys>(String _, String detail)) {
+            throw new CtlFailure(ExitCode.CONFIG, file + " " + detail + "; copy the file from a member of the mesh");
+        }
+        return Optional.of(file);
+    }
+
+    private static Path requireNew(Path file) {
+        if (Files.exists(file)) {
+            throw new CtlFailure(
+                    ExitCode.CONFIG, file + " already exists; name it with --realm-key-file, or delete it");
+        }
+        return file;
     }
 
     private String realmName() {

@@ -18,6 +18,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.command.capsule.FollowOptions;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.JobText;
+import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
@@ -45,12 +46,12 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         try (NodeClient client = node.connect()) {
             Answer<StatusJson> answer = client.exchange(NodeApi.status());
-            node.show(System.out, answer, this::print);
+            node.show(System.out, answer, status -> print(status, client));
             return check && !HealthJson.of(answer.value().layers()).healthy() ? ExitCode.FAILED : ExitCode.OK;
         }
     }
 
-    private void print(StatusJson status) {
+    private void print(StatusJson status, NodeClient client) {
         List<FindingJson> findings = HealthText.findings(status);
         System.out.println(HealthText.headline(status));
         findings.stream()
@@ -60,6 +61,9 @@ public final class StatusCommand implements Callable<Integer> {
         if (!check) {
             System.out.println();
             printCounters(status);
+            if (status.closed()) {
+                RealmText.print(client.send(NodeApi.realm()), System.out);
+            }
             findings.stream().filter(HealthText::isNote).map(HealthText::line).forEach(System.out::println);
             JobText.print(jobs(node), FollowOptions.listIfRunning(node), System.out);
         }
@@ -76,7 +80,8 @@ public final class StatusCommand implements Callable<Integer> {
 
     private static void printCounters(StatusJson answer) {
         System.out.println("node      " + answer.onionAddress());
-        System.out.println("realm     " + answer.realm() + ", proof cycle " + answer.cycle());
+        System.out.println("realm     " + answer.realm() + (answer.closed() ? ", closed" : "") + ", proof cycle "
+                + answer.cycle());
         System.out.println("up        " + Sizes.seconds(answer.uptimeSeconds() * 1000));
         System.out.println("links     " + answer.links() + " of " + answer.peers() + " known nodes");
         System.out.println("state     "

@@ -22,7 +22,9 @@ import org.nonos.mesh.ctl.run.LauncherPipe;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.run.NodeMemory;
 import org.nonos.mesh.ctl.run.NodeProcess;
+import org.nonos.mesh.ctl.run.RealmKeySetting;
 import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.protocol.realm.RealmKeys;
 import org.nonos.mesh.protocol.text.Spelling;
 import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Command;
@@ -63,6 +65,14 @@ public final class UpCommand implements Callable<Integer> {
             description = "A file that contains the passphrase of the identity key.")
     @Nullable
     Path passphraseFile;
+
+    @Option(
+            names = "--realm-key-file",
+            paramLabel = "FILE",
+            description =
+                    "A file with the keys of a closed mesh, one on each line. Only nodes that share a key can connect.")
+    @Nullable
+    Path realmKeyFile;
 
     @Option(
             names = "--set",
@@ -144,6 +154,11 @@ public final class UpCommand implements Callable<Integer> {
         }
         if (realm != null) {
             given.put("mesh.realm", realm);
+        }
+        if (realmKeyFile != null) {
+            given.put(
+                    RealmKeys.SETTING,
+                    RealmKeySetting.toPath(realmKeyFile.toString()).toString());
         }
         if (passphraseFile != null) {
             given.put(

@@ -18,6 +18,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.file.QrSheet;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.protocol.air.AirFrame;
 import org.nonos.mesh.protocol.air.FrameFile;
 import org.nonos.mesh.protocol.text.Durations;
@@ -109,6 +110,10 @@ public final class BroadcastCommand implements Callable<Integer> {
                 node.show(
                         System.out, client.exchange(RadioApi.broadcast(name, port, seconds)), BroadcastCommand::print);
             }
+            RealmText.warnOutside(
+                    client,
+                    (file != null ? "anybody who gets this file" : "anybody in range")
+                            + " can read it without the realm key");
         }
         return ExitCode.OK;
     }

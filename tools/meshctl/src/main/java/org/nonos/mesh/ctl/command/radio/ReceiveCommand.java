@@ -26,6 +26,7 @@ import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.file.QrSheet;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.ProgressBar;
+import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.protocol.air.AirFrame;
 import org.nonos.mesh.protocol.air.AirSymbol;
@@ -64,11 +65,12 @@ public final class ReceiveCommand implements Callable<Integer> {
             Map<String, Answer<AirObjectJson>> objects = new LinkedHashMap<>();
             for (String source : sources) {
                 for (Answer<AirObjectJson> object :
-                        source.toLowerCase(Locale.ROOT).startsWith("udp:")
-                                ? List.of(listen(client, source))
-                                : read(client, source, objects.values())) {
+                        isReceiver(source) ? List.of(listen(client, source)) : read(client, source, objects.values())) {
                     objects.merge(object.value().id(), object, (before, now) -> is(before, State.TAKEN) ? before : now);
                 }
+            }
+            if (sources.stream().anyMatch(it -> !isReceiver(it))) {
+                RealmText.warnOutside(client, "a file proves no realm key, so its content may come from anybody");
             }
             ObjectNode answer = client.json();
             answer.putArray("objects")
@@ -87,6 +89,10 @@ public final class ReceiveCommand implements Callable<Integer> {
                     ? ExitCode.OK
                     : ExitCode.FAILED;
         }
+    }
+
+    private static boolean isReceiver(String source) {
+        return source.toLowerCase(Locale.ROOT).startsWith("udp:");
     }
 
     private static boolean is(Answer<AirObjectJson> object, State state) {

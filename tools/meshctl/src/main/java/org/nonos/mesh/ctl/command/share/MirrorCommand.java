@@ -12,10 +12,12 @@ import org.nonos.mesh.admin.zone.MirrorJson;
 import org.nonos.mesh.admin.zone.MirroredZoneJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedSize;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.ZoneText;
@@ -104,22 +106,30 @@ public final class MirrorCommand {
                     String address,
             @Mixin Web web) {
         long webBytes = web.monthlyBytes(quota.bytes);
-        return node.ask(MirrorApi.invite(quota.bytes, note, address, webBytes), ticket -> {
-            if (ticket.warning() != null) {
-                System.err.println("warning: " + ticket.warning());
-            }
-            System.out.println(ticket.ticket());
-            System.err.println("whoever runs mesh mirror use TICKET can store " + Sizes.bytes(quota.bytes)
-                    + " here, which you cannot read; mesh mirror revoke " + ticket.grantId() + " ends that");
+        try (NodeClient client = node.connect()) {
+            node.show(System.out, client.exchange(MirrorApi.invite(quota.bytes, note, address, webBytes)), ticket -> {
+                if (ticket.warning() != null) {
+                    System.err.println("warning: " + ticket.warning());
+                }
+                System.out.println(ticket.ticket());
+                System.err.println("whoever runs mesh mirror use TICKET can store " + Sizes.bytes(quota.bytes)
+                        + " here, which you cannot read; mesh mirror revoke " + ticket.grantId() + " ends that");
+                if (webBytes > 0) {
+                    System.err.println("browsers can fetch " + Sizes.bytes(webBytes)
+                            + " a month of what they share with --web; mesh doctor checks the web address");
+                }
+                if (ticket.address() != null) {
+                    System.err.println("the ticket and the links made with it point to " + ticket.address()
+                            + "; make sure that your firewall allows that TCP port");
+                }
+            });
+            RealmText.noteKeyNeeded(client, "ticket");
             if (webBytes > 0) {
-                System.err.println("browsers can fetch " + Sizes.bytes(webBytes)
-                        + " a month of what they share with --web; mesh doctor checks the web address");
+                RealmText.warnOutside(
+                        client, "browsers need no realm key to read what is shared with --web under this ticket");
             }
-            if (ticket.address() != null) {
-                System.err.println("the ticket and the links made with it point to " + ticket.address()
-                        + "; make sure that your firewall allows that TCP port");
-            }
-        });
+        }
+        return ExitCode.OK;
     }
 
     @Command(

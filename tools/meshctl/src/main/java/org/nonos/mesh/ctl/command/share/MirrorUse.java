@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.peer.LinkJson;
 import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.admin.zone.MirrorApi;
 import org.nonos.mesh.admin.zone.MirrorJson;
@@ -18,6 +19,7 @@ import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.run.FolderSettings;
 import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.ctl.view.ProgressBar;
+import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.ZoneText;
 import org.nonos.mesh.protocol.discovery.Reach;
@@ -53,10 +55,12 @@ record MirrorUse(NodeOptions node, Ticket ticket) {
         Answer<MirrorJson> answer = client.exchange(MirrorApi.use(ticket.secretText()));
         MirrorJson mirror = answer.value();
         if (!mirror.reached() && mirror.address() != null) {
+            LinkJson link = client.send(PeerApi.link(mirror.node()));
+            RealmText.refuseIfLockedOut(link);
             throw new CtlFailure(
                     ExitCode.TRY_LATER,
                     "The mirror at " + mirror.address() + " cannot be used now. "
-                            + client.send(PeerApi.link(mirror.node())).sentence()
+                            + link.sentence()
                             + " Ask its operator whether it runs and that port is open; the ticket is kept.");
         }
         node.show(

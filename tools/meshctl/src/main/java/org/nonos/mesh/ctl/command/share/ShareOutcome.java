@@ -16,6 +16,7 @@ import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.ChangeText;
 import org.nonos.mesh.ctl.view.LinkText;
 import org.nonos.mesh.ctl.view.QrText;
+import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.ctl.view.ZoneText;
@@ -110,7 +111,8 @@ final class ShareOutcome {
                         ? " as version " + zone.version()
                                 + (identical ? "" : ", which added " + Sizes.bytes(zone.addedBytes()))
                         : zone.name() != null ? " under a new link" : "")
-                + "; " + LinkText.readers(zone) + " can get it until " + ZoneText.time(zone.expiresAtMillis()));
+                + "; " + LinkText.readers(zone, RealmText.isClosed(client)) + " can get it until "
+                + ZoneText.time(zone.expiresAtMillis()));
         if (zone.retainedBytes() > 0) {
             System.err.println(Sizes.bytes(zone.retainedBytes())
                     + " of earlier versions can still be decrypted with the link; --fresh removes it");

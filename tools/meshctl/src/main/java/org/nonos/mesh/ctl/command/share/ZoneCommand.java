@@ -23,6 +23,7 @@ import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.publish.PatchWait;
 import org.nonos.mesh.ctl.run.OnDemandNode;
 import org.nonos.mesh.ctl.view.LinkText;
+import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.ReleaseText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
@@ -89,7 +90,7 @@ public final class ZoneCommand {
             try (NodeClient client = node.connect()) {
                 Answer<ZoneJson> zone = form.apply(client, client.exchange(ZoneApi.find(TextInput.pasted(words))));
                 LinkText.warnIfConfined(zone.value(), form.invite, System.err);
-                node.show(System.out, zone, it -> ZoneText.print(it, System.out));
+                node.show(System.out, zone, it -> ZoneText.print(it, RealmText.isClosed(client), System.out));
                 LinkText.invitation(zone.value()).ifPresent(System.err::println);
                 LinkText.webWarning(zone.value()).ifPresent(System.err::println);
                 ZoneText.printWarnings(zone.value(), System.err);

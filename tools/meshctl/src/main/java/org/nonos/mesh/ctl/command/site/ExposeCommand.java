@@ -20,6 +20,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.command.network.OverlayCommand;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.ServiceReach;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
@@ -194,6 +195,8 @@ public final class ExposeCommand implements Callable<Integer> {
                 overlay ? client.exchange(OverlayApi.expose(added.value().id())) : null;
         if (inOverlay != null) {
             added.json().asObject().set("overlay", inOverlay.json());
+            RealmText.warnOutside(
+                    client, "anybody who has the onion address can reach this service without the realm key");
         }
         String socks = client.send(ExposeApi.list()).socks();
         node.show(System.out, added, answer -> {
