@@ -1,5 +1,6 @@
 package org.nonos.mesh.fuzz;
 
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -68,9 +69,14 @@ final class UserProofTargets {
                                 256,
                                 bytes -> ProofName.parse(new String(bytes, StandardCharsets.UTF_8)),
                                 "ProofName.parse",
+                                "FixedValueSyntax.parse",
                                 "HashInputs.parse")
                         .holding(Oracle.settles(name -> utf8(name.toString())))
-                        .seededWith(utf8(KEY.name().toString()), utf8(PROGRAM)),
+                        .seededWith(
+                                utf8(KEY.name().toString()),
+                                utf8(PROGRAM),
+                                utf8(KEY.name() + "+0=1+3=0xff"),
+                                utf8(PROGRAM + "+32=01ff")),
                 Target.of(
                                 "user-proof-releases",
                                 MAX_BYTES,
@@ -108,7 +114,32 @@ final class UserProofTargets {
         };
         return Target.of("user-proof-circuit-files", MAX_BYTES, decoder, "CircuitFiles.read", "ProofSource.bind")
                 .within(CURVE)
-                .seededWith(utf8(KEY.proofJson(CONTENT)), Arrays.copyOf(POINTS, 324), witness.toArray());
+                .seededWith(
+                        utf8(KEY.proofJson(CONTENT)),
+                        Arrays.copyOf(POINTS, 324),
+                        witness.toArray(),
+                        arkworksProof(),
+                        Arrays.copyOf(POINTS, 352),
+                        proofText("[%s,%s],[[%s,%s],[%s,%s]],[%s,%s],[1,2,3]"),
+                        proofText(
+                                "{'scheme':'g16','proof':{'a':[%s,%s],'b':[[%s,%s],[%s,%s]],'c':[%s,%s]},'inputs':[1]}"),
+                        proofText(
+                                "{'Ar':{'X':%s,'Y':%s},'Bs':{'X':{'A1':%s,'A0':%s},'Y':{'A1':%s,'A0':%s}},'Krs':{'X':%s,'Y':%s}}"));
+    }
+
+    /** Fills the proof's eight numbers into a template. */
+    private static byte[] proofText(String template) {
+        return utf8(template.replace('\'', '"')
+                .formatted(IntStream.range(0, 8)
+                        .mapToObj(i -> new BigInteger(1, POINTS, 32 * i, 32))
+                        .toArray()));
+    }
+
+    private static byte[] arkworksProof() {
+        ByteWriter out = new ByteWriter();
+        IntStream.of(0, 1, 3, 2, 5, 4, 6, 7)
+                .forEach(word -> IntStream.range(0, 32).forEach(i -> out.u8(POINTS[32 * word + 31 - i] & 0xff)));
+        return out.toArray();
     }
 
     /** We cannot prove under the makers' keys, so a file counts as read when only its equation fails. */

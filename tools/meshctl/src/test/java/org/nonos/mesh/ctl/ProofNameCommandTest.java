@@ -25,7 +25,10 @@ class ProofNameCommandTest {
 
     @Test
     void idAndVerifyPrintTheSameName() {
-        assertThat(proof("id KEY --hash-inputs 1,2")).isEqualTo(new Ran(0, NAME + "\n", ""));
+        Ran id = proof("id KEY --hash-inputs 1,2");
+        assertThat(id.status()).isZero();
+        assertThat(id.out()).isEqualTo(NAME + "\n");
+        assertThat(id.err()).contains("any value in the public input 0.", "+0=VALUE");
         assertThat(proof("verify ALL --hash-inputs 1,2 --content ./report.txt"))
                 .isEqualTo(new Ran(0, "valid: " + NAME + "\n", ""));
     }
@@ -33,6 +36,7 @@ class ProofNameCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             id KEY                                     | 64 | --hash-inputs 1,2
+            verify ./report.txt ./proof.json           | 1  | report.txt is refused
             id KEY --hash-inputs 2,3                   | 64 | from 0 to 2
             id ./proof.json --hash-inputs 1,2          | 1  | holds a proof
             verify KEY ./proof.json                    | 64 | the public inputs

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.nonos.mesh.proof.bn254.Bn254;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -35,6 +36,21 @@ public record HashInputs(int first, int second) {
         return new HashInputs(inputs.indexOf(halves.get(0)), inputs.lastIndexOf(halves.get(1)))
                 .within(inputs.size())
                 .asOptional();
+    }
+
+    /** Returns the hash that a proof has at these positions. */
+    public Decoded<Bytes32> hashIn(CircuitProof proof) {
+        return proof.checkInputs().then(_ -> fitting(proof.key())).then(_ -> {
+            BigInteger high = proof.inputs().get(first);
+            BigInteger low = proof.inputs().get(second);
+            int bits = HALF_BYTES * Byte.SIZE;
+            return high.max(low).bitLength() <= bits
+                    ? Decoded.ok(Bytes32.of(Bn254.bytes(high.shiftLeft(bits).add(low))))
+                    : Decoded.refused(
+                            "bad-hash-inputs",
+                            "the public inputs " + this
+                                    + " are too large to be the halves of a SHA-256; positions count from 0");
+        });
     }
 
     static List<BigInteger> halves(Bytes32 hash) {

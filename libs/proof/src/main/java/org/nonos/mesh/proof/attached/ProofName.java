@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -125,10 +126,12 @@ public sealed interface ProofName {
                     "a proof's name must look like groth16:KEY@1,2, risc0:IMAGE_ID or sp1:VKEY; mesh proof id prints it");
         }
         String[] idAndPlace = schemeAndRest[1].replaceFirst("^0x", "").split("@", 2);
-        if (!idAndPlace[0].matches("[0-9a-f]{64}")) {
-            return refuse("a proof's name must have 64 hexadecimal digits after its colon; mesh proof id prints it");
+        String digits = zkvm.equals(Optional.of(Zkvm.RISC0)) ? imageId(idAndPlace[0]) : idAndPlace[0];
+        if (!digits.matches("[0-9a-f]{64}")) {
+            return refuse("a proof's name must have 64 hexadecimal digits after its colon; "
+                    + zkvm.map(ProofName::originOfId).orElse("mesh proof id prints it"));
         }
-        Bytes32 id = Bytes32.of(HexFormat.of().parseHex(idAndPlace[0]));
+        Bytes32 id = Bytes32.of(HexFormat.of().parseHex(digits));
         if (idAndPlace.length < 2) {
             return zkvm.isPresent()
                     ? Decoded.ok(new OfProgram(zkvm.get(), id, OptionalInt.empty()))
@@ -138,6 +141,27 @@ public sealed interface ProofName {
         return zkvm.isPresent()
                 ? atOffset(zkvm.get(), id, idAndPlace[1])
                 : HashInputs.parse(idAndPlace[1]).then(inputs -> Decoded.ok(new OfCircuit(id, inputs)));
+    }
+
+    private static String originOfId(Zkvm zkvm) {
+        return zkvm == Zkvm.RISC0
+                ? "give the image id in that form, or as the eight numbers of the guest's constant NAME_ID"
+                : "give the result of vk.bytes32()";
+    }
+
+    /** RISC Zero's build writes an image id as eight little-endian words. Any other text is returned as it is. */
+    private static String imageId(String typed) {
+        if (!typed.matches("\\[?[0-9]{1,10}(,[0-9]{1,10}){7},?]?")) {
+            return typed;
+        }
+        List<Long> words = Stream.of(typed.replaceAll("[\\[\\]]", "").split(","))
+                .map(Long::valueOf)
+                .toList();
+        return words.stream().anyMatch(word -> word >>> Integer.SIZE != 0)
+                ? typed
+                : words.stream()
+                        .map(word -> HexFormat.of().toHexDigits(Integer.reverseBytes(word.intValue())))
+                        .collect(Collectors.joining());
     }
 
     private static Decoded<ProofName> atOffset(Zkvm zkvm, Bytes32 id, String offset) {

@@ -3,9 +3,15 @@ package org.nonos.mesh.proof.attached;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.nonos.mesh.proof.bls.G1Point;
+import org.nonos.mesh.proof.bls.G2Point;
 import org.nonos.mesh.proof.bn254.Bn254;
+import org.nonos.mesh.proof.groth16.GeneralKey;
+import org.nonos.mesh.proof.groth16.Groth16Proof;
+import org.nonos.mesh.proof.groth16.SnarkjsFiles;
+import org.nonos.mesh.protocol.wire.Decoded;
 
-/** Writes a BN254 key, proof or list of inputs as the JSON that snarkjs verifies. */
+/** Writes a key, proof or list of inputs as the JSON that snarkjs verifies. */
 public final class SnarkjsWriter {
 
     private static final String HEAD = "{\"protocol\": \"groth16\", \"curve\": \"bn128\"";
@@ -13,7 +19,9 @@ public final class SnarkjsWriter {
     private SnarkjsWriter() {}
 
     public static String key(CircuitKey key) {
-        requireBn254(key);
+        if (key.curve() == Curve.BLS12_381) {
+            return SnarkjsFiles.write(blsKey(key)) + "\n";
+        }
         List<String> first = key.g1Points().stream().map(point -> g1(point, 0)).toList();
         List<String> second = key.g2Points().stream().map(point -> g2(point, 0)).toList();
         return HEAD + field("nPublic", key.inputCount()) + field("vk_alpha_1", first.getFirst())
@@ -22,7 +30,9 @@ public final class SnarkjsWriter {
     }
 
     public static String proof(CircuitProof proof) {
-        requireBn254(proof.key());
+        if (proof.key().curve() == Curve.BLS12_381) {
+            return SnarkjsFiles.write(checked(Groth16Proof.decode(proof.points()))) + "\n";
+        }
         byte[] points = proof.points().toArray();
         return HEAD + field("pi_a", g1(points, 0)) + field("pi_b", g2(points, 2)) + field("pi_c", g1(points, 6))
                 + "}\n";
@@ -32,10 +42,20 @@ public final class SnarkjsWriter {
         return inputs.stream().map(number -> "\"" + number + "\"").collect(Collectors.joining(", ", "[", "]"));
     }
 
-    private static void requireBn254(CircuitKey key) {
-        if (key.curve() != Curve.BN254) {
-            throw new IllegalArgumentException("SnarkjsFiles writes the files for BLS12-381");
-        }
+    private static GeneralKey blsKey(CircuitKey key) {
+        List<G1Point> first = key.g1Points().stream()
+                .map(point -> checked(G1Point.decode(point)))
+                .toList();
+        List<G2Point> second = key.g2Points().stream()
+                .map(point -> checked(G2Point.decode(point)))
+                .toList();
+        return new GeneralKey(
+                first.getFirst(), second.get(0), second.get(1), second.get(2), first.subList(1, first.size()));
+    }
+
+    private static <T> T checked(Decoded<T> points) {
+        return points.asOptional()
+                .orElseThrow(() -> new IllegalArgumentException("only checked points can be written"));
     }
 
     private static String field(String name, Object value) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -35,6 +36,15 @@ public final class ZkvmReleases {
             return Decoded.refused("too-long", "a table of releases can have at most " + MAX_FILE_BYTES + " bytes");
         }
         return ReleaseFile.read(file, byPrefix).then(all -> Decoded.ok(new ZkvmReleases(all)));
+    }
+
+    /** Returns the prefixes of a zkVM's accepted releases, in a fixed order. */
+    public List<Integer> acceptedPrefixes(Zkvm zkvm) {
+        return byPrefix.keySet().stream()
+                .filter(prefix ->
+                        byPrefix.get(prefix) instanceof ZkvmRelease.Accepted release && release.zkvm() == zkvm)
+                .sorted()
+                .toList();
     }
 
     /** Finds the accepted release whose proofs begin with these four bytes. */

@@ -135,10 +135,7 @@ final class GnarkFiles {
 
     private void refuseCommitments(int at) {
         if (count(file, at) > 0) {
-            throw new Refusal(
-                    "gnark-commitments",
-                    "it uses gnark's commitments, which change Groth16's equation and are not supported."
-                            + " Build the circuit without api.Commit, which gnark's range checks, lookups and emulated fields call");
+            throw commitments();
         }
     }
 
@@ -157,7 +154,14 @@ final class GnarkFiles {
                 : -1;
     }
 
-    private static Refusal plonk() {
+    static Refusal commitments() {
+        return new Refusal(
+                "gnark-commitments",
+                "it uses gnark's commitments, which change Groth16's equation and are not supported."
+                        + " Build the circuit without api.Commit, which gnark's range checks, lookups and emulated fields call");
+    }
+
+    static Refusal plonk() {
         return Refusal.notGroth16("PLONK", "Use gnark's groth16.Setup and groth16.Prove");
     }
 }

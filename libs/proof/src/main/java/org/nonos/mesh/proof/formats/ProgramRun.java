@@ -46,7 +46,7 @@ record ProgramRun(ProofName.OfProgram name, ZkvmSeal seal, Optional<byte[]> jour
                     proof.name() + " holds " + kind.title()
                             + " of a circuit. Give the key, the proof and the public inputs"
                             + (proof.binary().length == ZkvmFile.POINTS_BYTES
-                                    ? ". If it is a RISC Zero seal, save it with encode_seal, which adds the release"
+                                    ? ". If it is a RISC Zero seal, name its program with --program risc0:IMAGE_ID"
                                     : ""));
         }
     }
@@ -68,7 +68,13 @@ record ProgramRun(ProofName.OfProgram name, ZkvmSeal seal, Optional<byte[]> jour
             return own.orElseThrow(() -> new Refusal(
                     ProofSource.BAD_OPTIONS, "the proof does not say which program ran. Name it with " + option));
         }
-        if (!(Refusal.unwrap(ProofName.parse(typed)) instanceof ProofName.OfProgram name) || name.zkvm() != zkvm) {
+        ProofName parsed = Refusal.unwrap(ProofName.parse(typed));
+        if (parsed instanceof ProofName.Fixed) {
+            throw new Refusal(
+                    "bad-proof-name",
+                    "fixed values belong in a reader's requirement, so end --program before its first +");
+        }
+        if (!(parsed instanceof ProofName.OfProgram name) || name.zkvm() != zkvm) {
             throw new Refusal("other-program", "the proof comes from " + zkvm.title() + ", so it needs " + option);
         }
         if (own.isPresent() && !own.get().program().equals(name.program())) {

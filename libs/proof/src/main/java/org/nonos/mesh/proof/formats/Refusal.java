@@ -3,6 +3,7 @@ package org.nonos.mesh.proof.formats;
 import java.util.function.Supplier;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.proof.attached.CircuitKey;
+import org.nonos.mesh.proof.groth16.JsonTree;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /** Ends the reading of a file. It never leaves this package, because every public method turns it into a result. */
@@ -32,6 +33,11 @@ final class Refusal extends RuntimeException {
         } catch (Refusal refusal) {
             return Decoded.refused(refusal.code, refusal.detail);
         }
+    }
+
+    static JsonTree required(JsonTree tree, String... path) {
+        return tree.at(path)
+                .orElseThrow(() -> new Refusal("missing-field", "it lacks the field " + String.join(".", path)));
     }
 
     static void checkInputCount(long count) {

@@ -1,5 +1,6 @@
 package org.nonos.mesh.proof.formats;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
@@ -7,6 +8,8 @@ import org.nonos.mesh.proof.groth16.JsonTree;
 import org.nonos.mesh.proof.groth16.ProofFiles;
 import org.nonos.mesh.protocol.text.SavedBytes;
 import org.nonos.mesh.protocol.text.SavedText;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
 
 /** A file that a user gave, with the name by which messages refer to it. */
 public final class UserFile {
@@ -45,11 +48,38 @@ public final class UserFile {
 
     /** Parses the file if it is JSON. A short binary file can look like broken JSON, so only a text is refused as such. */
     Optional<JsonTree> json() {
-        return isTooLong()
+        if (isTooLong()) {
+            return Optional.empty();
+        }
+        Optional<Decoded<JsonTree>> parsed = ProofFiles.json(bytes);
+        return parsed.flatMap(Decoded::asOptional)
+                .or(this::paddedJson)
+                .or(this::argumentList)
+                .or(() -> parsed.filter(_ -> SavedText.decode(bytes).isOk()).map(Refusal::unwrap));
+    }
+
+    /** Some releases of rapidsnark fill their buffer with zero bytes. A single little-endian number can look like that too. */
+    private Optional<JsonTree> paddedJson() {
+        int end = bytes.length;
+        while (end > 0 && (bytes[end - 1] == 0 || Character.isWhitespace(bytes[end - 1]))) {
+            end--;
+        }
+        return bytes.length == Bytes32.LENGTH
                 ? Optional.empty()
-                : ProofFiles.json(bytes)
-                        .filter(tree -> tree.isOk() || SavedText.decode(bytes).isOk())
-                        .map(Refusal::unwrap);
+                : ProofFiles.json(Arrays.copyOf(bytes, end)).flatMap(Decoded::asOptional);
+    }
+
+    /** The arguments for a contract are several JSON lists with commas between them. */
+    private Optional<JsonTree> argumentList() {
+        String text = SavedText.decode(bytes).asOptional().orElse("");
+        int from = text.indexOf('[');
+        int to = text.lastIndexOf(']');
+        if (from < 0 || to < from) {
+            return Optional.empty();
+        }
+        return ProofFiles.json(("[" + text.substring(from, to + 1) + "]").getBytes(StandardCharsets.UTF_8))
+                .flatMap(Decoded::asOptional)
+                .filter(tree -> tree.items().size() > 1 && Calldata.of(tree).isPresent());
     }
 
     /** Returns the bytes, which are decoded first if the file is hexadecimal text or base64. */

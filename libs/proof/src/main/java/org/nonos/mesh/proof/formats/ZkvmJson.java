@@ -1,5 +1,7 @@
 package org.nonos.mesh.proof.formats;
 
+import static org.nonos.mesh.proof.formats.Refusal.required;
+
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -30,10 +32,17 @@ final class ZkvmJson {
                     Optional.of(digest(hex(tree, "vkey"))),
                     tree.field(values).map(present -> hex(tree, values)));
         }
-        SnarkjsJson.requireGroth16(tree);
+        if (tree.field("seal").isPresent()) {
+            return new ZkvmFile(
+                    hex(tree, "seal"),
+                    tree.field("image_id").map(_ -> digest(hex(tree, "image_id"))),
+                    tree.field("journal").map(_ -> hex(tree, "journal")));
+        }
+        CircuitJson.requireGroth16(tree);
         throw new Refusal(
                 "wrong-file",
-                "it is neither a RISC Zero receipt nor an SP1 fixture with the fields vkey, publicValues and proof");
+                "it is JSON, but is not laid out as a RISC Zero receipt, an SP1 fixture, or a key or proof of snarkjs, gnark or ZoKrates."
+                        + " docs/spec/proof-formats.md lists their fields");
     }
 
     private static ZkvmFile receipt(JsonTree tree) {
@@ -107,10 +116,5 @@ final class ZkvmJson {
             return bytes;
         }
         throw new Refusal("bad-text", "its field " + name + " must be an even number of hexadecimal digits");
-    }
-
-    private static JsonTree required(JsonTree tree, String... path) {
-        return tree.at(path)
-                .orElseThrow(() -> new Refusal("missing-field", "it lacks the field " + String.join(".", path)));
     }
 }

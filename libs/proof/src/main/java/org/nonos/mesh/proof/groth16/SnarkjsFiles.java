@@ -4,14 +4,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.nonos.mesh.proof.bls.G1Point;
+import org.nonos.mesh.proof.bls.G2Point;
 import org.nonos.mesh.proof.bls.Scalar;
-import org.nonos.mesh.protocol.text.Spelling;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
@@ -27,38 +25,25 @@ public final class SnarkjsFiles {
 
     private static final String PROTOCOL = "groth16";
     private static final String CURVE = "bls12381";
-    private static final Set<String> OTHER_PROTOCOLS = Set.of("plonk", "fflonk");
-    private static final Set<String> BN254 = Set.of("bn128", "bn254", "altbn128");
-
-    private static final Pattern WHOLE = Pattern.compile("([0-9]{1,9})(\\.0{1,9})?");
 
     private SnarkjsFiles() {}
 
     public static Decoded<GeneralKey> readKey(byte[] json) {
-        return table(json)
-                .then(tree -> number(tree, "nPublic")
-                        .then(count -> point(tree, "vk_alpha_1", Decimals::g1)
-                                .then(alpha -> point(tree, "vk_beta_2", Decimals::g2)
-                                        .then(beta -> point(tree, "vk_gamma_2", Decimals::g2)
-                                                .then(gamma -> point(tree, "vk_delta_2", Decimals::g2)
-                                                        .then(delta -> inputPoints(tree, count)
-                                                                .then(inputs -> Decoded.ok(new GeneralKey(
-                                                                        alpha, beta, gamma, delta, inputs)))))))));
+        return read(
+                json,
+                SnarkjsLayout::key,
+                (g1, g2) -> new GeneralKey(g1.getFirst(), g2.get(0), g2.get(1), g2.get(2), g1.subList(1, g1.size())));
     }
 
     public static Decoded<Groth16Proof> readProof(byte[] json) {
-        return JsonReader.read(json)
-                .then(tree -> groth16(tree.field("proof").orElse(tree)))
-                .then(tree -> point(tree, "pi_a", Decimals::g1)
-                        .then(a -> point(tree, "pi_b", Decimals::g2)
-                                .then(b -> point(tree, "pi_c", Decimals::g1)
-                                        .then(c -> Decoded.ok(new Groth16Proof(a, b, c))))));
+        return read(
+                json, SnarkjsLayout::proof, (g1, g2) -> new Groth16Proof(g1.getFirst(), g2.getFirst(), g1.getLast()));
     }
 
     public static Decoded<List<Scalar>> readInputs(byte[] json) {
         return JsonReader.read(json)
-                .then(tree -> tree.field("publicSignals").orElse(tree) instanceof JsonTree.Row(var items)
-                                && items.size() <= GeneralKey.MAX_PUBLIC_INPUTS
+                .then(SnarkjsLayout::inputs)
+                .then(items -> items.size() <= GeneralKey.MAX_PUBLIC_INPUTS
                         ? each(items, Decimals::scalar)
                         : Decoded.refused(
                                 "bad-inputs",
@@ -99,59 +84,24 @@ public final class SnarkjsFiles {
         return new JsonTree.Row(items.stream().map(form).toList());
     }
 
-    private static Decoded<JsonTree> table(byte[] json) {
-        return JsonReader.read(json).then(SnarkjsFiles::groth16);
-    }
-
-    /** A file that does not say its protocol or curve is believed to have the right ones: its points show it. */
-    private static Decoded<JsonTree> groth16(JsonTree tree) {
-        if (!(tree instanceof JsonTree.Table)) {
-            return Decoded.refused("bad-protocol", "it is not a JSON object with the fields of a key or a proof");
-        }
-        String protocol = said(tree, "protocol", PROTOCOL);
-        String curve = said(tree, "curve", CURVE);
-        if (BN254.contains(curve)) {
-            return Decoded.refused(
-                    "bad-protocol",
-                    "it is on the curve bn128 (BN254), and only " + CURVE
-                            + " is read: compile the circuit with circom --prime " + CURVE
-                            + ", and create the key and the proof again");
-        }
-        if (OTHER_PROTOCOLS.contains(protocol)) {
-            return Decoded.refused("bad-protocol", "it uses " + protocol + ", but only " + PROTOCOL + " is supported");
-        }
-        return protocol.equals(PROTOCOL) && curve.equals(CURVE)
-                ? Decoded.ok(tree)
-                : Decoded.refused("bad-protocol", "only " + PROTOCOL + " on " + CURVE + " is read");
-    }
-
-    private static String said(JsonTree tree, String field, String otherwise) {
-        return tree.field(field)
-                .map(value -> value instanceof JsonTree.Text(String text) ? Spelling.letters(text) : "")
-                .orElse(otherwise);
-    }
-
-    /** Programs that keep numbers as texts or as floating point write "2" and 2.0. */
-    private static Decoded<Integer> number(JsonTree tree, String name) {
-        Matcher whole = WHOLE.matcher(tree.field(name).map(Decimals::literal).orElse(""));
-        return whole.matches()
-                ? Decoded.ok(Integer.valueOf(whole.group(1)))
-                : Decoded.refused("missing-field", "the field " + name + " is missing or is not a whole number");
-    }
-
-    private static <T> Decoded<T> point(JsonTree tree, String name, Function<JsonTree, Decoded<T>> form) {
-        Optional<JsonTree> field = tree.field(name);
-        return field.map(form).orElseGet(() -> Decoded.refused("missing-field", "no " + name));
-    }
-
-    private static Decoded<List<G1Point>> inputPoints(JsonTree tree, int publicInputs) {
-        List<JsonTree> points = tree.field("IC").map(JsonTree::items).orElse(List.of());
-        return publicInputs <= GeneralKey.MAX_PUBLIC_INPUTS && points.size() == publicInputs + 1
-                ? each(points, Decimals::g1)
-                : Decoded.refused(
-                        "bad-inputs",
-                        "IC must have one point more than nPublic says, which is at most "
-                                + GeneralKey.MAX_PUBLIC_INPUTS);
+    private static <T> Decoded<T> read(
+            byte[] json,
+            Function<JsonTree, Decoded<SnarkjsLayout.Points>> layout,
+            BiFunction<List<G1Point>, List<G2Point>, T> assemble) {
+        return JsonReader.read(json).then(layout).then(points -> {
+            if (points.isBn254()) {
+                return Decoded.refused(
+                        "bad-protocol",
+                        "it is on the curve bn128 (BN254), and only " + CURVE
+                                + " is read: compile the circuit with circom --prime " + CURVE
+                                + ", and create the key and the proof again");
+            }
+            return each(
+                            Stream.concat(Stream.of(points.first()), points.rest().stream())
+                                    .toList(),
+                            Decimals::g1)
+                    .then(g1 -> each(points.g2(), Decimals::g2).then(g2 -> Decoded.ok(assemble.apply(g1, g2))));
+        });
     }
 
     private static <T> Decoded<List<T>> each(List<JsonTree> trees, Function<JsonTree, Decoded<T>> form) {

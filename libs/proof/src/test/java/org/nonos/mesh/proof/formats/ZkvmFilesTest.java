@@ -72,6 +72,31 @@ class ZkvmFilesTest {
     }
 
     @Test
+    void aBareSealIsTriedUnderTheAcceptedReleasesOnly() {
+        byte[] bare = Arrays.copyOfRange(RISC0.sealBytes(JOURNAL), 4, 260);
+        ZkvmReleases revoked = RISC0.releases()
+                .extendedWith(utf8(
+                        "{\"zkvm\": \"risc0\", \"release\": \"9\", \"prefix\": \"01020304\", \"revoked\": \"a flaw\"}"))
+                .asOptional()
+                .orElseThrow();
+
+        assertThat(attach(RISC0, bare, "risc0:[0, 0, 0, 0, 0, 0, 0, 3523477504]"))
+                .isEqualTo(RISC0.name());
+        assertThat(said(source(bare, RISC0.name(), JOURNAL).verify(revoked))).contains("no accepted release");
+        assertThat(attach(RISC0, bare, "risc0:[0,0,0,0,0,0,0,7818444800]")).contains("eight numbers");
+        assertThat(attach(RISC0, bare, null)).contains("--program risc0");
+        assertThat(attach(SP1, bare, SP1.name())).contains("proof.bytes()");
+    }
+
+    @Test
+    void aSealMayLieInJsonWithItsImageIdAndJournal() {
+        String json = "{\"seal\": \"0x%s\", \"image_id\": \"0x%s\", \"journal\": \"0x%s\"}"
+                .formatted(HEX.formatHex(RISC0.sealBytes(JOURNAL)), TestZkvm.PROGRAM.hex(), HEX.formatHex(JOURNAL));
+
+        assertThat(attach(RISC0, utf8(json), null)).isEqualTo(RISC0.name());
+    }
+
+    @Test
     void aReceiptNamesItsProgramAndJournal() {
         byte[] seal = RISC0.sealBytes(JOURNAL);
         String receipt = """

@@ -87,7 +87,7 @@ class SnarkjsFilesTest {
         assertThat(SnarkjsFiles.readProof(bytes(proof.replace("groth16", "plonk"))))
                 .isInstanceOfSatisfying(
                         Decoded.Refused.class,
-                        refused -> assertThat(refused.detail()).contains("it uses plonk"));
+                        refused -> assertThat(refused.detail()).contains("a PLONK proof"));
         assertThat(proofCode(proof.replace("bls12381", "BLS12-381"))).isEmpty();
         assertThat(proofCode(proof.replace("\"curve\":\"bls12381\",", ""))).isEmpty();
     }

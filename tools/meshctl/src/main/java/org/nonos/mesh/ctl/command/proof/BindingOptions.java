@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** These options say how a proof is bound to its content. Publishing and verifying share them. */
+/** These options say how a proof is bound to its content. Publishing, naming and verifying share them. */
 final class BindingOptions {
 
     @Option(names = "--hash-inputs", paramLabel = "I,J", description = ProofArguments.HASH_INPUTS_HELP)

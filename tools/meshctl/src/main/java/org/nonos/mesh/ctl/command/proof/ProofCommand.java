@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "proof",
         mixinStandardHelpOptions = true,
-        description = "Verifies and names the Groth16 proofs of snarkjs, gnark, arkworks, RISC Zero and SP1.",
+        description = "Verifies and names the Groth16 proofs of snarkjs, gnark, arkworks, ZoKrates, RISC Zero and SP1.",
         subcommands = {ProofVerifyCommand.class, ProofIdCommand.class})
 public final class ProofCommand {
 

@@ -19,7 +19,7 @@ public final class ProofOptions {
     @Option(
             names = "--proof",
             paramLabel = "FILE",
-            description = "Attach this Groth16 proof of snarkjs, gnark, arkworks, RISC Zero or SP1.")
+            description = "Attach this Groth16 proof of snarkjs, gnark, arkworks, ZoKrates, RISC Zero or SP1.")
     @Nullable
     Path proof;
 
@@ -27,7 +27,10 @@ public final class ProofOptions {
     @Nullable
     Path key;
 
-    @Option(names = "--inputs", paramLabel = "FILE", description = "The public inputs of a circuit's proof.")
+    @Option(
+            names = "--inputs",
+            paramLabel = "FILE",
+            description = "The public inputs of a circuit's proof, unless its file contains them.")
     @Nullable
     Path inputs;
 

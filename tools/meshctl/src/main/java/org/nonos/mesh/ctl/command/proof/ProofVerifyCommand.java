@@ -47,8 +47,9 @@ final class ProofVerifyCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..3",
             paramLabel = "FILE",
-            description = "For snarkjs, gnark and arkworks, give three files: KEY PROOF INPUTS. For RISC Zero and"
-                    + " SP1, give PROOF or PROOF JOURNAL.")
+            description =
+                    "For a circuit, give KEY PROOF INPUTS, or KEY PROOF if the proof contains its inputs. For RISC Zero and"
+                            + " SP1, give PROOF or PROOF JOURNAL.")
     List<Path> files = new ArrayList<>();
 
     @Option(names = "--content", paramLabel = "FILE", description = "Also check that the proof is bound to this file.")
@@ -63,22 +64,32 @@ final class ProofVerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return files.size() == 3 ? verifyCircuit() : verifyProgram();
+        List<UserFile> given = files.stream().map(ProofArguments::file).toList();
+        boolean hasKey = given.size() == 3
+                || (given.size() == 2
+                        && binding.program == null
+                        && CircuitFiles.areKeyAndProof(given.getFirst(), given.getLast()));
+        return hasKey ? verifyCircuit(given) : verifyProgram(given);
     }
 
-    private int verifyCircuit() {
+    private int verifyCircuit(List<UserFile> given) {
         refuseIf(
                 binding.program != null || binding.journal != null,
                 "--program and --journal describe a zkVM's proof, which takes no key and no inputs");
         refuseIf(
                 binding.hashInputs != null && content == null,
                 "--hash-inputs needs --content, the file that the proof is about");
-        List<UserFile> given = files.stream().map(ProofArguments::file).toList();
+        String order = "the order is KEY PROOF INPUTS";
         CircuitProof proof = ProofArguments.orFail(
-                CircuitFiles.read(given.get(0), given.get(1), given.get(2), "the order is KEY PROOF INPUTS"));
+                given.size() == 2
+                        ? CircuitFiles.read(given.get(0), given.get(1), order)
+                        : CircuitFiles.read(given.get(0), given.get(1), given.get(2), order));
         if (new AttachedProofVerifier().verify(proof)
                 instanceof Decoded.Refused<CircuitProof>(String code, String detail)) {
-            return notValid(code.equals(AttachedProofVerifier.FALSE_PROOF) ? "" : detail);
+            String hint = CircuitFiles.hasNamedInputs(given.getLast())
+                    ? "check that the fields of the inputs still have the order that gnark wrote"
+                    : "";
+            return notValid(code.equals(AttachedProofVerifier.FALSE_PROOF) ? hint : detail);
         }
         if (content == null) {
             print(answer(true), "valid");
@@ -88,19 +99,19 @@ final class ProofVerifyCommand implements Callable<Integer> {
                 ProofSource.bind(proof, binding.hashInputs, ProofArguments.sha256(content)), ZkvmReleases.builtIn());
     }
 
-    private int verifyProgram() {
+    private int verifyProgram(List<UserFile> given) {
         refuseIf(
                 binding.hashInputs != null,
                 "--hash-inputs describes a circuit's proof, which takes three files: KEY PROOF INPUTS");
         refuseIf(binding.journal != null && files.size() == 2, "give the journal only once");
         ZkvmReleases table = ProofArguments.releases(binding.releases);
         ProofSource source = new ProofSource(
-                ProofArguments.file(files.getFirst()),
+                given.getFirst(),
                 null,
                 null,
                 null,
                 binding.program,
-                ProofArguments.optionalFile(files.size() == 2 ? files.get(1) : binding.journal));
+                given.size() == 2 ? given.get(1) : ProofArguments.optionalFile(binding.journal));
         return show(
                 content == null ? source.verifyJournal(table) : source.attachTo(ProofArguments.sha256(content), table),
                 table);
