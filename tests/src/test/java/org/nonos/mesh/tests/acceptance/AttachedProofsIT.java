@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,9 +27,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CheckedProofJson;
+import org.nonos.mesh.admin.capsule.ProofApi;
+import org.nonos.mesh.admin.capsule.ProofForm;
 import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.admin.run.RunApi;
 import org.nonos.mesh.admin.run.RunOptions;
+import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.MeshCtl;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.demo.DemoProgram;
@@ -64,7 +69,9 @@ class AttachedProofsIT {
     void start() throws IOException {
         mesh = TestMesh.of(3)
                 .processes(3)
-                .settings(number -> number == 3 ? List.of("--mesh.gateway.required-proofs=" + NAME) : List.of())
+                .settings(number -> number == 3
+                        ? List.of("--mesh.gateway.required-proofs=" + NAME + "+0=42," + OTHER + "+0=1")
+                        : List.of())
                 .start();
         mesh.awaitLinked();
         publisher = mesh.node(1);
@@ -108,6 +115,57 @@ class AttachedProofsIT {
                     .hasMessageContaining("requirement is not met");
         }
         assertThat(reader.mesh("seed", id, "--require", NAME).done()).contains("pinned");
+    }
+
+    @Test
+    void fixedInputsAreEnforcedByEveryVerbAndFollow() throws IOException {
+        String id = publish("verdict.txt", new byte[] {7});
+        String link =
+                publisher.client().send(ZoneApi.setLabel("audit", "stable", id)).link();
+        awaitProofEverywhere(id, "bound");
+        reader.mesh("name", "add", "audit", link).done();
+        Path folder = work.resolve("followed");
+
+        assertUnproven(id, NAME + "+0=1");
+        assertThat(reader.mesh("seed", "stable.audit", "--follow", "--require", NAME + "+0=1")
+                        .refused())
+                .contains("has 42 in public input 0");
+        reader.mesh("seed", "stable.audit", "--follow", "--require", NAME + "+0=42")
+                .done();
+
+        // The node now holds the capsule, which must not exempt it.
+        assertThat(reader.mesh("follow", "stable.audit", "-o", folder, "--once", "--require", NAME + "+0=1")
+                        .refused())
+                .contains("has 42 in public input 0");
+        assertThat(folder.resolve("verdict.txt")).doesNotExist();
+        reader.mesh("follow", "stable.audit", "-o", folder, "--once", "--require", NAME + "+0=42")
+                .done();
+        assertThat(folder.resolve("verdict.txt")).exists();
+        reader.mesh("capsule", "stop", "stable.audit").done();
+    }
+
+    @Test
+    void theProversFilesGoInByRestAndComeOutAtAnotherNode() {
+        byte[] content = {8};
+        Bytes32 hash = Hashes.sha256(content);
+        ProofForm form = new ProofForm(KEY.prove(hash).equation().points().toArray())
+                .key(KEY.keyJson().getBytes(StandardCharsets.UTF_8), 1, 2)
+                .inputs(KEY.inputsJson(hash).getBytes(StandardCharsets.UTF_8));
+        CheckedProofJson checked = publisher.client().send(ProofApi.check(form));
+        String id = publisher
+                .client()
+                .send(CapsuleApi.withProof(CapsuleApi.publish(content, "form", "1"), checked.toBytes()))
+                .capsule()
+                .capsuleId();
+        awaitProofEverywhere(id, "bound");
+
+        assertThat(reader.mesh("capsule", "export-proof", id, "-o", work).done())
+                .contains(NAME, hash.hex());
+        assertThat(work.resolve("verification_key.json")).hasContent(KEY.keyJson());
+        assertThat(work.resolve("proof.json")).hasContent(KEY.proofJson(hash));
+        assertThat(work.resolve("public.json")).hasContent(KEY.inputsJson(hash));
+        assertThat(reader.mesh("capsule", "export-proof", id, "-o", work).refused())
+                .contains("exists already");
     }
 
     @Test
@@ -172,6 +230,14 @@ class AttachedProofsIT {
         mesh.awaitEverywhere(plainId, plain.receipt().receiptId());
         awaitProofEverywhere(proved, "bound");
 
+        byte[] failedCheck = TrapdoorKey.fromSeed(2)
+                .prove(Hashes.sha256(DemoProgram.module()))
+                .encode();
+        String failed = strict.client()
+                .send(CapsuleApi.withProof(CapsuleApi.publish(DemoProgram.module(), "failed.wasm", "1"), failedCheck))
+                .capsule()
+                .capsuleId();
+        assertThat(strict.mesh("capsule", "run", failed).refused()).contains("has 42 in public input 0");
         assertUnproven(plainId, NAME);
         Typed refused = strict.mesh("capsule", "run", plainId);
         assertThat(refused.refused()).contains("mesh.gateway.required-proofs");

@@ -101,6 +101,7 @@ class PublishTokenIT {
         assertThat(routes(LABEL).filter(this::isAdmitted))
                 .containsExactlyInAnyOrder(
                         "POST " + OWN + "begin",
+                        "POST " + OWN + "proofs",
                         "POST " + OWN + "check",
                         "POST " + OWN + "capsules",
                         "POST " + OWN + "patches",

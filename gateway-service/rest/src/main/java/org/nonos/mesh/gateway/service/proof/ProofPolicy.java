@@ -6,20 +6,28 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.JsonEnums;
 import org.nonos.mesh.admin.capsule.AttachedProofJson;
 import org.nonos.mesh.admin.capsule.AttachedProofJson.State;
+import org.nonos.mesh.admin.capsule.CheckedProofJson;
+import org.nonos.mesh.admin.capsule.ExportedProofJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.local.state.CapsuleView;
 import org.nonos.mesh.local.state.ContentBinding;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.proof.attached.AttachedProofVerifier;
+import org.nonos.mesh.proof.attached.CircuitProof;
+import org.nonos.mesh.proof.attached.OpenValues;
 import org.nonos.mesh.proof.attached.ProofRequirement;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
+import org.nonos.mesh.proof.attached.SnarkjsWriter;
 import org.nonos.mesh.proof.attached.ZkvmReleases;
 import org.nonos.mesh.proof.bls.BlsUnavailableException;
+import org.nonos.mesh.proof.formats.ProofSource;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /** Judges a capsule's proof by this node's table of zkVM releases and by the names that somebody trusts. */
@@ -46,9 +54,64 @@ public final class ProofPolicy {
                 .then(proof -> releases.accept(proof).then(_ -> verify(proof)));
         return switch (checked) {
             case Decoded.Ok<AttachedProof>(AttachedProof proof) -> ByteString.copyFrom(proof.encode());
-            case Decoded.Refused<AttachedProof>(String _, String detail) ->
-                throw CallFailure.badRequest(ErrorCodes.BAD_PROOF, "The node refuses the proof: " + detail + ".");
+            case Decoded.Refused<AttachedProof>(String _, String detail) -> throw badProof(detail);
         };
+    }
+
+    /**
+     * Reads a prover's files as the command does. Without a hash, the proof itself says which content it is about.
+     *
+     * @throws CallFailure if the files or the proof are refused
+     */
+    public CheckedProofJson read(ProofSource source, Optional<Bytes32> contentHash) {
+        Decoded<CheckedProofJson> checked = withCurveLibrary(() -> contentHash
+                        .map(hash -> source.attachTo(hash, releases))
+                        .orElseGet(() -> source.verify(releases)))
+                .then(proof -> releases.accept(proof)
+                        .then(release -> Decoded.ok(new CheckedProofJson(
+                                accepted(proof, release, false),
+                                Base64.getUrlEncoder().withoutPadding().encodeToString(proof.encode()),
+                                OpenValues.warning(proof).orElse(null)))));
+        return switch (checked) {
+            case Decoded.Ok<CheckedProofJson>(CheckedProofJson answer) -> answer;
+            // The readers name the command's options, and the form has a field for each of them.
+            case Decoded.Refused<CheckedProofJson>(String _, String detail) ->
+                throw badProof(detail.replace("--hash-inputs", "--hashInputs")
+                        .replaceAll("--(proof|key|inputs|hashInputs|program|journal)\\b", "the field $1"));
+        };
+    }
+
+    /** @throws CallFailure if the capsule has no proof, or this node lacks it */
+    public ExportedProofJson export(CapsuleView capsule) {
+        AttachedProofJson verdict = describe(capsule);
+        if (verdict == null) {
+            throw new CallFailure(
+                    CallFailure.Kind.UNPROCESSABLE,
+                    ErrorCodes.PROOF_REQUIRED,
+                    "The capsule carries no proof, so there is nothing to export.");
+        }
+        CircuitProof proof = proofOf(capsule)
+                .map(AttachedProof::equation)
+                .orElseThrow(() -> CallFailure.conflict(
+                        ErrorCodes.PROOF_UNAVAILABLE,
+                        "The capsule's proof has not reached this node. Try again when a holder is online."));
+        return withCurveLibrary(() -> new ExportedProofJson(
+                verdict,
+                SnarkjsWriter.key(proof.key()),
+                SnarkjsWriter.inputs(proof.inputs()) + "\n",
+                SnarkjsWriter.proof(proof)));
+    }
+
+    private static <T> T withCurveLibrary(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (BlsUnavailableException e) {
+            throw CallFailure.conflict(ErrorCodes.CONFLICT, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static CallFailure badProof(String detail) {
+        return CallFailure.badRequest(ErrorCodes.BAD_PROOF, "The node refuses the proof: " + detail + ".");
     }
 
     private static Decoded<AttachedProof> verify(AttachedProof proof) {
@@ -67,7 +130,7 @@ public final class ProofPolicy {
         } catch (IllegalArgumentException e) {
             return Decoded.refused(
                     "bad-base64",
-                    "it is not base64url; mesh capsule publish --dry-run --json prints the value to send");
+                    "it is not base64url; send the prover's files to POST /proofs, and use the field encoded of its answer");
         }
     }
 
@@ -108,16 +171,16 @@ public final class ProofPolicy {
         return proofOf(capsule)
                 .map(proof -> switch (releases.accept(proof)) {
                     case Decoded.Ok<String>(String release) ->
-                        accepted(proof, release, capsule.getProof().getBinding());
+                        accepted(proof, release, capsule.getProof().getBinding() == ContentBinding.MATCHES);
                     case Decoded.Refused<String>(String _, String detail) -> nameless(State.REFUSED, detail);
                 })
                 .orElseGet(() -> nameless(State.MISSING, null));
     }
 
-    private AttachedProofJson accepted(AttachedProof proof, String release, ContentBinding binding) {
+    private AttachedProofJson accepted(AttachedProof proof, String release, boolean bound) {
         boolean circuit = release.isEmpty();
         return new AttachedProofJson(
-                JsonEnums.text(binding == ContentBinding.MATCHES ? State.BOUND : State.VERIFIED),
+                JsonEnums.text(bound ? State.BOUND : State.VERIFIED),
                 proof.name().toString(),
                 circuit ? "Groth16 over " + proof.curve().title() : release,
                 forRunning.anyOf().stream().anyMatch(name -> name.accepts(proof)),

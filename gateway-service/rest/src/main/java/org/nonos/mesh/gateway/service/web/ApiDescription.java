@@ -14,6 +14,7 @@ import io.swagger.v3.oas.models.parameters.RequestBody;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
+import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,7 +42,9 @@ public final class ApiDescription implements GlobalOperationCustomizer, GlobalOp
                 .forEach(parameter -> refuseNull(parameter.getSchema()));
         List<Class<?>> taken = List.of(method.getMethod().getParameterTypes());
         if (taken.contains(ServerHttpRequest.class)) {
-            operation.requestBody(new RequestBody().required(true).content(bytes()));
+            operation.requestBody(new RequestBody()
+                    .required(true)
+                    .content(endpoint.form().isRecord() ? form(endpoint.form()) : bytes()));
         }
         for (ApiResponse response : operation.getResponses().values()) {
             Content content = response.getContent();
@@ -69,6 +72,15 @@ public final class ApiDescription implements GlobalOperationCustomizer, GlobalOp
                     .filter(type -> !type.equals("null"))
                     .collect(Collectors.toSet()));
         }
+    }
+
+    private static Content form(Class<?> fields) {
+        ObjectSchema schema = new ObjectSchema();
+        for (RecordComponent field : fields.getRecordComponents()) {
+            schema.addProperty(
+                    field.getName(), field.getType() == String.class ? new StringSchema() : new BinarySchema());
+        }
+        return content("multipart/form-data", schema);
     }
 
     private static Content bytes() {

@@ -23,4 +23,7 @@ public @interface ApiEndpoint {
 
     /** Whether a GET shows secrets, so that the read-only token is refused. */
     boolean adminOnly() default false;
+
+    /** If the body is a multipart form, this record has its fields. A component that is not a string stands for a file. */
+    Class<? extends Record> form() default Record.class;
 }

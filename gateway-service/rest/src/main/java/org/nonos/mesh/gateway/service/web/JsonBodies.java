@@ -15,6 +15,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.MediaType;
@@ -75,15 +76,18 @@ public final class JsonBodies implements HttpMessageReader<Object> {
     /** Likewise, of any body. */
     public static Mono<byte[]> bytes(ReactiveHttpInputMessage message, int mostBytes, String tooLong) {
         return DataBufferUtils.join(message.getBody(), mostBytes)
-                .map(buffer -> {
-                    byte[] bytes = new byte[buffer.readableByteCount()];
-                    buffer.read(bytes);
-                    DataBufferUtils.release(buffer);
-                    return bytes;
-                })
+                .map(JsonBodies::drain)
                 .onErrorMap(
                         DataBufferLimitException.class,
                         e -> new CallFailure(CallFailure.Kind.TOO_LARGE, ErrorCodes.TOO_LARGE, tooLong));
+    }
+
+    /** Returns the buffer's bytes, and releases it. */
+    static byte[] drain(DataBuffer buffer) {
+        byte[] bytes = new byte[buffer.readableByteCount()];
+        buffer.read(bytes);
+        DataBufferUtils.release(buffer);
+        return bytes;
     }
 
     private static String text(byte[] body) {

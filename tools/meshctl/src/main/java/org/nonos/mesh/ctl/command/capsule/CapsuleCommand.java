@@ -34,6 +34,7 @@ import picocli.CommandLine.Parameters;
         description = "Publishes, fetches, stores and runs capsules, which are public, signed files.",
         subcommands = {
             PublishCommand.class,
+            ProofExportCommand.class,
             CapsuleCommand.List.class,
             CapsuleCommand.Fetch.class,
             RunCommand.class,
