@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.web;
 
 import java.lang.reflect.RecordComponent;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,6 @@ import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.io.buffer.DataBuffer;
-import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.MediaType;
 import org.springframework.http.ReactiveHttpInputMessage;
@@ -75,11 +75,31 @@ public final class JsonBodies implements HttpMessageReader<Object> {
 
     /** Likewise, of any body. */
     public static Mono<byte[]> bytes(ReactiveHttpInputMessage message, int mostBytes, String tooLong) {
-        return DataBufferUtils.join(message.getBody(), mostBytes)
+        // Each buffer is copied at once, because DataBufferUtils.join releases buffers twice when a body is refused.
+        long announced = message.getHeaders().getContentLength();
+        int expected = announced > 0 && announced <= mostBytes ? (int) announced : 0;
+        return message.getBody()
                 .map(JsonBodies::drain)
-                .onErrorMap(
-                        DataBufferLimitException.class,
-                        e -> new CallFailure(CallFailure.Kind.TOO_LARGE, ErrorCodes.TOO_LARGE, tooLong));
+                .reduceWith(() -> ByteBuffer.allocate(expected), (body, piece) -> {
+                    if (piece.length > mostBytes - body.position()) {
+                        throw new CallFailure(CallFailure.Kind.TOO_LARGE, ErrorCodes.TOO_LARGE, tooLong);
+                    }
+                    return withRoom(body, piece.length, mostBytes).put(piece);
+                })
+                .filter(body -> body.position() > 0)
+                .map(JsonBodies::filledPart);
+    }
+
+    private static ByteBuffer withRoom(ByteBuffer body, int moreBytes, int maxBytes) {
+        return moreBytes <= body.remaining()
+                ? body
+                : ByteBuffer.allocate(Math.clamp(2L * body.capacity(), body.position() + moreBytes, maxBytes))
+                        .put(body.flip());
+    }
+
+    @SuppressWarnings("ByteBufferBackingArray") // This class has allocated the buffer, so its array has no offset.
+    private static byte[] filledPart(ByteBuffer body) {
+        return body.hasRemaining() ? Arrays.copyOf(body.array(), body.position()) : body.array();
     }
 
     /** Returns the buffer's bytes, and releases it. */

@@ -5,10 +5,8 @@ import java.util.Optional;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.JsonBodies;
 import org.nonos.mesh.gateway.zone.node.ReaderService;
-import org.springframework.core.io.buffer.DataBuffer;
-import org.springframework.core.io.buffer.DataBufferLimitException;
-import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpResponse;
@@ -32,20 +30,14 @@ record ReadPart(ReaderService reader) {
             @RequestParam(defaultValue = "0") long offset,
             ServerHttpRequest request,
             ServerHttpResponse response) {
-        return DataBufferUtils.join(request.getBody(), MAX_BYTES)
+        return JsonBodies.bytes(
+                        request,
+                        MAX_BYTES,
+                        "The body must have one bit for each entry, and so at most " + MAX_BYTES + " bytes.")
                 .onErrorMap(
-                        DataBufferLimitException.class,
-                        _ -> CallFailure.badRequest(
-                                ErrorCodes.BAD_REQUEST,
-                                "The body must have one bit for each entry, and so at most " + MAX_BYTES + " bytes."))
-                .map(ReadPart::bits)
+                        CallFailure.class, tooLong -> CallFailure.badRequest(ErrorCodes.BAD_REQUEST, tooLong.detail()))
+                .map(BitSet::valueOf)
                 .defaultIfEmpty(new BitSet())
                 .flatMap(only -> ReadArchive.send(reader.reads(), id, Optional.of(only), from, offset, response));
-    }
-
-    private static BitSet bits(DataBuffer body) {
-        byte[] bytes = new byte[body.readableByteCount()];
-        DataBufferUtils.release(body.read(bytes));
-        return BitSet.valueOf(bytes);
     }
 }
