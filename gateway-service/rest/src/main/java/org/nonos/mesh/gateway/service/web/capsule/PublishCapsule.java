@@ -18,7 +18,6 @@ import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.layer.Layer;
-import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -33,9 +32,6 @@ import reactor.core.publisher.Mono;
                 + " once it is all on disk. `name` and `version` are required. `dataShards` is the number"
                 + " of data shards in a generation, 4 (the default) or 6; two parity shards are added.")
 public final class PublishCapsule {
-
-    /** A refusal confirms a guess at the passphrase, so a publish token's upload is checked only for the formats of secrets. */
-    private static final SecretGuard FORMATS_ONLY = new SecretGuard(KnownSecrets.NONE);
 
     private final LayerCalls layers;
     private final UploadRoom room;
@@ -70,7 +66,8 @@ public final class PublishCapsule {
         if (Coding.ofDataShards(dataShards).isEmpty()) {
             throw CallFailure.badRequest(ErrorCodes.BAD_DATA_SHARDS, "dataShards must be 4 or 6.");
         }
-        SecretGuard guard = PublishScope.limits(request) ? FORMATS_ONLY : secrets;
+        // A refusal confirms a guess, so a publish token's upload is not compared with the passphrase.
+        SecretGuard guard = PublishScope.limits(request) ? secrets.withoutGuessable() : secrets;
         guard.check("The name or version", name + " " + version);
         PublishHeader.Builder header = PublishHeader.newBuilder()
                 .setName(name)
