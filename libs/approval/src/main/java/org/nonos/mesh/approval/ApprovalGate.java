@@ -1,13 +1,13 @@
 package org.nonos.mesh.approval;
 
-import org.nonos.mesh.zone.ZoneAddress;
-import java.util.Optional;
-import org.nonos.mesh.protocol.wire.Bytes32;
 import java.util.List;
-import org.nonos.mesh.zone.rollout.RolloutState;
+import java.util.Optional;
 import java.util.function.Function;
-import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.ZoneAddress;
+import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.zone.rollout.RolloutState;
 
 /**
  * Decides for one follow which releases are approved. What it has verified is stored before it is used, so the running release needs
@@ -59,8 +59,12 @@ public final class ApprovalGate {
             return Optional.of("the label has no approvals; its publisher adds them with --approval");
         }
         RolloutState.Pointer companion = seen.companion().get();
-        Optional<String> known = rejection.filter(it -> it.companion().equals(companion)).map(Rejection::clause);
-        if (known.isPresent() || lineage(seen.zone()).filter(it -> it.newest().companion().equals(companion.capsule())).isPresent()) {
+        Optional<String> known =
+                rejection.filter(it -> it.companion().equals(companion)).map(Rejection::clause);
+        if (known.isPresent()
+                || lineage(seen.zone())
+                        .filter(it -> it.newest().companion().equals(companion.capsule()))
+                        .isPresent()) {
             return known;
         }
         try {
@@ -73,16 +77,23 @@ public final class ApprovalGate {
     }
 
     private Approvals open(Bytes32 companion) {
-        ApprovalRefusal.require(Companion.isPlausible(host.describe(companion)), "the label of the approvals names another kind of capsule");
-        return ApprovalRefusal.valueOf(Companion.open(host.read(companion), host.zone()), "the capsule with the approvals");
+        ApprovalRefusal.require(
+                Companion.isPlausible(host.describe(companion)),
+                "the label of the approvals names another kind of capsule");
+        return ApprovalRefusal.valueOf(
+                Companion.open(host.read(companion), host.zone()), "the capsule with the approvals");
     }
 
     private synchronized void learn(Approvals approvals, Bytes32 zone, RolloutState.Pointer companion) {
         Optional<Lineage> before = verify(approvals, zone);
         List<Bytes32> chain = approvals.chain().ids();
-        Lineage.Entry entry = new Lineage.Entry(approvals.statement(), chain.size() - 1, companion.capsule(), companion.since());
+        Lineage.Entry entry =
+                new Lineage.Entry(approvals.statement(), chain.size() - 1, companion.capsule(), companion.since());
         if (before.filter(it -> it.newest().equals(entry)).isEmpty()) {
-            store(before, before.map(it -> it.followedBy(chain, entry, host.state())).orElseGet(() -> new Lineage(chain, List.of(entry), List.of())));
+            store(
+                    before,
+                    before.map(it -> it.followedBy(chain, entry, host.state()))
+                            .orElseGet(() -> new Lineage(chain, List.of(entry), List.of())));
         }
     }
 
@@ -90,11 +101,16 @@ public final class ApprovalGate {
     private Optional<Lineage> verify(Approvals approvals, Bytes32 zone) {
         List<Bytes32> chain = approvals.chain().ids();
         approvals.statement().requirePlace(zone, label);
-        ApprovalRefusal.require(chain.contains(required.id()),
-                "the approvals are under " + approvals.chain().newest().name() + ", but " + required + " or a successor of it is required");
+        ApprovalRefusal.require(
+                chain.contains(required.id()),
+                "the approvals are under " + approvals.chain().newest().name() + ", but " + required
+                        + " or a successor of it is required");
         Optional<Lineage> before = lineage(zone).or(() -> ledger.find(zone, label, chain::containsAll));
-        before.ifPresent(it -> approvals.requireNotBefore(it.policies().getLast(), it.newest().statement()));
-        approvals.verifiedAfter(Math.max(chain.indexOf(required.id()), before.map(it -> it.newest().policy()).orElse(0)));
+        before.ifPresent(it ->
+                approvals.requireNotBefore(it.policies().getLast(), it.newest().statement()));
+        approvals.verifiedAfter(Math.max(
+                chain.indexOf(required.id()),
+                before.map(it -> it.newest().policy()).orElse(0)));
         return before;
     }
 
@@ -117,34 +133,43 @@ public final class ApprovalGate {
      */
     public long admit(Release release, long nowMillis) {
         RolloutState state = host.state();
-        Optional<Lineage.Entry> accepted = acceptance(release.zone(), release.capsule()).filter(_ -> state.running().filter(release::isSame).isPresent());
+        Optional<Lineage.Entry> accepted = acceptance(release.zone(), release.capsule())
+                .filter(_ -> state.running().filter(release::isSame).isPresent());
         if (accepted.isPresent()) {
             return renewed(accepted.get().statement()).expiresAtMillis();
         }
-        boolean ranLast = state.running().or(state::previous).filter(release::isSame).isPresent();
+        boolean ranLast =
+                state.running().or(state::previous).filter(release::isSame).isPresent();
         Lineage.Entry entry = approvalOf(release, ranLast ? 0 : nowMillis);
         accept(release, entry);
         return entry.statement().expiresAtMillis();
     }
 
     private ReleaseStatement renewed(ReleaseStatement accepted) {
-        return lineage(accepted.zone()).map(it -> it.newest().statement()).filter(it -> it.content().equals(accepted.content())).orElse(accepted);
+        return lineage(accepted.zone())
+                .map(it -> it.newest().statement())
+                .filter(it -> it.content().equals(accepted.content()))
+                .orElse(accepted);
     }
 
     /** The companion is fetched only if the ledger does not approve the release already. */
     private Lineage.Entry approvalOf(Release release, long nowMillis) {
         ReleaseContent content = host.describe(release.capsule());
         return inForce(release)
-                .filter(it -> it.statement().content().equals(content) && nowMillis < it.statement().expiresAtMillis())
+                .filter(it -> it.statement().content().equals(content)
+                        && nowMillis < it.statement().expiresAtMillis())
                 .orElseGet(() -> {
                     catchUp().ifPresent(it -> {
                         throw new ApprovalRefusal(it);
                     });
                     Lineage.Entry entry = inForce(release)
-                            .orElseThrow(() -> new ApprovalRefusal("the label has moved on, and no approvals were seen while it named this release"));
+                            .orElseThrow(() -> new ApprovalRefusal(
+                                    "the label has moved on, and no approvals were seen while it named this release"));
                     entry.statement().requireContent(content);
-                    ApprovalRefusal.require(nowMillis < entry.statement().expiresAtMillis(),
-                            "the approvals expired at " + ReleaseStatement.date(entry.statement().expiresAtMillis())
+                    ApprovalRefusal.require(
+                            nowMillis < entry.statement().expiresAtMillis(),
+                            "the approvals expired at "
+                                    + ReleaseStatement.date(entry.statement().expiresAtMillis())
                                     + "; check this machine's clock, or have the publisher renew them with mesh approval request");
                     return entry;
                 });
@@ -166,8 +191,11 @@ public final class ApprovalGate {
         return underRequiredPolicy(zone, it -> it.acceptanceOf(capsule));
     }
 
-    private Optional<Lineage.Entry> underRequiredPolicy(Bytes32 zone, Function<Lineage, Optional<Lineage.Entry>> choice) {
-        return lineage(zone).flatMap(it -> choice.apply(it).filter(entry -> entry.policy() >= it.policies().indexOf(required.id())));
+    private Optional<Lineage.Entry> underRequiredPolicy(
+            Bytes32 zone, Function<Lineage, Optional<Lineage.Entry>> choice) {
+        return lineage(zone)
+                .flatMap(it -> choice.apply(it)
+                        .filter(entry -> entry.policy() >= it.policies().indexOf(required.id())));
     }
 
     private Optional<Lineage> lineage(Bytes32 zone) {

@@ -1,13 +1,13 @@
 package org.nonos.mesh.approval;
 
-import org.nonos.mesh.protocol.wire.Bytes32;
-import java.util.stream.Stream;
-import org.nonos.mesh.protocol.wire.Decoded;
 import java.util.List;
-import org.nonos.mesh.protocol.wire.ByteReader;
-import java.util.function.Predicate;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.Label;
 
 /**
@@ -30,12 +30,16 @@ public final class ApprovalLedger {
     }
 
     Optional<Lineage> find(Bytes32 zone, Label label, Predicate<List<Bytes32>> policies) {
-        return lineages.stream().filter(it -> it.isAbout(zone, label) && policies.test(it.policies())).findFirst();
+        return lineages.stream()
+                .filter(it -> it.isAbout(zone, label) && policies.test(it.policies()))
+                .findFirst();
     }
 
     ApprovalLedger replacing(Optional<Lineage> before, Lineage after) {
-        return new ApprovalLedger(Stream.concat(Stream.of(after), lineages.stream().filter(it -> !before.equals(Optional.of(it))))
-                .limit(MAX_LINEAGES).toList());
+        return new ApprovalLedger(Stream.concat(
+                        Stream.of(after), lineages.stream().filter(it -> !before.equals(Optional.of(it))))
+                .limit(MAX_LINEAGES)
+                .toList());
     }
 
     /**
@@ -43,7 +47,9 @@ public final class ApprovalLedger {
      * that was accepted once, which must not count as approved when the requirement returns.
      */
     public Optional<ApprovalLedger> beforeUncheckedSwitch() {
-        List<Lineage> cleared = lineages.stream().map(it -> new Lineage(it.policies(), it.entries(), List.of())).toList();
+        List<Lineage> cleared = lineages.stream()
+                .map(it -> new Lineage(it.policies(), it.entries(), List.of()))
+                .toList();
         return cleared.equals(lineages) ? Optional.empty() : Optional.of(new ApprovalLedger(cleared));
     }
 

@@ -1,6 +1,7 @@
 package org.nonos.mesh.approval;
 
 import org.nonos.mesh.protocol.wire.Decoded;
+
 /** Says why approvals or keys cannot be used. The message is a clause for the user, without a capital or a full stop. */
 public final class ApprovalRefusal extends RuntimeException {
 
@@ -18,7 +19,8 @@ public final class ApprovalRefusal extends RuntimeException {
     public static <T> T valueOf(Decoded<T> decoded, String subject) {
         return switch (decoded) {
             case Decoded.Ok<T>(T value) -> value;
-            case Decoded.Refused<T>(String _, String detail) -> throw new ApprovalRefusal(subject + " cannot be used: " + detail);
+            case Decoded.Refused<T>(String _, String detail) ->
+                throw new ApprovalRefusal(subject + " cannot be used: " + detail);
         };
     }
 

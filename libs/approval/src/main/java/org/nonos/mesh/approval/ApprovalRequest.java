@@ -1,11 +1,12 @@
 package org.nonos.mesh.approval;
 
-import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.protocol.wire.ByteReader;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * Asks maintainers to sign a statement. The options and the files are not signed or trusted, and serve only to explain a mismatch.

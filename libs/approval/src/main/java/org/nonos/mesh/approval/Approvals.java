@@ -1,13 +1,14 @@
 package org.nonos.mesh.approval;
 
-import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.protocol.wire.ByteReader;
-import java.util.random.RandomGenerator;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.proof.PublicBytes;
 import java.util.List;
-import org.nonos.mesh.protocol.wire.Hashes;
+import java.util.random.RandomGenerator;
+import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.Hashes;
+
 /**
  * Holds a statement, the policies under which it is made, and members' signatures. A request has no signature, a maintainer's file has
  * one, and a companion has as many as the threshold. Decoding verifies nothing.
@@ -30,7 +31,7 @@ public record Approvals(PolicyChain chain, ReleaseStatement statement, List<Publ
     }
 
     /** Returns this member's approval alone, and refuses a key that the newest policy lacks. */
-    public Approvals signedBy(MemberKey key, RandomGenerator random) {
+    public Approvals signedBy(ApproverKey key, RandomGenerator random) {
         return new Approvals(chain, statement, List.of(chain.newest().sign(message(), key, random)));
     }
 
@@ -40,10 +41,14 @@ public record Approvals(PolicyChain chain, ReleaseStatement statement, List<Publ
      * @throws ApprovalRefusal unless they answer one request, and enough members have signed
      */
     public static Approvals merge(List<Approvals> files) {
-        List<PublicBytes> all = files.stream().flatMap(it -> it.signatures.stream()).toList();
-        ApprovalRefusal.require(!all.isEmpty() && all.size() <= Policy.MAX_MEMBERS, "1 to " + Policy.MAX_MEMBERS + " approvals are needed");
+        List<PublicBytes> all =
+                files.stream().flatMap(it -> it.signatures.stream()).toList();
+        ApprovalRefusal.require(
+                !all.isEmpty() && all.size() <= Policy.MAX_MEMBERS,
+                "1 to " + Policy.MAX_MEMBERS + " approvals are needed");
         Approvals first = files.getFirst();
-        ApprovalRefusal.require(files.stream().map(Approvals::message).distinct().count() == 1,
+        ApprovalRefusal.require(
+                files.stream().map(Approvals::message).distinct().count() == 1,
                 "the approvals answer different requests; all members must sign the same file, and mesh approval show says what each has signed");
         return new Approvals(first.chain, first.statement, all).verifiedAfter(0);
     }
@@ -59,11 +64,16 @@ public record Approvals(PolicyChain chain, ReleaseStatement statement, List<Publ
      * of members also recovers from a statement with a wrong date.
      */
     public void requireNotBefore(Bytes32 earlierPolicy, ReleaseStatement earlier) {
-        ApprovalRefusal.require(chain.ids().contains(earlierPolicy),
-                "the approvals are under " + chain.newest().name() + ", which is neither the label's latest policy " + new PolicyName(earlierPolicy) + " nor a successor of it");
         ApprovalRefusal.require(
-                !chain.newest().id().equals(earlierPolicy) || statement.requestedAtMillis() > earlier.requestedAtMillis() || statement.equals(earlier),
-                "the approvals are older than those of version \"" + earlier.content().version() + "\", which were requested at "
+                chain.ids().contains(earlierPolicy),
+                "the approvals are under " + chain.newest().name() + ", which is neither the label's latest policy "
+                        + new PolicyName(earlierPolicy) + " nor a successor of it");
+        ApprovalRefusal.require(
+                !chain.newest().id().equals(earlierPolicy)
+                        || statement.requestedAtMillis() > earlier.requestedAtMillis()
+                        || statement.equals(earlier),
+                "the approvals are older than those of version \""
+                        + earlier.content().version() + "\", which were requested at "
                         + ReleaseStatement.date(earlier.requestedAtMillis()) + "; going back needs a new request");
     }
 

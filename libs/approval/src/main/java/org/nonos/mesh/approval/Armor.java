@@ -1,14 +1,15 @@
 package org.nonos.mesh.approval;
 
-import org.nonos.mesh.protocol.wire.Decoded;
-import java.util.stream.Stream;
-import org.nonos.mesh.protocol.wire.ByteReader;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
-import java.util.Arrays;
-import org.nonos.mesh.protocol.wire.Hashes;
+import java.util.stream.Stream;
+import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.Hashes;
 
 /** Gives each kind of file a text form that survives mail, chat and Windows line ends. A checksum tells damage from a forgery. */
 public enum Armor {
@@ -41,16 +42,20 @@ public enum Armor {
 
     /** Returns the text of a file with this body. */
     public String wrap(byte[] body) {
-        byte[] all = new ByteWriter().u8(FORMAT).bytes(body).bytes(checksum(body)).toArray();
-        return begin + "\n" + Base64.getMimeEncoder(LINE_CHARS, "\n".getBytes(US_ASCII)).encodeToString(all) + "\n" + end + "\n";
+        byte[] all =
+                new ByteWriter().u8(FORMAT).bytes(body).bytes(checksum(body)).toArray();
+        return begin + "\n"
+                + Base64.getMimeEncoder(LINE_CHARS, "\n".getBytes(US_ASCII)).encodeToString(all) + "\n" + end + "\n";
     }
 
     /** Returns the body. Text around the two marker lines is ignored, and so are spaces and the quotation marks of mail. */
     public Decoded<byte[]> unwrap(String text) {
         int from = text.indexOf(begin);
         if (from < 0) {
-            return Decoded.refused("other-kind",
-                    of(text).map(it -> "it is " + it.description + ", but " + description + " is needed").orElse("it is not " + description));
+            return Decoded.refused(
+                    "other-kind",
+                    of(text).map(it -> "it is " + it.description + ", but " + description + " is needed")
+                            .orElse("it is not " + description));
         }
         int to = text.indexOf(end, from + begin.length());
         if (to >= 0 && text.indexOf(begin, to) >= 0) {
@@ -63,7 +68,9 @@ public enum Armor {
         if (!Arrays.equals(in.bytes(CHECKSUM_BYTES), checksum(body))) {
             return Decoded.refused("damaged", "it is damaged or cut off; copy it again");
         }
-        return format == FORMAT ? Decoded.ok(body) : Decoded.refused("unknown-version", "a later release of mesh has written it; upgrade");
+        return format == FORMAT
+                ? Decoded.ok(body)
+                : Decoded.refused("unknown-version", "a later release of mesh has written it; upgrade");
     }
 
     private static byte[] base64(String text) {

@@ -1,17 +1,17 @@
 package org.nonos.mesh.approval;
 
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.zone.ZoneContent;
-import org.nonos.mesh.protocol.wire.ByteReader;
-import org.nonos.mesh.zone.LabelTarget;
-import org.nonos.mesh.zone.ZoneAddress;
-import java.util.Optional;
-import org.nonos.mesh.protocol.wire.Hashes;
-import org.nonos.mesh.protocol.wire.ByteWriter;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.util.Optional;
+import org.nonos.mesh.protocol.wire.ByteReader;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.LabelTarget;
+import org.nonos.mesh.zone.ZoneAddress;
+import org.nonos.mesh.zone.ZoneContent;
 
 /**
  * Carries a label's approvals as an ordinary capsule under a second label. A capsule is public and names its publisher, so the approvals
@@ -35,7 +35,9 @@ public final class Companion {
 
     /** Returns the companion that a zone names for a label. */
     public static Optional<Bytes32> in(ZoneContent zone, Label label) {
-        return labelOf(label).map(zone.labels()::get).orElse(null) instanceof LabelTarget.Capsule(Bytes32 id) ? Optional.of(id) : Optional.empty();
+        return labelOf(label).map(zone.labels()::get).orElse(null) instanceof LabelTarget.Capsule(Bytes32 id)
+                ? Optional.of(id)
+                : Optional.empty();
     }
 
     /** Returns whether a manifest can be a companion's. No other capsule may be fetched as one. */
@@ -47,7 +49,10 @@ public final class Companion {
     public static byte[] seal(Approvals approvals, ZoneAddress zone) {
         byte[] plaintext = approvals.encode();
         Bytes32 salt = derive("approval-companion-salt", zone, Hashes.sha256(plaintext));
-        return new ByteWriter().bytes32(salt).bytes(SingleUseCipher.seal(key(zone, salt), plaintext)).toArray();
+        return new ByteWriter()
+                .bytes32(salt)
+                .bytes(SingleUseCipher.seal(key(zone, salt), plaintext))
+                .toArray();
     }
 
     /** Decrypts approvals, and does not verify them. */

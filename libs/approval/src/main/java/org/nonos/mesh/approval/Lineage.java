@@ -1,17 +1,17 @@
 package org.nonos.mesh.approval;
 
-import java.util.Set;
-import org.nonos.mesh.protocol.wire.ByteReader;
-import java.util.stream.Collectors;
-import java.util.Optional;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.protocol.wire.ByteWriter;
-import java.util.List;
 import java.util.ArrayList;
-import org.nonos.mesh.zone.ZoneVersion;
-import org.nonos.mesh.zone.rollout.RolloutState;
-import org.nonos.mesh.zone.rollout.Release;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.nonos.mesh.protocol.wire.ByteReader;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.ZoneVersion;
+import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.zone.rollout.RolloutState;
 
 /**
  * Holds what a follower has verified for one label under one chain of policies.
@@ -39,7 +39,11 @@ record Lineage(List<Bytes32> policies, List<Entry> entries, List<Accepted> accep
         }
 
         private static Entry read(ByteReader in) {
-            return new Entry(ReleaseStatement.read(in), in.u8(), in.bytes32(), new ZoneVersion(Math.max(1, in.u32()), Math.max(1, in.u32())));
+            return new Entry(
+                    ReleaseStatement.read(in),
+                    in.u8(),
+                    in.bytes32(),
+                    new ZoneVersion(Math.max(1, in.u32()), Math.max(1, in.u32())));
         }
     }
 
@@ -50,7 +54,8 @@ record Lineage(List<Bytes32> policies, List<Entry> entries, List<Accepted> accep
     }
 
     boolean isAbout(Bytes32 zone, Label label) {
-        return newest().statement().zone().equals(zone) && newest().statement().label().equals(label);
+        return newest().statement().zone().equals(zone)
+                && newest().statement().label().equals(label);
     }
 
     /**
@@ -60,16 +65,23 @@ record Lineage(List<Bytes32> policies, List<Entry> entries, List<Accepted> accep
     Optional<Entry> inForce(Release release, RolloutState state) {
         return release.version().compareTo(state.seen().version()) >= 0
                 ? Optional.of(newest())
-                : entries.reversed().stream().filter(it -> it.since().compareTo(release.version()) <= 0).findFirst();
+                : entries.reversed().stream()
+                        .filter(it -> it.since().compareTo(release.version()) <= 0)
+                        .findFirst();
     }
 
     Optional<Entry> acceptanceOf(Bytes32 capsule) {
-        return accepted.stream().filter(it -> it.capsule().equals(capsule)).map(Accepted::entry).findFirst();
+        return accepted.stream()
+                .filter(it -> it.capsule().equals(capsule))
+                .map(Accepted::entry)
+                .findFirst();
     }
 
     Lineage followedBy(List<Bytes32> chain, Entry next, RolloutState state) {
-        Set<Entry> needed = state.releases().flatMap(it -> inForce(it, state).stream()).collect(Collectors.toSet());
-        return new Lineage(chain, Lists.plus(entries.stream().filter(needed::contains).toList(), next), accepted);
+        Set<Entry> needed =
+                state.releases().flatMap(it -> inForce(it, state).stream()).collect(Collectors.toSet());
+        return new Lineage(
+                chain, Lists.plus(entries.stream().filter(needed::contains).toList(), next), accepted);
     }
 
     Lineage accepting(Bytes32 capsule, Entry entry, RolloutState state) {
@@ -79,7 +91,8 @@ record Lineage(List<Bytes32> policies, List<Entry> entries, List<Accepted> accep
         List<Accepted> kept = new ArrayList<>(List.of(new Accepted(capsule, entry)));
         for (Accepted other : accepted) {
             if (!other.capsule().equals(capsule)
-                    && (kept.size() < RECENTLY_ACCEPTED || state.releases().anyMatch(it -> it.capsule().equals(other.capsule())))) {
+                    && (kept.size() < RECENTLY_ACCEPTED
+                            || state.releases().anyMatch(it -> it.capsule().equals(other.capsule())))) {
                 kept.add(other);
             }
         }
@@ -93,7 +106,9 @@ record Lineage(List<Bytes32> policies, List<Entry> entries, List<Accepted> accep
     }
 
     static Lineage read(ByteReader in) {
-        Lineage lineage = new Lineage(Lists.read(in, MAX_ROWS, in::bytes32), Lists.read(in, MAX_ROWS, () -> Entry.read(in)),
+        Lineage lineage = new Lineage(
+                Lists.read(in, MAX_ROWS, in::bytes32),
+                Lists.read(in, MAX_ROWS, () -> Entry.read(in)),
                 Lists.read(in, MAX_ROWS, () -> new Accepted(in.bytes32(), Entry.read(in))));
         if (lineage.policies.isEmpty() || lineage.entries.isEmpty()) {
             in.fail("bad-ledger", "it lacks a policy or a statement");

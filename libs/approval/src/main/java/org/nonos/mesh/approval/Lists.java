@@ -1,12 +1,13 @@
 package org.nonos.mesh.approval;
 
-import java.util.stream.Stream;
-import java.util.List;
-import org.nonos.mesh.protocol.wire.ByteReader;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
+
 /** Reads and writes lists that begin with a count of two bytes. */
 final class Lists {
 

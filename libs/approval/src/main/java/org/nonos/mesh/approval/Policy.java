@@ -1,20 +1,20 @@
 package org.nonos.mesh.approval;
 
-import java.util.Comparator;
-import org.nonos.mesh.protocol.wire.ByteReader;
-import org.nonos.mesh.proof.triptych.RingSignatures;
-import java.util.Optional;
 import java.util.Arrays;
-import org.nonos.mesh.proof.bls.G1Point;
-import java.util.TreeMap;
-import java.util.random.RandomGenerator;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.proof.PublicBytes;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import org.nonos.mesh.protocol.wire.Hashes;
-import org.nonos.mesh.protocol.wire.ByteWriter;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.proof.bls.G1Point;
 import org.nonos.mesh.proof.triptych.Ring;
+import org.nonos.mesh.proof.triptych.RingSignatures;
+import org.nonos.mesh.protocol.wire.ByteReader;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
 
 /**
  * Says how many of which keys must agree.
@@ -29,14 +29,16 @@ public record Policy(Bytes32 previous, int threshold, List<PublicBytes> members)
     /** This is the length of a signature in the largest ring. */
     private static final int MAX_SIGNATURE_BYTES = 960;
 
-    private static final Comparator<PublicBytes> ASCENDING = Comparator.comparing(PublicBytes::toArray, Arrays::compareUnsigned);
+    private static final Comparator<PublicBytes> ASCENDING =
+            Comparator.comparing(PublicBytes::toArray, Arrays::compareUnsigned);
 
     public Policy {
         members = List.copyOf(members);
     }
 
     static Policy of(Bytes32 previous, int threshold, List<PublicBytes> keys) {
-        Policy policy = new Policy(previous, threshold, keys.stream().sorted(ASCENDING).toList());
+        Policy policy =
+                new Policy(previous, threshold, keys.stream().sorted(ASCENDING).toList());
         policy.problem().ifPresent(it -> {
             throw new ApprovalRefusal(it);
         });
@@ -46,7 +48,8 @@ public record Policy(Bytes32 previous, int threshold, List<PublicBytes> members)
 
     private Optional<String> problem() {
         if (members.size() < Ring.MIN_KEYS || members.size() > MAX_MEMBERS) {
-            return Optional.of("a policy needs " + Ring.MIN_KEYS + " to " + MAX_MEMBERS + " keys, but this one has " + members.size());
+            return Optional.of("a policy needs " + Ring.MIN_KEYS + " to " + MAX_MEMBERS + " keys, but this one has "
+                    + members.size());
         }
         if (threshold < 1 || threshold > members.size()) {
             return Optional.of("the threshold must be between 1 and the number of keys, which is " + members.size());
@@ -68,12 +71,13 @@ public record Policy(Bytes32 previous, int threshold, List<PublicBytes> members)
         return new PolicyName(id()).toString();
     }
 
-    public boolean includes(MemberKey key) {
+    public boolean includes(ApproverKey key) {
         return members.contains(key.publicKey());
     }
 
-    PublicBytes sign(Bytes32 message, MemberKey key, RandomGenerator random) {
-        ApprovalRefusal.require(includes(key), "this key is not a member of " + name() + "; mesh approval show lists the members");
+    PublicBytes sign(Bytes32 message, ApproverKey key, RandomGenerator random) {
+        ApprovalRefusal.require(
+                includes(key), "this key is not a member of " + name() + "; mesh approval show lists the members");
         return new RingSignatures(ring(), message).sign(key.prover(), random);
     }
 
@@ -88,16 +92,20 @@ public record Policy(Bytes32 previous, int threshold, List<PublicBytes> members)
         RingSignatures verifier = new RingSignatures(ring(), message);
         Map<PublicBytes, PublicBytes> byTag = new TreeMap<>(ASCENDING);
         for (PublicBytes signature : signatures) {
-            byTag.put(verifier.verify(signature).orElseThrow(() -> new ApprovalRefusal("a signature is not that of one of the " + who)), signature);
+            byTag.put(
+                    verifier.verify(signature)
+                            .orElseThrow(() -> new ApprovalRefusal("a signature is not that of one of the " + who)),
+                    signature);
         }
-        ApprovalRefusal.require(byTag.size() >= threshold,
+        ApprovalRefusal.require(
+                byTag.size() >= threshold,
                 threshold + " of the " + members.size() + " " + who + " must approve, but " + byTag.size() + " did"
                         + (byTag.size() < signatures.size() ? "; a member who signs twice counts once" : ""));
         return byTag.values().stream().limit(threshold).toList();
     }
 
     private Ring ring() {
-        return ApprovalRefusal.valueOf(Ring.of(MemberKey.NO_REALM, members), "a key of the policy");
+        return ApprovalRefusal.valueOf(Ring.of(ApproverKey.NO_REALM, members), "a key of the policy");
     }
 
     void write(ByteWriter out) {
@@ -105,7 +113,8 @@ public record Policy(Bytes32 previous, int threshold, List<PublicBytes> members)
     }
 
     static Policy read(ByteReader in, Bytes32 previous) {
-        Policy policy = new Policy(previous, in.u8(), Lists.read(in, MAX_MEMBERS, () -> PublicBytes.of(in.bytes(G1Point.ENCODED_BYTES))));
+        Policy policy = new Policy(
+                previous, in.u8(), Lists.read(in, MAX_MEMBERS, () -> PublicBytes.of(in.bytes(G1Point.ENCODED_BYTES))));
         policy.problem().ifPresent(it -> in.fail("bad-policy", it));
         return policy;
     }

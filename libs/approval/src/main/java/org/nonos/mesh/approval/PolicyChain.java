@@ -1,13 +1,14 @@
 package org.nonos.mesh.approval;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.protocol.wire.ByteReader;
+import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.proof.PublicBytes;
-import java.util.List;
-import org.nonos.mesh.protocol.wire.ByteReader;
-import java.util.ArrayList;
-import java.util.stream.IntStream;
-import org.nonos.mesh.protocol.wire.ByteWriter;
+
 /** Holds a group's first policy and every change since, so that a follower can catch up from any of them. Decoding verifies nothing. */
 public record PolicyChain(Policy first, List<Change> changes) {
 
@@ -38,7 +39,9 @@ public record PolicyChain(Policy first, List<Change> changes) {
 
     /** Returns the ids of all policies, beginning with the first. */
     public List<Bytes32> ids() {
-        return IntStream.rangeClosed(0, changes.size()).mapToObj(i -> at(i).id()).toList();
+        return IntStream.rangeClosed(0, changes.size())
+                .mapToObj(i -> at(i).id())
+                .toList();
     }
 
     /** @throws ApprovalRefusal unless both sides have agreed to every change */

@@ -1,13 +1,14 @@
 package org.nonos.mesh.approval;
 
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.nonos.mesh.proof.attached.ProofRequirement;
+import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
-import java.util.stream.Stream;
-import org.nonos.mesh.protocol.text.TypedText;
-import java.util.Locale;
-import java.util.List;
-import java.util.Optional;
+
 /** Names the policy that a follow requires. It is written {@code approved:ID}, and also stands for that policy's successors. */
 public record PolicyName(Bytes32 id) {
 
@@ -16,19 +17,27 @@ public record PolicyName(Bytes32 id) {
      * second name would let a thief choose the weaker one. A policy must therefore stand alone.
      */
     public static Decoded<Optional<PolicyName>> among(List<String> required) {
-        List<String> names = required.stream().flatMap(it -> Stream.of(it.split(",", -1)))
-                .map(it -> TypedText.word(it).toLowerCase(Locale.ROOT)).distinct().toList();
+        List<String> names = required.stream()
+                .flatMap(it -> Stream.of(it.split(",", -1)))
+                .map(it -> TypedText.word(it).toLowerCase(Locale.ROOT))
+                .distinct()
+                .toList();
         if (names.stream().noneMatch(ProofRequirement::namesPolicy)) {
             return Decoded.ok(Optional.empty());
         }
         if (names.size() > 1) {
-            return Decoded.refused("bad-proof-name", "approved:POLICY must be the only requirement, because any one of several names would"
-                    + " be enough; it already accepts the policy's successors");
+            return Decoded.refused(
+                    "bad-proof-name",
+                    "approved:POLICY must be the only requirement, because any one of several names would"
+                            + " be enough; it already accepts the policy's successors");
         }
-        return Bytes32.parseHex(names.getFirst().substring(ProofRequirement.POLICY_PREFIX.length())).asOptional()
+        return Bytes32.parseHex(names.getFirst().replaceFirst(ProofRequirement.POLICY_PREFIX, ""))
+                .asOptional()
                 .map(id -> Decoded.ok(Optional.of(new PolicyName(id))))
-                .orElseGet(() -> Decoded.refused("bad-proof-name",
-                        "approved: must be followed by the policy's 64 hexadecimal digits; mesh approval show prints them"));
+                .orElseGet(
+                        () -> Decoded.refused(
+                                "bad-proof-name",
+                                "approved: must be followed by the policy's 64 hexadecimal digits; mesh approval show prints them"));
     }
 
     /** Does the same for a requirement that has been checked. */

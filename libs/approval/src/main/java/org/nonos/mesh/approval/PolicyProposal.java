@@ -1,15 +1,16 @@
 package org.nonos.mesh.approval;
 
-import org.nonos.mesh.protocol.wire.Decoded;
-import java.util.stream.Stream;
-import org.nonos.mesh.protocol.wire.ByteReader;
-import java.util.random.RandomGenerator;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.proof.PublicBytes;
-import java.util.Locale;
 import java.util.List;
-import org.nonos.mesh.protocol.wire.Hashes;
+import java.util.Locale;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.Hashes;
+
 /** Proposes the next policy of a chain. It takes effect when the thresholds of both the old and the new members consent. */
 public record PolicyProposal(PolicyChain chain, Policy next) {
 
@@ -39,7 +40,11 @@ public record PolicyProposal(PolicyChain chain, Policy next) {
     public record Consent(Bytes32 policy, Side side, PublicBytes signature) {
 
         public byte[] encode() {
-            return new ByteWriter().bytes32(policy).u8(side == Side.NEW ? 1 : 0).var(signature.toArray()).toArray();
+            return new ByteWriter()
+                    .bytes32(policy)
+                    .u8(side == Side.NEW ? 1 : 0)
+                    .var(signature.toArray())
+                    .toArray();
         }
 
         public static Decoded<Consent> decode(byte[] bytes) {
@@ -55,26 +60,37 @@ public record PolicyProposal(PolicyChain chain, Policy next) {
     }
 
     /** Returns a consent for each side to which the key belongs, and refuses a key that belongs to neither. */
-    public List<Consent> sign(MemberKey key, RandomGenerator random) {
-        ApprovalRefusal.require(chain.newest().includes(key) || next.includes(key), "this key is neither an old nor a new member");
+    public List<Consent> sign(ApproverKey key, RandomGenerator random) {
+        ApprovalRefusal.require(
+                chain.newest().includes(key) || next.includes(key), "this key is neither an old nor a new member");
         return Stream.of(Side.values())
                 .filter(side -> side.policy(chain.newest(), next).includes(key))
-                .map(side -> new Consent(next.id(), side, side.policy(chain.newest(), next).sign(side.message(next), key, random)))
+                .map(side -> new Consent(
+                        next.id(), side, side.policy(chain.newest(), next).sign(side.message(next), key, random)))
                 .toList();
     }
 
     /** @throws ApprovalRefusal unless both sides have reached their thresholds */
     public PolicyChain complete(List<Consent> consents) {
-        ApprovalRefusal.require(consents.stream().allMatch(it -> it.policy().equals(next.id())), "a consent is for another proposal");
-        PolicyChain.Change change = new PolicyChain.Change(next, quorum(Side.OLD, consents), quorum(Side.NEW, consents));
+        ApprovalRefusal.require(
+                consents.stream().allMatch(it -> it.policy().equals(next.id())), "a consent is for another proposal");
+        PolicyChain.Change change =
+                new PolicyChain.Change(next, quorum(Side.OLD, consents), quorum(Side.NEW, consents));
         PolicyChain longer = new PolicyChain(chain.first(), Lists.plus(chain.changes(), change));
-        ApprovalRefusal.require(PolicyChain.decode(longer.encode()).isOk(),
+        ApprovalRefusal.require(
+                PolicyChain.decode(longer.encode()).isOk(),
                 "the policy has no room for another change; make a new one without --previous, and give its name to the servers");
         return longer;
     }
 
     private List<PublicBytes> quorum(Side side, List<Consent> consents) {
-        return side.quorum(chain.newest(), next, consents.stream().filter(it -> it.side() == side).map(Consent::signature).toList());
+        return side.quorum(
+                chain.newest(),
+                next,
+                consents.stream()
+                        .filter(it -> it.side() == side)
+                        .map(Consent::signature)
+                        .toList());
     }
 
     public byte[] encode() {

@@ -1,19 +1,19 @@
 package org.nonos.mesh.approval;
 
-import java.io.UncheckedIOException;
-import org.nonos.mesh.protocol.wire.ByteReader;
-import org.nonos.mesh.protocol.capsule.ShardLayout;
-import java.util.Optional;
-import org.nonos.mesh.protocol.capsule.ShardTree;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import java.util.List;
-import java.util.ArrayList;
 import java.io.ByteArrayInputStream;
-import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import java.io.IOException;
 import java.io.InputStream;
-import org.nonos.mesh.protocol.wire.ByteWriter;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.capsule.ShardTree;
+import org.nonos.mesh.protocol.wire.ByteReader;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Holds the fields of a manifest that approvals bind. They are known before the capsule is published, which its id is not. */
 public record ReleaseContent(long length, int dataShards, Bytes32 shardRoot, String name, String version) {
@@ -23,7 +23,9 @@ public record ReleaseContent(long length, int dataShards, Bytes32 shardRoot, Str
         List<Bytes32> leaves = new ArrayList<>();
         byte[] generation = new byte[coding.dataShards() * ShardLayout.CHUNK_BYTES];
         long length = 0;
-        for (int got = in.readNBytes(generation, 0, generation.length); got > 0; got = in.readNBytes(generation, 0, generation.length)) {
+        for (int got = in.readNBytes(generation, 0, generation.length);
+                got > 0;
+                got = in.readNBytes(generation, 0, generation.length)) {
             ShardLayout layout = new ShardLayout(got, coding);
             leaves.add(ShardTree.leaf(ShardLayout.hashes(layout.shards(0, layout.split(0, generation)))));
             length += got;
@@ -60,7 +62,8 @@ public record ReleaseContent(long length, int dataShards, Bytes32 shardRoot, Str
         } else if (!shardRoot.equals(actual.shardRoot)) {
             parts.add("other content");
         }
-        return Optional.of("the approvals are for version \"" + version + "\" of \"" + name + "\", but this release has " + String.join(" and ", parts))
+        return Optional.of("the approvals are for version \"" + version + "\" of \"" + name
+                        + "\", but this release has " + String.join(" and ", parts))
                 .filter(_ -> !equals(actual));
     }
 
@@ -69,8 +72,14 @@ public record ReleaseContent(long length, int dataShards, Bytes32 shardRoot, Str
     }
 
     static ReleaseContent read(ByteReader in) {
-        ReleaseContent content = new ReleaseContent(in.u63(), in.u8(), in.bytes32(), in.text(CapsuleDescription.MAX_NAME_BYTES), in.text(CapsuleDescription.MAX_VERSION_BYTES));
-        if (Coding.ofDataShards(content.dataShards).isEmpty() || CapsuleDescription.textProblem(content.name, content.version).isPresent()) {
+        ReleaseContent content = new ReleaseContent(
+                in.u63(),
+                in.u8(),
+                in.bytes32(),
+                in.text(CapsuleDescription.MAX_NAME_BYTES),
+                in.text(CapsuleDescription.MAX_VERSION_BYTES));
+        if (Coding.ofDataShards(content.dataShards).isEmpty()
+                || CapsuleDescription.textProblem(content.name, content.version).isPresent()) {
             in.fail("bad-content", "no capsule can have its coding, name or version");
         }
         return content;

@@ -1,11 +1,11 @@
 package org.nonos.mesh.approval;
 
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.protocol.wire.ByteReader;
 import java.time.Duration;
 import java.time.Instant;
-import org.nonos.mesh.protocol.wire.ByteWriter;
 import java.time.temporal.ChronoUnit;
+import org.nonos.mesh.protocol.wire.ByteReader;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Label;
 
 /**
@@ -16,7 +16,8 @@ import org.nonos.mesh.zone.Label;
  *     can check it without a node
  * @param expiresAtMillis is when followers stop switching to the release
  */
-public record ReleaseStatement(Bytes32 zone, Label label, long requestedAtMillis, long expiresAtMillis, ReleaseContent content) {
+public record ReleaseStatement(
+        Bytes32 zone, Label label, long requestedAtMillis, long expiresAtMillis, ReleaseContent content) {
 
     private static final long MAX_CLOCK_SKEW_MILLIS = Duration.ofHours(1).toMillis();
     private static final int MAX_LABEL_BYTES = 63;
@@ -24,7 +25,8 @@ public record ReleaseStatement(Bytes32 zone, Label label, long requestedAtMillis
     /** @throws ApprovalRefusal if the statement is about another zone or label */
     public void requirePlace(Bytes32 actualZone, Label actualLabel) {
         ApprovalRefusal.require(zone.equals(actualZone), "the approvals are for another zone");
-        ApprovalRefusal.require(label.equals(actualLabel), "the approvals are for the label " + label + ", and not for " + actualLabel);
+        ApprovalRefusal.require(
+                label.equals(actualLabel), "the approvals are for the label " + label + ", and not for " + actualLabel);
     }
 
     /** @throws ApprovalRefusal if the statement is about another release */
@@ -36,9 +38,12 @@ public record ReleaseStatement(Bytes32 zone, Label label, long requestedAtMillis
 
     /** Refuses an expired statement, and one from the future, which would outrank the releases that are requested until then. */
     public void requireTimely(long nowMillis) {
-        ApprovalRefusal.require(requestedAtMillis - MAX_CLOCK_SKEW_MILLIS <= nowMillis,
-                "the request is dated " + date(requestedAtMillis) + ", which is in the future; check the clocks, and make a new request");
-        ApprovalRefusal.require(nowMillis < expiresAtMillis, "the request expired at " + date(expiresAtMillis) + "; make a new one");
+        ApprovalRefusal.require(
+                requestedAtMillis - MAX_CLOCK_SKEW_MILLIS <= nowMillis,
+                "the request is dated " + date(requestedAtMillis)
+                        + ", which is in the future; check the clocks, and make a new request");
+        ApprovalRefusal.require(
+                nowMillis < expiresAtMillis, "the request expired at " + date(expiresAtMillis) + "; make a new one");
     }
 
     /** Formats a time for people in different time zones. */
@@ -47,16 +52,20 @@ public record ReleaseStatement(Bytes32 zone, Label label, long requestedAtMillis
     }
 
     void write(ByteWriter out) {
-        content.write(out.bytes32(zone).text(label.text()).u63(requestedAtMillis).u63(expiresAtMillis));
+        content.write(
+                out.bytes32(zone).text(label.text()).u63(requestedAtMillis).u63(expiresAtMillis));
     }
 
     static ReleaseStatement read(ByteReader in) {
         Bytes32 zone = in.bytes32();
         String text = in.text(MAX_LABEL_BYTES);
-        Label label = Label.parse(text).asOptional().filter(it -> it.text().equals(text)).orElseGet(() -> {
-            in.fail("bad-label", "its label is malformed");
-            return new Label("malformed");
-        });
+        Label label = Label.parse(text)
+                .asOptional()
+                .filter(it -> it.text().equals(text))
+                .orElseGet(() -> {
+                    in.fail("bad-label", "its label is malformed");
+                    return new Label("malformed");
+                });
         return new ReleaseStatement(zone, label, in.u63(), in.u63(), ReleaseContent.read(in));
     }
 }

@@ -1,7 +1,7 @@
 package org.nonos.mesh.approval;
 
-import java.util.Optional;
 import java.security.GeneralSecurityException;
+import java.util.Optional;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
@@ -26,7 +26,8 @@ final class SingleUseCipher {
     private static Optional<byte[]> run(int mode, byte[] key, byte[] input) {
         try {
             Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-            cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(8 * TAG_BYTES, new byte[NONCE_BYTES]));
+            cipher.init(
+                    mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(8 * TAG_BYTES, new byte[NONCE_BYTES]));
             return Optional.of(cipher.doFinal(input));
         } catch (AEADBadTagException _) {
             return Optional.empty();

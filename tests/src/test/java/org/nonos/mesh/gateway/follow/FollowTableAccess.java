@@ -14,6 +14,10 @@ public final class FollowTableAccess {
         return table.require(name).follow().driver().advance();
     }
 
+    public static void carryApprovals(FollowTable table, LabelName name) {
+        table.require(name).follow().approvals().advance();
+    }
+
     public static void sweep(FollowTable table) {
         table.sweep();
     }

@@ -40,6 +40,7 @@ class LayeringTest {
                 || name.startsWith("org.nonos.mesh.onion")
                 || name.startsWith("org.nonos.mesh.rendezvous")
                 || name.startsWith("org.nonos.mesh.zone")
+                || name.startsWith("org.nonos.mesh.approval")
                 || name.matches("org\\.nonos\\.mesh\\.capsule(\\.was[mi])?")
                 || name.startsWith("org.nonos.mesh.proof");
         boolean layer = LAYERS.stream().anyMatch(l -> isWithin(name, "org.nonos.mesh." + l))

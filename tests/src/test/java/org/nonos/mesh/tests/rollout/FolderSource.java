@@ -20,6 +20,8 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.tests.model.Folders;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
 import org.nonos.mesh.zone.rollout.Sighting;
 
@@ -51,7 +53,9 @@ record FolderSource(Follower follower) implements FollowSource {
                 0,
                 0,
                 0,
-                Map.of(),
+                seen.companion()
+                        .map(it -> Map.of(Maintainers.LABEL.text(), it.hex()))
+                        .orElse(Map.of()),
                 null);
     }
 
@@ -72,9 +76,9 @@ record FolderSource(Follower follower) implements FollowSource {
                     found.length(),
                     1,
                     1,
+                    found.coding().dataShards(),
                     1,
-                    1,
-                    "",
+                    found.shardRoot().hex(),
                     false,
                     0,
                     found.publishedCycle(),
@@ -107,6 +111,22 @@ record FolderSource(Follower follower) implements FollowSource {
                 }
             }
         });
+    }
+
+    @Override
+    public Optional<Label> label() {
+        return Optional.of(Publisher.NAME.label());
+    }
+
+    @Override
+    public ZoneAddress zone() {
+        return follower.spec(Options.DEFAULT).link().orElseThrow().address();
+    }
+
+    @Override
+    public byte[] bytes(String capsuleId, int maxBytes) {
+        fetch(idOf(capsuleId));
+        return follower.host.read(idOf(capsuleId), maxBytes);
     }
 
     private String fetch(Bytes32 capsule) {

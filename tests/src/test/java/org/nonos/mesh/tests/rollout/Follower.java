@@ -102,6 +102,7 @@ abstract class Follower {
         labelReadable = false;
         LabelSource.Lookup lookup = new ZoneLabels(machine.zone.roles).lookUp(spec, recheck);
         oracle.saw(lookup.sighting().version(), lookup.sighting().capsule().map(publisher::release), !machine.cutOff);
+        oracle.sawApproval(lookup.sighting().companion().flatMap(publisher::approvalIn));
         labelReadable = !machine.cutOff;
         return lookup;
     }
@@ -227,7 +228,7 @@ abstract class Follower {
 
     /** The folder's node keeps no previous release, but it is the only one whose cache is used. */
     private void checkDisk() {
-        assertThat(machine.state.usedBytes() - machine.keptBytes())
+        assertThat(machine.state.usedBytes() - machine.keptBytes() - publisher.companionBytes())
                 .as("the bytes of the running and the next release, and of the previous one or the cache")
                 .isLessThanOrEqualTo(
                         2L * Published.MAX_BYTES + (role == Role.FOLDER ? CACHE_BYTES : Published.MAX_BYTES));

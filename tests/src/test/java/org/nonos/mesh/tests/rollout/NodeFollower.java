@@ -59,6 +59,7 @@ final class NodeFollower extends Follower {
     @Override
     long advance() {
         long idleMillis = FollowTableAccess.advance(table, Publisher.NAME);
+        FollowTableAccess.carryApprovals(table, Publisher.NAME);
         if (role == Role.SEED) {
             status().accepted().map(it -> publisher.release(it.capsule())).ifPresent(this::runs);
         }

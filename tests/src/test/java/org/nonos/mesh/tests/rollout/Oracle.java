@@ -3,11 +3,13 @@ package org.nonos.mesh.tests.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.zone.ZoneVersion;
 import org.nonos.mesh.zone.follow.FollowDelay;
@@ -33,6 +35,8 @@ final class Oracle {
     private final Tally tally;
     private final List<Waiting> waiting = new ArrayList<>();
     private final Set<Published> revoked = new HashSet<>();
+    private final Set<Published> approved = new HashSet<>();
+    private Optional<Maintainers.Decision> latestDecision = Optional.empty();
     private List<String> required = List.of();
     private FollowDelay delay = FollowDelay.NONE;
     private Optional<Published> running = Optional.empty();
@@ -67,7 +71,21 @@ final class Oracle {
         changedAtMillis = network.nowMillis();
     }
 
+    /** A release is approved if the maintainers' latest known decision was for it when the label last named it. */
+    void sawApproval(Optional<Maintainers.Decision> shown) {
+        latestDecision = Stream.concat(latestDecision.stream(), shown.stream())
+                .max(Comparator.comparingInt(Maintainers.Decision::number));
+        label.ifPresent(approved::remove);
+        latestDecision
+                .map(Maintainers.Decision::release)
+                .filter(it -> label.equals(Optional.of(it)))
+                .ifPresent(approved::add);
+    }
+
     boolean meets(Published release) {
+        if (required.stream().anyMatch(it -> it.startsWith("approved:"))) {
+            return running.equals(Optional.of(release)) || approved.contains(release);
+        }
         return required.isEmpty()
                 || (required.contains(Published.KEY) && release.proved() && !revoked.contains(release));
     }

@@ -47,9 +47,10 @@ class PlantedRolloutFaultsTest {
                 .call(
                         classes,
                         fault.packages(),
-                        Run.class.getDeclaredMethod("firstFailure", long.class, int.class),
+                        Run.class.getDeclaredMethod("firstFailure", long.class, int.class, boolean.class),
                         RolloutModelTest.SEED,
-                        MAX_SEEDS)
+                        MAX_SEEDS,
+                        fault.needsThief())
                 .toString();
 
         System.out.println(fault + ": " + failure.lines().findFirst().orElse("not found"));

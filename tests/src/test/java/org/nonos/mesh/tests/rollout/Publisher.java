@@ -14,9 +14,11 @@ import java.util.random.RandomGenerator;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.owner.ZoneOwner;
 import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.zone.LabelTarget;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.follow.LabelName;
 
@@ -36,11 +38,43 @@ final class Publisher {
     private long changedAtMillis;
     private long leftAtMillis;
     private String link = "";
+    private Optional<Maintainers> maintainers = Optional.empty();
 
     Publisher(Machine machine, RandomGenerator random) {
         this.machine = machine;
         this.network = machine.network;
         this.random = random;
+    }
+
+    /** From now on, the maintainers approve each move to a proved release. */
+    Maintainers appointMaintainers() {
+        maintainers = Optional.of(new Maintainers(machine, random));
+        return maintainers.get();
+    }
+
+    Optional<Maintainers.Decision> approvalIn(Bytes32 companion) {
+        return maintainers.flatMap(it -> it.decisionIn(companion));
+    }
+
+    /** Returns the length of the longest companion. */
+    long companionBytes() {
+        return maintainers.map(Maintainers::longestBytes).orElse(0);
+    }
+
+    /** Signs a head with any release and companion, as a thief of the zone's key can too. */
+    void write(Published release, Bytes32 companion) {
+        network.settle();
+        machine.zone
+                .roles
+                .owner()
+                .setLabels(
+                        ZoneOwner.target(machine.zone.owned(ZONE)),
+                        Map.of(
+                                NAME.label(),
+                                Optional.of(new LabelTarget.Capsule(release.id())),
+                                Maintainers.LABEL,
+                                Optional.of(new LabelTarget.Capsule(companion))));
+        changed(Optional.of(release));
     }
 
     /** Publishes a capsule that no label names and that is never pruned. */
@@ -81,6 +115,10 @@ final class Publisher {
     }
 
     private void point(Published release) {
+        if (maintainers.isPresent() && release.proved()) {
+            write(release, maintainers.get().approve(release));
+            return;
+        }
         machine.zone.setLabel(ZONE, NAME.label().text(), release.id().hex());
         link = ZoneLink.to(machine.zone.owned(ZONE).address()).secretText();
         changed(Optional.of(release));

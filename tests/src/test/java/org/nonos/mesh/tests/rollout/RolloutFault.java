@@ -11,6 +11,7 @@ import org.nonos.mesh.tests.planting.Mutation;
  */
 record RolloutFault(String effect, String complaint, Mutation mutation) {
     private static final String CORE = "libs/zone/src/main/java/org/nonos/mesh/zone/rollout/";
+    private static final String APPROVAL = "libs/approval/src/main/java/org/nonos/mesh/approval/";
     private static final String GATEWAY = "gateway-service/follow/src/main/java/org/nonos/mesh/gateway/";
     private static final String COMMAND = "tools/meshctl/core/src/main/java/org/nonos/mesh/ctl/";
     private static final String STATE = "state-service/core/src/main/java/org/nonos/mesh/state/";
@@ -63,6 +64,15 @@ record RolloutFault(String effect, String complaint, Mutation mutation) {
 
     private static List<RolloutFault> others() {
         return List.of(
+                new RolloutFault(
+                        "a thief replays old approvals",
+                        "meets the requirement",
+                        new Mutation(APPROVAL + "Approvals", "statement.equals(earlier)", "true")),
+                new RolloutFault(
+                        "a thief counts one member twice",
+                        "meets the requirement",
+                        new Mutation(
+                                APPROVAL + "Policy", "byTag.size() >= threshold", "signatures.size() >= threshold")),
                 new RolloutFault(
                         "a download runs into the traffic limit",
                         "traffic limit",
@@ -118,7 +128,11 @@ record RolloutFault(String effect, String complaint, Mutation mutation) {
     List<String> packages() {
         return mutation.file().startsWith(STATE)
                 ? List.of("state", "tests")
-                : List.of("zone.rollout", "gateway.follow", "gateway.service.follow", "ctl", "tests");
+                : List.of("zone.rollout", "approval", "gateway.follow", "gateway.service.follow", "ctl", "tests");
+    }
+
+    boolean needsThief() {
+        return mutation.file().startsWith(APPROVAL);
     }
 
     @Override

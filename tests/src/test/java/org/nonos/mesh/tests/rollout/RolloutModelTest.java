@@ -3,6 +3,7 @@ package org.nonos.mesh.tests.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,21 @@ class RolloutModelTest {
             assertThat(Event.values()).allMatch(it -> tally.of(it) > 0, "has happened");
             assertThat(Tally.Outcome.values()).allMatch(it -> tally.of(it) > 0, "has happened");
             assertThat(Role.values()).allMatch(it -> tally.of(it) >= MIN_SWITCHES, "has switched often");
+        }
+    }
+
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
+    void aThiefOfTheZonesKeyCanOnlyWithholdReleases() throws IOException {
+        long first = Long.getLong("model.seed", SEED);
+        for (long seed = first; seed < first + Long.getLong("model.seeds", 1); seed++) {
+            Tally tally = Run.of(seed, Theft::live);
+            System.out.println("seed " + seed + " withstands the thief: " + tally);
+            assertThat(List.of(Role.SITE, Role.DECLARED_SITE, Role.FOLDER))
+                    .allMatch(it -> tally.of(it) > 2, "has taken approved releases");
+            assertThat(tally.of(Role.SEED))
+                    .as("the switches of the seed, which requires nothing")
+                    .isGreaterThan(tally.of(Role.SITE));
         }
     }
 }

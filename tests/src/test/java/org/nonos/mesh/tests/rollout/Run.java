@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.tests.model.Folders;
@@ -33,11 +34,15 @@ final class Run {
 
     /** @throws AssertionError with the seed and the last events if an invariant is broken */
     static Tally of(long seed) throws IOException {
+        return of(seed, (world, random) -> new Run(world, random).live());
+    }
+
+    static Tally of(long seed, BiConsumer<World, RandomGenerator> life) throws IOException {
         Path home = Folders.createInMemory();
         RandomGenerator random = new SplittableRandom(seed);
         try (World world = new World(home, seed, random)) {
             try {
-                new Run(world, random).live();
+                life.accept(world, random);
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(
                         "seed " + seed + " fails on day " + world.network.elapsedMillis() / Intervals.DAY + ": " + e
@@ -51,10 +56,10 @@ final class Run {
     }
 
     /** Describes the first invariant that breaks under these seeds, and returns an empty text if none does. */
-    static String firstFailure(long firstSeed, int seeds) throws IOException {
+    static String firstFailure(long firstSeed, int seeds, boolean theft) throws IOException {
         try {
             for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
-                of(seed);
+                Tally _ = theft ? of(seed, Theft::live) : of(seed);
             }
             return "";
         } catch (AssertionError e) {

@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.approval.ReleaseContent;
 import org.nonos.mesh.gateway.follow.CapsuleHost;
 import org.nonos.mesh.gateway.follow.FollowSpec;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -88,10 +89,25 @@ final class StateHost implements CapsuleHost {
         return find(capsule, List.of(), spec.terms().listed()).publishedCycle();
     }
 
+    @Override
+    public ReleaseContent describe(FollowSpec spec, Bytes32 capsule) {
+        return Maintainers.contentOf(find(capsule, List.of(), spec.terms().listed()));
+    }
+
+    @Override
+    public byte[] read(Bytes32 capsule, int maxBytes) {
+        return node.content(capsule, (int) Math.min(maxBytes, lengthOf(capsule)));
+    }
+
+    private long lengthOf(Bytes32 capsule) {
+        return node.known(capsule).manifest().description().length();
+    }
+
     /** Describes a capsule if it has a proof under one of the names, or if there are no names. */
     CapsuleDescription find(Bytes32 capsule, List<String> required, boolean listed) {
         CapsuleInfo info = await(ask -> new StateInput.FindProof(capsule, listed, ask));
-        boolean proved = publisher.release(capsule).proved() && !machine.revoked.contains(capsule);
+        boolean proved =
+                !required.isEmpty() && publisher.release(capsule).proved() && !machine.revoked.contains(capsule);
         if (!required.isEmpty() && !(proved && required.contains(Published.KEY))) {
             tally.count(Tally.Outcome.PROOF_REFUSED);
             throw new RolloutFailure(
@@ -135,7 +151,7 @@ final class StateHost implements CapsuleHost {
                     Math.max(0, machine.trafficLeftBytes - (machine.network.servedBytes() - servedBefore));
         }
         requireDone(transfer(transferId));
-        assertThat((long) publisher.release(capsule).bytes())
+        assertThat(lengthOf(capsule))
                 .as("a follow's download fits into the traffic limit")
                 .isLessThanOrEqualTo(leftBytes);
         Optional<Runnable> meanwhile = machine.duringFetch;

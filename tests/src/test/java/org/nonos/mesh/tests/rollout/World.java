@@ -63,6 +63,18 @@ final class World implements AutoCloseable {
         round(false);
     }
 
+    /** Has maintainers approve the running release, and all followers but the seed require them. */
+    Maintainers requireApprovals() {
+        Maintainers maintainers = publisher.appointMaintainers();
+        Published running = publisher.label().orElseThrow();
+        publisher.write(running, maintainers.approve(running));
+        List<String> required = List.of(maintainers.policyName());
+        List.of(site, folder).forEach(it -> it.command(new Options(FollowDelay.NONE, required, false)));
+        declared.command(new Options(LONG_DELAY, required, false));
+        round(false);
+        return maintainers;
+    }
+
     /** Skips idle time, and ends the troubles whose time is up. */
     void pass(long millis) {
         network.skip(millis);
@@ -230,7 +242,7 @@ final class World implements AutoCloseable {
         return follower;
     }
 
-    private void note(String what) {
+    void note(String what) {
         history.add(String.format(
                 Locale.ROOT,
                 "day %.2f, label at %s: %s",

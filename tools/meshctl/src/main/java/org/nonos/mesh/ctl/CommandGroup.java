@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl;
 
 import java.util.List;
+import org.nonos.mesh.ctl.command.approval.ApprovalCommand;
 import org.nonos.mesh.ctl.command.capsule.CapsuleCommand;
 import org.nonos.mesh.ctl.command.fees.FeesCommand;
 import org.nonos.mesh.ctl.command.fees.MarketCommand;
@@ -98,6 +99,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                     "Capsules and proofs",
                     CapsuleCommand.class,
                     RolloutCommand.class,
+                    ApprovalCommand.class,
                     ReceiptsCommand.class,
                     ReceiptCommand.class,
                     ProofCommand.class,

@@ -67,7 +67,7 @@ final class CandidateFetcher {
     private boolean fetch(Bytes32 capsule, BooleanSupplier wanted) {
         String subject = "the announced capsule " + ShortId.print(capsule);
         try {
-            host.fetch(follow.spec(), capsule, follow.runningCapsule(), wanted);
+            host.fetch(follow.approvals().admitCandidate(capsule), capsule, follow.runningCapsule(), wanted);
             logOnce(capsule, "held", "keeps a copy of " + subject);
             return true;
         } catch (RolloutFailure e) {

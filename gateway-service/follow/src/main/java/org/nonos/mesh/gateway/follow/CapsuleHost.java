@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.follow;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.nonos.mesh.approval.ReleaseContent;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.LabelName;
 import org.nonos.mesh.zone.rollout.Release;
@@ -32,6 +33,12 @@ public interface CapsuleHost {
     Optional<Release.Details> judge(FollowSpec spec, Bytes32 capsule);
 
     long publishedCycle(FollowSpec spec, Bytes32 capsule);
+
+    /** Finds a capsule's manifest, over the same kind of circuits as the follow's fetches. */
+    ReleaseContent describe(FollowSpec spec, Bytes32 capsule);
+
+    /** Returns the beginning of a held capsule. */
+    byte[] read(Bytes32 capsule, int maxBytes);
 
     /**
      * Fetches a capsule. If a proof is required, it is checked first.

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.approval.PolicyName;
 import org.nonos.mesh.gateway.zone.message.Fields;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -124,12 +125,30 @@ final class FollowCopies {
                 .toList();
     }
 
+    /** Returns the capsule with the label's approvals, if this follow requires them or offers copies to those who do. */
+    Optional<Bytes32> companion() {
+        return driver.status()
+                .state()
+                .seen()
+                .companion()
+                .map(RolloutState.Pointer::capsule)
+                .filter(_ -> spec.terms().listed()
+                        || PolicyName.of(spec.terms().required()).isPresent());
+    }
+
+    /** Returns all candidates, beginning with the newest. */
+    synchronized List<Bytes32> candidates() {
+        return candidates.stream().map(Candidate::capsule).toList();
+    }
+
     private void claim(RolloutEffect.Keep copies) {
         copies.running().ifPresent(this::drop);
+        companion().ifPresent(this::drop);
         dropAbandoned(driver.status().state());
         Set<Bytes32> needed = new HashSet<>(needed());
         copies.next().ifPresent(needed::add);
         copies.running().ifPresent(needed::add);
+        companion().ifPresent(needed::add);
         Set<Bytes32> spare = Stream.concat(
                         copies.previous().stream(), candidates.stream().map(Candidate::capsule))
                 .collect(Collectors.toSet());

@@ -13,7 +13,7 @@ import org.nonos.mesh.zone.follow.FollowPause;
 import org.nonos.mesh.zone.rollout.RolloutDriver;
 
 /**
- * Runs the threads of a follow. They watch the label, act on signals, switch versions and fetch candidates. None waits for another, so a
+ * Runs the threads of a follow. They watch the label, act on signals, switch versions, and fetch candidates and approvals. None waits for another, so a
  * newer version can end a fetch that hangs.
  */
 final class FollowLoops {
@@ -32,6 +32,7 @@ final class FollowLoops {
     private final Sleep switcher;
     private final Sleep listener;
     private final Sleep fetcher;
+    private final Sleep carrier;
     private final FollowSignals signals;
     private final CandidateFetcher candidates;
     private final Runnable unsubscribe;
@@ -49,9 +50,11 @@ final class FollowLoops {
         this.switcher = new Sleep(context.executor());
         this.listener = new Sleep(context.executor());
         this.fetcher = new Sleep(context.executor());
+        this.carrier = new Sleep(context.executor());
         this.signals = new FollowSignals(parts, follow, () -> {
             switcher.wake();
             fetcher.wake();
+            carrier.wake();
         });
         this.candidates = new CandidateFetcher(parts.host(), follow);
         this.unsubscribe = parts.inbox().subscribe(listener::wake);
@@ -81,6 +84,7 @@ final class FollowLoops {
         repeat(() -> listener.forMillis(signals.advance()));
         repeat(() -> fetcher.forMillis(candidates.advance()));
         repeat(() -> switcher.forMillis(driver.advance()));
+        repeat(() -> carrier.forMillis(follow.approvals().advance()));
     }
 
     /** An unexpected exception reaches the executor's log, and the loop begins again a minute later. */
@@ -109,6 +113,7 @@ final class FollowLoops {
         switcher.wake();
         listener.wake();
         fetcher.wake();
+        carrier.wake();
     }
 
     /** A publisher of release 0.4.0 sends no signals, so her manifest is a reason to watch the label. */
@@ -150,6 +155,7 @@ final class FollowLoops {
         }
         switcher.wake();
         listener.wake();
+        carrier.wake();
         try {
             pause.await(last.map(LabelSource.Lookup::sighting)
                     .map(it -> new FollowPause.Round("", it.version().toString(), it.confirmed())));

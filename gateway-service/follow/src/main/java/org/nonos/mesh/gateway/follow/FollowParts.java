@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.follow;
 
 import java.util.List;
+import org.nonos.mesh.approval.ApprovalLedger;
 import org.nonos.mesh.gateway.signal.SignalInbox;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.store.RowTable;
@@ -12,5 +13,6 @@ record FollowParts(
         CapsuleHost host,
         RowTable<FollowRow> rows,
         RowTable<List<FollowCopies.Candidate>> candidates,
+        RowTable<ApprovalLedger> ledgers,
         SignalInbox inbox,
         boolean metered) {}

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.nonos.mesh.approval.PolicyName;
 import org.nonos.mesh.proof.attached.ProofName;
 import org.nonos.mesh.proof.attached.ProofRequirement;
 import org.nonos.mesh.protocol.text.TypedText;
@@ -27,7 +28,7 @@ public final class FollowSyntax {
 
     /** A comma belongs to a value in {@code @1,2}, in {@code clock,random} and between the names of proofs. */
     private static final Pattern SEPARATOR =
-            Pattern.compile("(?i)[;\\r\\n]|,(?!\\d|(?:clock|random)\\b|(?:groth16|risc0|sp1):)");
+            Pattern.compile("(?i)[;\\r\\n]|,(?!\\d|(?:clock|random)\\b|(?:groth16|risc0|sp1|approved):)");
 
     private static final Pattern PATH = Pattern.compile("/(?:[\\w.~!$&'()*+,;=:@/?-]|%\\p{XDigit}{2}){0,255}");
     private static final Set<String> FLAGS = Set.of("public", "listed", "direct", "live", "report");
@@ -185,9 +186,11 @@ public final class FollowSyntax {
                 .sorted()
                 .toList();
         require(Set.of("clock", "random").containsAll(allowed), "allow takes clock, random or clock,random");
-        List<String> required = valueOf(ProofRequirement.parse(all("require"))).anyOf().stream()
-                .map(ProofName::toString)
-                .toList();
+        List<String> required = valueOf(PolicyName.among(all("require")))
+                .map(it -> List.of(it.toString()))
+                .orElseGet(() -> valueOf(ProofRequirement.parse(all("require"))).anyOf().stream()
+                        .map(ProofName::toString)
+                        .toList());
         return new FollowSpec.Terms(
                 serves, has("public"), !serves || has("public") || has("listed"), allowed, required);
     }

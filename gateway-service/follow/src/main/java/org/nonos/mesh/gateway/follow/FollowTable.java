@@ -26,6 +26,9 @@ public final class FollowTable {
     /** The settings can declare this many follows, and commands add none beyond it. */
     static final int MAX_FOLLOWS = 32;
 
+    /** This many stopped follows keep their ledgers of approvals, so that beginning one again does not reopen old releases. */
+    private static final int MAX_ENDED_LEDGERS = 1_024;
+
     public static final String DORMANT =
             "This node was started for one command and ends with it, so it runs no follows; start it with mesh up.";
 
@@ -53,6 +56,7 @@ public final class FollowTable {
                 host,
                 rows,
                 tables.openConcealed("follow-candidates", FollowCopies.FORMAT),
+                tables.openConcealed("follow-approvals", FollowApprovals.FORMAT),
                 new SignalInbox(context.wallClock()),
                 settings.metered());
         this.claims = new FollowClaims(host, tables);
@@ -103,6 +107,11 @@ public final class FollowTable {
                     .filter(it -> !keys.contains(it))
                     .toList()
                     .forEach(parts.candidates()::remove);
+            parts.ledgers().keys().stream()
+                    .filter(it -> !keys.contains(it))
+                    .skip(MAX_ENDED_LEDGERS)
+                    .toList()
+                    .forEach(parts.ledgers()::remove);
             if (follows.values().stream().allMatch(it -> it.follow().hasClaimed())) {
                 claims.removeOldPins();
             }

@@ -2,6 +2,8 @@ package org.nonos.mesh.gateway.follow;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.nonos.mesh.zone.ZoneAddress;
+import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.ZoneSignals;
 import org.nonos.mesh.zone.rollout.Sighting;
 
@@ -16,5 +18,10 @@ public interface LabelSource {
     /** Returns the reader for the zone's signals if this node has ever read the zone. It asks no other node, and does not fail. */
     default Optional<ZoneSignals> signals(FollowSpec spec) {
         return Optional.empty();
+    }
+
+    /** Returns the address of the follow's zone, which decrypts its approvals. It asks no other node. */
+    default Optional<ZoneAddress> address(FollowSpec spec) {
+        return spec.link().map(ZoneLink::address);
     }
 }

@@ -27,6 +27,7 @@ final class NodeFollow implements RolloutHost {
     private final boolean declared;
     private final RolloutDriver driver;
     private final FollowCopies copies;
+    private final FollowApprovals approvals;
     private volatile Optional<ZoneSignals> signals;
     private volatile boolean claimed;
     private boolean offered;
@@ -44,6 +45,7 @@ final class NodeFollow implements RolloutHost {
                 () -> new Clocks(context.nowMillis(), 1_000 * context.steadyMillis()),
                 context.random());
         this.copies = new FollowCopies(parts, spec, driver);
+        this.approvals = new FollowApprovals(parts, spec, driver, copies);
         this.signals = parts.labels().signals(spec);
     }
 
@@ -53,6 +55,10 @@ final class NodeFollow implements RolloutHost {
 
     RolloutDriver driver() {
         return driver;
+    }
+
+    FollowApprovals approvals() {
+        return approvals;
     }
 
     FollowCopies copies() {
@@ -136,7 +142,9 @@ final class NodeFollow implements RolloutHost {
 
     @Override
     public Optional<Release.Details> judge(Release release) {
-        Optional<Release.Details> details = host.judge(spec, release.capsule());
+        long approvedUntilMillis = approvals.admit(release);
+        Optional<Release.Details> details =
+                host.judge(approvals.forHost(), release.capsule()).map(it -> it.approvedUntil(approvedUntilMillis));
         // The copy is not offered if it was suspended, or if the follow was hidden when it fetched the copy.
         if (details.isPresent() && spec.terms().listed() && !offered) {
             host.offer(release.capsule());
@@ -154,8 +162,12 @@ final class NodeFollow implements RolloutHost {
 
     @Override
     public Release.Details prepare(Release release, BooleanSupplier wanted) {
-        host.fetch(spec, release.capsule(), runningCapsule(), wanted);
-        Release.Details details = host.judge(spec, release.capsule())
+        approvals.admitNext(release);
+        host.fetch(approvals.forHost(), release.capsule(), runningCapsule(), wanted);
+        // The approvals may have expired or been replaced during the fetch.
+        long approvedUntilMillis = approvals.admit(release);
+        Release.Details details = host.judge(approvals.forHost(), release.capsule())
+                .map(it -> it.approvedUntil(approvedUntilMillis))
                 .orElseThrow(() -> new RolloutFailure(
                         RolloutFailure.Kind.TRANSIENT,
                         ErrorCodes.CAPSULE_NOT_HELD,

@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.follow;
 
 import java.util.Optional;
+import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.reader.FoundZone;
@@ -27,6 +28,11 @@ public record ZoneLabels(NodeRoles roles) implements LabelSource {
     private ZoneLink linkOf(FollowSpec spec) {
         return spec.link()
                 .orElseGet(() -> roles.resolver().linkOf(spec.name().zone().text()));
+    }
+
+    @Override
+    public Optional<ZoneAddress> address(FollowSpec spec) {
+        return Optional.of(linkOf(spec).address());
     }
 
     @Override
@@ -59,7 +65,8 @@ public record ZoneLabels(NodeRoles roles) implements LabelSource {
                 found.content().labels().get(spec.name().label()) instanceof LabelTarget.Capsule(Bytes32 id)
                         ? Optional.of(id)
                         : Optional.empty(),
-                found.confirmed() || own);
+                found.confirmed() || own,
+                Companion.in(found.content(), spec.name().label()));
         return new Lookup(sighting, () -> roles.reads().awaitNews(found, isolation));
     }
 }

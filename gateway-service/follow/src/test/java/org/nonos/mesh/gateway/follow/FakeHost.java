@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.approval.ReleaseContent;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.LabelName;
 import org.nonos.mesh.zone.rollout.Release;
@@ -88,6 +89,16 @@ final class FakeHost implements CapsuleHost {
         if (spec.terms().listed()) {
             offer(capsule);
         }
+    }
+
+    @Override
+    public ReleaseContent describe(FollowSpec spec, Bytes32 capsule) {
+        return new ReleaseContent(1, 4, capsule, "site", "1");
+    }
+
+    @Override
+    public byte[] read(Bytes32 capsule, int maxBytes) {
+        throw new AssertionError("these tests have no approvals");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.nonos.mesh.admin.rollout;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,13 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param allowShrink accepts a release that has lost most of its files
  * @param allowOlder accepts a publish that began before the label's latest change
  * @param noPatches moves the label without making patches
+ * @param approvals holds the text of each maintainer's approval
  */
 public record NewReleaseJson(
         @Nullable String capsuleId,
         @Nullable Integer retain,
         @Nullable Boolean allowShrink,
         @Nullable Boolean allowOlder,
-        @Nullable Boolean noPatches) {
+        @Nullable Boolean noPatches,
+        @Nullable List<String> approvals) {
     /** Asks for a move with patches. */
     public NewReleaseJson(
             @Nullable String capsuleId,
@@ -24,5 +27,15 @@ public record NewReleaseJson(
             @Nullable Boolean allowShrink,
             @Nullable Boolean allowOlder) {
         this(capsuleId, retain, allowShrink, allowOlder, null);
+    }
+
+    /** Asks for a move without approvals. */
+    public NewReleaseJson(
+            @Nullable String capsuleId,
+            @Nullable Integer retain,
+            @Nullable Boolean allowShrink,
+            @Nullable Boolean allowOlder,
+            @Nullable Boolean noPatches) {
+        this(capsuleId, retain, allowShrink, allowOlder, noPatches, null);
     }
 }

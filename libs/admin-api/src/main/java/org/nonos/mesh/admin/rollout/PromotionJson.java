@@ -1,5 +1,6 @@
 package org.nonos.mesh.admin.rollout;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,13 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param allowShrink accepts a release that has lost most of its files
  * @param allowMissing accepts a capsule that the node does not know, or that nobody offers any more
  * @param noPatches moves the label without making patches
+ * @param approvals holds the text of each maintainer's approval
  */
 public record PromotionJson(
         @Nullable String from,
         @Nullable Integer retain,
         @Nullable Boolean allowShrink,
         @Nullable Boolean allowMissing,
-        @Nullable Boolean noPatches) {
+        @Nullable Boolean noPatches,
+        @Nullable List<String> approvals) {
     /** Asks for a move with patches. */
     public PromotionJson(
             @Nullable String from,
@@ -24,5 +27,15 @@ public record PromotionJson(
             @Nullable Boolean allowShrink,
             @Nullable Boolean allowMissing) {
         this(from, retain, allowShrink, allowMissing, null);
+    }
+
+    /** Asks for a move without approvals. */
+    public PromotionJson(
+            @Nullable String from,
+            @Nullable Integer retain,
+            @Nullable Boolean allowShrink,
+            @Nullable Boolean allowMissing,
+            @Nullable Boolean noPatches) {
+        this(from, retain, allowShrink, allowMissing, noPatches, null);
     }
 }

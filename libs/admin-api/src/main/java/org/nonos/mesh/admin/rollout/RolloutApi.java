@@ -119,4 +119,19 @@ public final class RolloutApi {
                 .json(promotion)
                 .timeout(MOVE_TIMEOUT);
     }
+
+    /** Returns what a request for approval must name. The zone is created if its name is new. */
+    public static Call<ApprovalBasisJson> beginApproval(String name) {
+        return Call.post(ApprovalBasisJson.class, "rollouts/{name}/approval-requests", name)
+                .timeout(Call.LONG_TIMEOUT)
+                .repeatable();
+    }
+
+    /** Verifies approvals before an upload, and publishes their encrypted capsule. The call that moves the label needs them again. */
+    public static Call<ApprovalJson> stageApprovals(String name, ApprovalsJson approvals) {
+        return Call.post(ApprovalJson.class, "rollouts/{name}/approvals", name)
+                .json(approvals)
+                .timeout(Call.LONG_TIMEOUT)
+                .repeatable();
+    }
 }

@@ -1,5 +1,6 @@
 package org.nonos.mesh.admin.rollout;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,17 +10,28 @@ import org.jspecify.annotations.Nullable;
  * @param to is the whole or short id of a capsule in the history
  * @param allowMissing accepts a capsule that the node does not know, or that nobody offers any more
  * @param noPatches moves the label without making patches
+ * @param approvals holds the text of each maintainer's approval
  */
 public record UndoJson(
         @Nullable Long toRevision,
         @Nullable String to,
         @Nullable Boolean allowMissing,
-        @Nullable Boolean noPatches) {
+        @Nullable Boolean noPatches,
+        @Nullable List<String> approvals) {
     /** This request goes back to the previous release. */
     public static final UndoJson PREVIOUS = new UndoJson(null, null, null);
 
     /** Asks for a move with patches. */
     public UndoJson(@Nullable Long toRevision, @Nullable String to, @Nullable Boolean allowMissing) {
         this(toRevision, to, allowMissing, null);
+    }
+
+    /** Asks for a move without approvals. */
+    public UndoJson(
+            @Nullable Long toRevision,
+            @Nullable String to,
+            @Nullable Boolean allowMissing,
+            @Nullable Boolean noPatches) {
+        this(toRevision, to, allowMissing, noPatches, null);
     }
 }

@@ -1,12 +1,12 @@
 package org.nonos.mesh.proof.attached;
 
-import java.util.Locale;
-import org.nonos.mesh.protocol.text.TypedText;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
@@ -18,12 +18,13 @@ public record ProofRequirement(List<ProofName> anyOf) {
 
     public static final int MAX_NAMES = 64;
 
-/** The name of a policy of maintainers begins with this. Such a name is no {@link ProofName}, and only a follow can require it. */
-public static final String POLICY_PREFIX = "approved:";
+    /** The name of a policy of maintainers begins with this. Such a name is no {@link ProofName}, and only a follow can require it. */
+    public static final String POLICY_PREFIX = "approved:";
 
-/** This clause refuses a policy's name anywhere else. */
-public static final String ONLY_FOR_FOLLOWS = "approved:POLICY applies only to a follow, because approvals belong to a label and their order must be remembered;"
- + " use mesh follow LABEL.ZONE -o DIR --once, or --follow";
+    /** This clause refuses a policy's name anywhere else. */
+    public static final String ONLY_FOR_FOLLOWS =
+            "approved:POLICY applies only to a follow, because approvals belong to a label and their order must be remembered;"
+                    + " use mesh follow LABEL.ZONE -o DIR --once, or --follow";
 
     public static final ProofRequirement NONE = new ProofRequirement(List.of());
 
@@ -43,18 +44,22 @@ public static final String ONLY_FOR_FOLLOWS = "approved:POLICY applies only to a
         if (parts.length > MAX_NAMES) {
             return Decoded.refused("bad-proof-name", "a requirement can list at most " + MAX_NAMES + " names");
         }
-        if (Stream.of(parts).anyMatch(ProofRequirement::namesPolicy)) { return Decoded.refused("bad-proof-name", ONLY_FOR_FOLLOWS); }
-Decoded<ProofRequirement> result = Decoded.ok(NONE);
+        if (Stream.of(parts).anyMatch(ProofRequirement::namesPolicy)) {
+            return Decoded.refused("bad-proof-name", ONLY_FOR_FOLLOWS);
+        }
+        Decoded<ProofRequirement> result = Decoded.ok(NONE);
         for (String part : parts) {
             result = result.then(earlier -> ProofName.parse(part).then(name -> Decoded.ok(earlier.or(name))));
         }
         return result;
     }
 
-    /** Returns whether the text is meant as the name of a policy. */
-public static boolean namesPolicy(String typed) { return TypedText.word(typed).toLowerCase(Locale.ROOT).startsWith(POLICY_PREFIX); }
+    /** Returns whether the text is meant as the name of a policy, even if an unset variable has left its id out. */
+    public static boolean namesPolicy(String typed) {
+        return (TypedText.word(typed) + ":").toLowerCase(Locale.ROOT).startsWith(POLICY_PREFIX);
+    }
 
-private ProofRequirement or(ProofName name) {
+    private ProofRequirement or(ProofName name) {
         return new ProofRequirement(
                 Stream.concat(anyOf.stream(), Stream.of(name)).distinct().toList());
     }

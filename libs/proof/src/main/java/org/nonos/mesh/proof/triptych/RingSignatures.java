@@ -1,19 +1,20 @@
 package org.nonos.mesh.proof.triptych;
 
-import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.proof.HedgedNonces;
-import org.nonos.mesh.proof.bls.DomainTag;
-import java.util.Optional;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.nonos.mesh.proof.HedgedNonces;
+import org.nonos.mesh.proof.ProverKey;
+import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.proof.bls.DomainTag;
 import org.nonos.mesh.proof.bls.G1Point;
 import org.nonos.mesh.proof.bls.Scalar;
-import org.nonos.mesh.proof.ProverKey;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import java.util.random.RandomGenerator;
-import org.nonos.mesh.proof.PublicBytes;
-import java.util.List;
-import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.Hashes;
+
 /**
  * Signs one message as an unnamed member of a ring, with the proof of {@link Triptych}. The bases of the tag are hashed from the ring and
  * the message. A key therefore has exactly one tag for a message, and its tags for different messages are unrelated.
@@ -23,8 +24,10 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
  */
 public final class RingSignatures {
 
-    private static final DomainTag TAG_BASE = new DomainTag("NONOS-MESH-V1-RING-SIGNATURE-TAG-BASE-BLS12381G1_XMD:SHA-256_SSWU_RO_");
-    private static final DomainTag TRACE_BASE = new DomainTag("NONOS-MESH-V1-RING-SIGNATURE-TRACE-BASE-BLS12381G1_XMD:SHA-256_SSWU_RO_");
+    private static final DomainTag TAG_BASE =
+            new DomainTag("NONOS-MESH-V1-RING-SIGNATURE-TAG-BASE-BLS12381G1_XMD:SHA-256_SSWU_RO_");
+    private static final DomainTag TRACE_BASE =
+            new DomainTag("NONOS-MESH-V1-RING-SIGNATURE-TRACE-BASE-BLS12381G1_XMD:SHA-256_SSWU_RO_");
     private static final String NONCE_PURPOSE = "nonos-mesh-v1/ring-signature-nonce";
     private static final int POINT_BYTES = G1Point.ENCODED_BYTES;
 
@@ -35,12 +38,14 @@ public final class RingSignatures {
     public RingSignatures(Ring ring, Bytes32 message) {
         this.ring = ring;
         this.subject = new ByteWriter().bytes32(ring.root()).bytes32(message).toArray();
-        this.bases = new SlotBases.Bases(G1Point.hashToCurve(subject, TAG_BASE), G1Point.hashToCurve(subject, TRACE_BASE));
+        this.bases =
+                new SlotBases.Bases(G1Point.hashToCurve(subject, TAG_BASE), G1Point.hashToCurve(subject, TRACE_BASE));
     }
 
     /** @throws IllegalArgumentException if the key is not in the ring */
     public PublicBytes sign(ProverKey key, RandomGenerator random) {
-        int place = ring.placeOf(key.commitment()).orElseThrow(() -> new IllegalArgumentException("the key is not in the ring"));
+        int place = ring.placeOf(key.commitment())
+                .orElseThrow(() -> new IllegalArgumentException("the key is not in the ring"));
         return sign(place, key.secret(), Link.tag(bases, key.secret()), random);
     }
 
@@ -53,7 +58,11 @@ public final class RingSignatures {
         HedgedNonces nonces = new HedgedNonces(secret, NONCE_PURPOSE, digest, random);
         TriptychProof proof = new TriptychProver(Generators.shared(), ring, place, secret, linkBase, nonces)
                 .prove(commitments -> Transcript.challenge(digest, bases, commitments));
-        return PublicBytes.of(new ByteWriter().bytes(tag.encode()).bytes(trace.encode()).bytes(proof.encode().toArray()).toArray());
+        return PublicBytes.of(new ByteWriter()
+                .bytes(tag.encode())
+                .bytes(trace.encode())
+                .bytes(proof.encode().toArray())
+                .toArray());
     }
 
     /** Returns the signer's tag if the signature is valid. The bytes may come from anybody. */
@@ -66,7 +75,8 @@ public final class RingSignatures {
         PublicBytes proofBytes = PublicBytes.of(Arrays.copyOfRange(bytes, 2 * POINT_BYTES, bytes.length));
         return G1Point.decode(tagBytes)
                 .then(tag -> G1Point.decode(Arrays.copyOfRange(bytes, POINT_BYTES, 2 * POINT_BYTES))
-                        .then(trace -> TriptychProof.decode(proofBytes, ring.digits()).then(proof -> Decoded.ok(claim(tag, trace, proof)))))
+                        .then(trace -> TriptychProof.decode(proofBytes, ring.digits())
+                                .then(proof -> Decoded.ok(claim(tag, trace, proof)))))
                 .asOptional()
                 .filter(claim -> BatchCheck.run(Generators.shared(), List.of(claim))[0])
                 .map(_ -> PublicBytes.of(tagBytes));
@@ -74,7 +84,14 @@ public final class RingSignatures {
 
     private CheckedClaim claim(G1Point tag, G1Point trace, TriptychProof proof) {
         Bytes32 digest = digest(tag, trace);
-        return new CheckedClaim(ring, bases, tag, trace, Scalar.ONE, Transcript.linkWeight(digest, bases), proof,
+        return new CheckedClaim(
+                ring,
+                bases,
+                tag,
+                trace,
+                Scalar.ONE,
+                Transcript.linkWeight(digest, bases),
+                proof,
                 Transcript.challenge(digest, bases, proof.commitments()),
                 Hashes.domain("triptych-claim", digest.toArray(), proof.encode().toArray()));
     }

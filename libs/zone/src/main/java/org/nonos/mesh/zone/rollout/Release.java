@@ -21,10 +21,14 @@ public record Release(Bytes32 zone, ZoneVersion version, Bytes32 capsule, Detail
     public record Details(String series, String version, String kind, long approvalExpiresAtMillis) {
         public static final Details UNKNOWN = new Details("", "", "");
 
-/** Describes a release that needs no approvals. */
-public Details(String series, String version, String kind) { this(series, version, kind, 0); }
+        /** Describes a release that needs no approvals. */
+        public Details(String series, String version, String kind) {
+            this(series, version, kind, 0);
+        }
 
-public Details approvedUntil(long expiresAtMillis) { return new Details(series, version, kind, expiresAtMillis); }
+        public Details approvedUntil(long expiresAtMillis) {
+            return new Details(series, version, kind, expiresAtMillis);
+        }
 
         /** Returns the series of the capsules that one publisher has given one name. */
         public static String series(String publisher, String name) {

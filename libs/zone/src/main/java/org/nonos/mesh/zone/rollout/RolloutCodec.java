@@ -16,7 +16,7 @@ import org.nonos.mesh.zone.ZoneVersion;
 /** The stored form of a {@link RolloutState}. The caller checks the reader for a failure. */
 public final class RolloutCodec {
     private static final int FORMAT = 1;
-private static final int FORMAT_WITH_COMPANION = 2;
+    private static final int FORMAT_WITH_COMPANION = 2;
     private static final int MAX_TEXT_BYTES = 65_535;
 
     private RolloutCodec() {}
@@ -26,7 +26,7 @@ private static final int FORMAT_WITH_COMPANION = 2;
         out.u8(seen.companion().isPresent() ? FORMAT_WITH_COMPANION : FORMAT).bytes32(seen.zone());
         writeVersion(seen.version(), out);
         out.i64(seen.signedAtMillis()).i64(seen.expiresAtMillis()).i64(seen.confirmedAtMillis());
-seen.companion().ifPresent(it -> writeVersion(it.since(), out.bytes32(it.capsule())));
+        seen.companion().ifPresent(it -> writeVersion(it.since(), out.bytes32(it.capsule())));
         out.u8(state.backlog().waiting().size());
         for (Backlog.Entry entry : state.backlog().waiting()) {
             writeRelease(entry.release(), out);
@@ -43,11 +43,19 @@ seen.companion().ifPresent(it -> writeVersion(it.since(), out.bytes32(it.capsule
 
     public static RolloutState read(ByteReader in) {
         int format = in.u8();
-if (format != FORMAT && format != FORMAT_WITH_COMPANION) {
+        if (format != FORMAT && format != FORMAT_WITH_COMPANION) {
             in.fail("unknown-format", "a later release has written it");
         }
         return new RolloutState(
-                new RolloutState.Seen(in.bytes32(), readVersion(in), in.i64(), in.i64(), in.i64(), format == FORMAT ? Optional.empty() : Optional.of(new RolloutState.Pointer(in.bytes32(), readVersion(in)))),
+                new RolloutState.Seen(
+                        in.bytes32(),
+                        readVersion(in),
+                        in.i64(),
+                        in.i64(),
+                        in.i64(),
+                        format == FORMAT
+                                ? Optional.empty()
+                                : Optional.of(new RolloutState.Pointer(in.bytes32(), readVersion(in)))),
                 new Backlog(readList(in, RolloutCodec::readEntry), readList(in, ByteReader::bytes32)),
                 in.flag() ? Optional.of(readRelease(in)) : Optional.empty(),
                 in.flag() ? Optional.of(readRelease(in)) : Optional.empty(),

@@ -98,13 +98,15 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
                         sighting.version(),
                         sighting.signedAtMillis(),
                         sighting.expiresAtMillis(),
-                        confirmed ? clocks.wallMillis() : seen.confirmedAtMillis(), seen.companionAfter(sighting)),
+                        confirmed ? clocks.wallMillis() : seen.confirmedAtMillis(),
+                        seen.companionAfter(sighting)),
                 sighting.capsule(),
                 () -> clocks.wallMillis() + policy.delay().drawMillis(random));
         if (verdict != Verdict.ACTIVE && !state.seen().companion().equals(seen.companion())) {
-// The new approvals may be those that a suspended release lacks.
-ofRunning.hurry(); }
-if (!confirmed) {
+            // The new approvals may be those that a suspended release lacks.
+            ofRunning.hurry();
+        }
+        if (!confirmed) {
             lookupFailed(sighting.capsule().isEmpty() ? RolloutFailure.noCapsule() : RolloutFailure.unconfirmed());
             return;
         }

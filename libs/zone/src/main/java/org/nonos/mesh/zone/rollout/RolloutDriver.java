@@ -45,6 +45,14 @@ public final class RolloutDriver {
         closed = true;
     }
 
+    /** Makes a change that must not happen after {@link #close}, and returns whether it has. */
+    public synchronized boolean unlessClosed(Runnable change) {
+        if (!closed) {
+            change.run();
+        }
+        return !closed;
+    }
+
     public boolean isClosed() {
         return closed;
     }

@@ -21,19 +21,29 @@ public record RolloutState(
 
     /** The highest head that the follower has seen, and the time of day at which another node last confirmed it. */
     public record Seen(
-            Bytes32 zone, ZoneVersion version, long signedAtMillis, long expiresAtMillis, long confirmedAtMillis, Optional<Pointer> companion) {
+            Bytes32 zone,
+            ZoneVersion version,
+            long signedAtMillis,
+            long expiresAtMillis,
+            long confirmedAtMillis,
+            Optional<Pointer> companion) {
 
-/** Describes a head that has no approvals for the label. */
-public Seen(Bytes32 zone, ZoneVersion version, long signedAtMillis, long expiresAtMillis, long confirmedAtMillis) {
-this(zone, version, signedAtMillis, expiresAtMillis, confirmedAtMillis, Optional.empty()); }
+        /** Describes a head that has no approvals for the label. */
+        public Seen(
+                Bytes32 zone, ZoneVersion version, long signedAtMillis, long expiresAtMillis, long confirmedAtMillis) {
+            this(zone, version, signedAtMillis, expiresAtMillis, confirmedAtMillis, Optional.empty());
+        }
 
-Optional<Pointer> companionAfter(Sighting next) {
-return next.companion().map(id -> companion.filter(it -> it.capsule().equals(id) && zone.equals(next.zone())).orElseGet(() -> new Pointer(id, next.version())));
-}
-}
+        Optional<Pointer> companionAfter(Sighting next) {
+            return next.companion()
+                    .map(id -> companion
+                            .filter(it -> it.capsule().equals(id) && zone.equals(next.zone()))
+                            .orElseGet(() -> new Pointer(id, next.version())));
+        }
+    }
 
-/** Names the capsule with the label's approvals, and the version of the zone since which the follower has seen it there. */
-public record Pointer(Bytes32 capsule, ZoneVersion since) {}
+    /** Names the capsule with the label's approvals, and the version of the zone since which the follower has seen it there. */
+    public record Pointer(Bytes32 capsule, ZoneVersion since) {}
 
     /** Returns the release that the label was last seen to name. */
     public Optional<Release> wanted() {

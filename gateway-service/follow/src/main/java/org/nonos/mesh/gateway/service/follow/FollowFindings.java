@@ -1,12 +1,15 @@
 package org.nonos.mesh.gateway.service.follow;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.follow.FollowJson;
+import org.nonos.mesh.admin.follow.FollowedVersionJson;
 import org.nonos.mesh.gateway.service.health.FindingSource;
+import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.protocol.text.Durations;
@@ -15,6 +18,7 @@ import org.nonos.mesh.zone.rollout.RolloutStatus;
 /** Says which follows are behind and why. A finding names a follow, and never its link. */
 record FollowFindings(Supplier<List<FollowJson>> follows, LongSupplier wallClock) implements FindingSource {
     private static final int MAX_NAMED = 8;
+    private static final long APPROVAL_WARNING_MILLIS = 30 * Intervals.DAY;
 
     @Override
     public void refresh(Findings findings) {
@@ -51,6 +55,23 @@ record FollowFindings(Supplier<List<FollowJson>> follows, LongSupplier wallClock
                                 + Durations.formatRounded(Math.max(0, it.expiresAtMillis() - wallClock.getAsLong()))
                                 + ", and no new follower can start after that."),
                 "Start the publisher's node, which then renews the zone. Running followers keep their version either way.");
+        raise(
+                findings,
+                "GATEWAY-APPROVAL-EXPIRING",
+                all.stream().flatMap(this::approvalExpiry),
+                "Have the maintainers approve the release again, beginning with mesh approval request. If they have, somebody is withholding their approvals. Running followers keep their version.");
+    }
+
+    private Stream<String> approvalExpiry(FollowJson follow) {
+        long nowMillis = wallClock.getAsLong();
+        return Optional.ofNullable(follow.running()).stream()
+                .map(FollowedVersionJson::approvalExpiresAtMillis)
+                .filter(it -> it > 0 && it - nowMillis < APPROVAL_WARNING_MILLIS)
+                .map(it -> "The approvals of " + follow.name()
+                        + (it > nowMillis
+                                ? " expire in " + Durations.formatRounded(it - nowMillis) + ", after which"
+                                : " have expired, so")
+                        + " a server with an empty disk cannot start.");
     }
 
     /** A shared folder is the only kind of follow that never wants a capsule and has no name of its own. */

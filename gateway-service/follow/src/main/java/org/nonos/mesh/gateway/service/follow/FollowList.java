@@ -92,7 +92,10 @@ public final class FollowList implements FollowedLabels {
 
     private static @Nullable FollowedVersionJson version(Optional<Release> release) {
         return release.map(it -> new FollowedVersionJson(
-                        it.capsule().hex(), it.details().version(), it.version().revision()))
+                        it.capsule().hex(),
+                        it.details().version(),
+                        it.version().revision(),
+                        it.details().approvalExpiresAtMillis()))
                 .orElse(null);
     }
 

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.approval.ReleaseContent;
 import org.nonos.mesh.gateway.follow.CapsuleHost;
 import org.nonos.mesh.gateway.follow.FollowSpec;
 import org.nonos.mesh.gateway.follow.FollowTable;
@@ -118,13 +119,32 @@ final class NodeCapsules implements CapsuleHost {
 
     @Override
     public long publishedCycle(FollowSpec spec, Bytes32 capsule) {
+        return manifest(spec, capsule).getPublishedCycle();
+    }
+
+    @Override
+    public ReleaseContent describe(FollowSpec spec, Bytes32 capsule) {
+        CapsuleView view = manifest(spec, capsule);
+        return new ReleaseContent(
+                view.getLength(),
+                view.getDataShards(),
+                Bytes32.of(view.getShardRoot().toByteArray()),
+                view.getName(),
+                view.getVersion());
+    }
+
+    @Override
+    public byte[] read(Bytes32 capsule, int maxBytes) {
+        return call(() -> capsules.range(capsule, 0, maxBytes).toByteArray());
+    }
+
+    private CapsuleView manifest(FollowSpec spec, Bytes32 capsule) {
         return call(() -> capsules.find(capsule)
                 .orElseGet(() -> capsules.state()
                         .findProof(ProofRequest.newBuilder()
                                 .setCapsuleId(ByteString.copyFrom(capsule.toArray()))
                                 .setAnnounced(spec.terms().listed())
-                                .build()))
-                .getPublishedCycle());
+                                .build())));
     }
 
     @Override

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -21,6 +20,7 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.DeniedCapsule;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.SmallCapsules;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleRequest;
@@ -31,7 +31,6 @@ import org.nonos.mesh.local.state.ContentRequest;
 import org.nonos.mesh.local.state.FetchRequest;
 import org.nonos.mesh.local.state.PinRequest;
 import org.nonos.mesh.local.state.PublishHeader;
-import org.nonos.mesh.local.state.PublishPart;
 import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.state.TransferRequest;
@@ -44,7 +43,6 @@ import reactor.core.publisher.Mono;
 public final class CapsuleClient {
     private static final Duration LOOK = Duration.ofMillis(100);
     private static final Duration MAX_STALL = Duration.ofMinutes(5);
-    private static final int PART_BYTES = 65_536;
 
     private final LayerCalls layers;
 
@@ -258,19 +256,7 @@ public final class CapsuleClient {
                 .setVersion("1")
                 .setLength(content.length)
                 .build();
-        Mono<PublishedCapsule> published = layers.state(
-                (stub, first, answer) -> {
-                    StreamObserver<PublishPart> parts = stub.publishCapsule(answer);
-                    parts.onNext(first);
-                    for (int at = 0; at < content.length; at += PART_BYTES) {
-                        parts.onNext(PublishPart.newBuilder()
-                                .setData(ByteString.copyFrom(content, at, Math.min(PART_BYTES, content.length - at)))
-                                .build());
-                    }
-                    parts.onCompleted();
-                },
-                PublishPart.newBuilder().setHeader(header).build(),
-                LayerCalls.LONG);
+        Mono<PublishedCapsule> published = SmallCapsules.publish(layers, header, content);
         return id(published.blockOptional().orElseThrow().getCapsule().getCapsuleId());
     }
 

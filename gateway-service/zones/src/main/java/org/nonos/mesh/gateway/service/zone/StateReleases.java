@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.nonos.mesh.approval.Companion;
+import org.nonos.mesh.approval.ReleaseContent;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.capsule.zip.ZipIndex;
 import org.nonos.mesh.capsule.zip.ZipLimits;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.call.SmallCapsules;
 import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
 import org.nonos.mesh.gateway.zone.release.PatchStore;
 import org.nonos.mesh.gateway.zone.release.ReleaseCost;
@@ -24,6 +27,7 @@ import org.nonos.mesh.local.patch.PatchesGrpc;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
+import org.nonos.mesh.local.state.PublishHeader;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.bound.BoundedMap;
@@ -54,8 +58,12 @@ final class StateReleases implements ReleaseStore {
     /** The request has no {@code look_up}, so other nodes do not learn what a private zone names. */
     @Override
     public Optional<Capsule> find(Bytes32 id) {
+        return view(id).map(it -> capsule(id, it));
+    }
+
+    private Optional<CapsuleView> view(Bytes32 id) {
         return StateCopies.await(layers.state(StateGrpc.StateStub::capsule, about(id), LayerCalls.PATIENT)
-                .map(view -> Optional.of(capsule(id, view)))
+                .map(Optional::of)
                 .onErrorReturn(has(Status.Code.NOT_FOUND), Optional.empty()));
     }
 
@@ -76,6 +84,31 @@ final class StateReleases implements ReleaseStore {
                 own && !view.getHeld() && view.getHoldersCount() == 0,
                 view.getPinned()
                         || view.getOwnersList().stream().anyMatch(it -> it.startsWith(LabelledCapsules.OWNER_PREFIX)));
+    }
+
+    @Override
+    public Optional<ReleaseContent> describe(Bytes32 id) {
+        return view(id).map(it -> new ReleaseContent(
+                it.getLength(), it.getDataShards(), id(it.getShardRoot()), it.getName(), it.getVersion()));
+    }
+
+    @Override
+    public byte[] read(Capsule capsule) {
+        byte[] bytes = new byte[Math.toIntExact(capsule.bytes())];
+        new HeldBytes(layers, capsule.id(), bytes.length).read(0, bytes, 0, bytes.length);
+        return bytes;
+    }
+
+    @Override
+    public Bytes32 publishCompanion(byte[] sealed) {
+        PublishHeader header = PublishHeader.newBuilder()
+                .setName(Companion.NAME)
+                .setVersion(Companion.VERSION)
+                .setLength(sealed.length)
+                .build();
+        return id(StateCopies.await(SmallCapsules.publish(layers, header, sealed))
+                .getCapsule()
+                .getCapsuleId());
     }
 
     @Override

@@ -10,6 +10,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import org.nonos.mesh.approval.Companion;
+import org.nonos.mesh.approval.ReleaseContent;
 import org.nonos.mesh.gateway.zone.owner.CapsuleCopies;
 import org.nonos.mesh.gateway.zone.release.PatchStore;
 import org.nonos.mesh.gateway.zone.release.ReleaseCost;
@@ -34,6 +36,8 @@ final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner
 
     /** Each of these runs during one second of encoding. */
     final Queue<Runnable> whileEncoding = new ArrayDeque<>();
+
+    final Map<Bytes32, byte[]> companions = new HashMap<>();
 
     private final Map<Bytes32, Stored> known = new HashMap<>();
     private final Map<String, Set<Bytes32>> claims = new HashMap<>();
@@ -66,6 +70,25 @@ final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner
                         held.contains(id),
                         !held.contains(id),
                         claimed));
+    }
+
+    @Override
+    public Optional<ReleaseContent> describe(Bytes32 id) {
+        return Optional.ofNullable(companions.get(id))
+                .map(it -> ReleaseContent.of(it, Companion.NAME, Companion.VERSION))
+                .or(() -> find(id).map(it -> new ReleaseContent(BYTES, 4, it.content(), it.name(), it.version())));
+    }
+
+    @Override
+    public byte[] read(Capsule capsule) {
+        return companions.getOrDefault(capsule.id(), new byte[1]);
+    }
+
+    @Override
+    public Bytes32 publishCompanion(byte[] sealed) {
+        Bytes32 id = add("companion", 1);
+        companions.put(id, sealed);
+        return id;
     }
 
     @Override

@@ -55,6 +55,7 @@ final class FolderHost implements RolloutHost {
     private final FolderRollout.Parts parts;
     private final FollowedFolder folder;
     private final Installer installer;
+    private final FolderApprovals approvals;
     private final HookRunner hooks;
     private final RolledBack rolledBack;
     private RolloutState latest;
@@ -69,10 +70,11 @@ final class FolderHost implements RolloutHost {
         this.latest = state;
         this.hooks = new HookRunner(parts, release, this::watchLabel);
         this.rolledBack = new RolledBack(folder, parts.terms().hooks());
+        this.approvals = new FolderApprovals(parts, rollout.required(), () -> latest);
         this.installer = release
                 ? new ReleaseInstaller(
                         parts,
-                        rollout.required(),
+                        approvals,
                         hooks,
                         it -> LabelReads.readOf(
                                 it, rollout.newest(), latest.seen().expiresAtMillis()))
@@ -104,6 +106,11 @@ final class FolderHost implements RolloutHost {
     @Override
     public Sighting lookUp() {
         return call(rollout::lookUpAgain);
+    }
+
+    /** Learns the approvals that the last lookup has shown. */
+    void catchUp() {
+        approvals.catchUp();
     }
 
     private void watchLabel() {

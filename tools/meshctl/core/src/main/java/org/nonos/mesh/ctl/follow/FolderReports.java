@@ -31,7 +31,10 @@ public record FolderReports(String jobId, Optional<String> name) {
                 name.filter(_ -> release).flatMap(it -> LabelName.parse(it).asOptional());
         Function<Optional<Release>, @Nullable FollowedVersionJson> version = known -> known.filter(_ -> release)
                 .map(it -> new FollowedVersionJson(
-                        it.capsule().hex(), it.details().version(), it.version().revision()))
+                        it.capsule().hex(),
+                        it.details().version(),
+                        it.version().revision(),
+                        it.details().approvalExpiresAtMillis()))
                 .orElse(null);
         Function<RolloutFailure, String> sentence = it -> release ? it.sentence() : SEE_JOB;
         FollowJson follow = new FollowJson(

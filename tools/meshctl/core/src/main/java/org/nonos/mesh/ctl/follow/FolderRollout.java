@@ -60,6 +60,7 @@ public final class FolderRollout {
                 && !terms.dropRequirement()
                 && !stored.required().isEmpty();
         this.required = inherited ? stored.required() : terms.required();
+        FolderApprovals.check(required, parts.source());
         if (inherited) {
             parts.listener()
                     .note("the folder still requires a proof for " + String.join(" or ", required)
@@ -140,7 +141,9 @@ public final class FolderRollout {
                             .isPresent()) {
                 host = open(release, RolloutState.EMPTY);
             }
-            host.driver.report(new RolloutInput.Sighted(LabelReads.sightingOf(read)));
+            host.driver.report(new RolloutInput.Sighted(
+                    LabelReads.sightingOf(read, parts.source().label())));
+            host.catchUp();
             return read;
         } catch (CtlFailure e) {
             lookupFailed(e);
@@ -158,7 +161,7 @@ public final class FolderRollout {
                     ExitCode.TRY_LATER, "the name now stands for something else; the next round looks at it");
         }
         admit(read, host.release);
-        return LabelReads.sightingOf(read);
+        return LabelReads.sightingOf(read, parts.source().label());
     }
 
     /** Returns the last read that has succeeded. */

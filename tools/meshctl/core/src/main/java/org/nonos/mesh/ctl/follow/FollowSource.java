@@ -7,6 +7,8 @@ import java.util.function.BooleanSupplier;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.get.VersionSource;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.ZoneAddress;
 
 /** What a followed folder needs from a node. Calls block, and fail with a {@link CtlFailure}. */
 public interface FollowSource {
@@ -33,4 +35,13 @@ public interface FollowSource {
 
     /** Returns the files of a capsule, which is fetched when they are needed. Patches may build on the installed capsule. */
     CapsuleFiles files(CapsuleJson capsule, Optional<String> installedId, List<String> required);
+
+    /** Returns the followed label if the name is one label of a zone. It asks no node. */
+    Optional<Label> label();
+
+    /** Returns the address of that label's zone. */
+    ZoneAddress zone();
+
+    /** Fetches a small capsule unlisted, and returns its bytes. */
+    byte[] bytes(String capsuleId, int maxBytes);
 }

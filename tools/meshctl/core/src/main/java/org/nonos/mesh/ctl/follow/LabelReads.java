@@ -8,9 +8,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.JsonEnums;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.ZoneVersion;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutState;
@@ -28,14 +30,17 @@ final class LabelReads {
                 .map(it -> state.releases().filter(it::isSame).findFirst().orElse(it));
     }
 
-    static Sighting sightingOf(ReadJson read) {
+    static Sighting sightingOf(ReadJson read, Optional<Label> label) {
         return new Sighting(
                 zoneOf(read),
                 versionOf(read.version()),
                 0,
                 read.expiresAtMillis(),
                 Optional.of(contentOf(read)),
-                read.confirmed());
+                read.confirmed(),
+                label.flatMap(Companion::labelOf)
+                        .map(it -> read.labels().get(it.text()))
+                        .flatMap(it -> Bytes32.parseHex(it).asOptional()));
     }
 
     static Bytes32 zoneOf(ReadJson read) {

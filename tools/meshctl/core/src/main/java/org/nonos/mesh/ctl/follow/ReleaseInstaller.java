@@ -36,6 +36,7 @@ final class ReleaseInstaller implements Installer {
     private final ReleaseFiles files;
     private final Optional<HookRunner> checker;
     private final FollowSource source;
+    private final FolderApprovals approvals;
     private final List<String> required;
     private final boolean unpack;
     private final FolderRollout.Listener listener;
@@ -47,14 +48,15 @@ final class ReleaseInstaller implements Installer {
 
     /** @param reads describes a release as a read of the label */
     ReleaseInstaller(
-            FolderRollout.Parts parts, List<String> required, HookRunner hooks, Function<Release, ReadJson> reads) {
+            FolderRollout.Parts parts, FolderApprovals approvals, HookRunner hooks, Function<Release, ReadJson> reads) {
         this.folder = parts.folder();
-        ReleaseFolder inPlace =
-                new ReleaseFolder(folder, Optional.of(parts.terms().ignored()).filter(_ -> !required.isEmpty()));
+        ReleaseFolder inPlace = new ReleaseFolder(
+                folder, Optional.of(parts.terms().ignored()).filter(_ -> approvals.requiresAnything()));
         this.files = folder.isAtomic() ? new AtomicFolder(folder, inPlace, parts.listener()::note) : inPlace;
         this.checker = parts.terms().hooks().check().map(_ -> hooks);
         this.source = parts.source();
-        this.required = required;
+        this.approvals = approvals;
+        this.required = approvals.requiredProofs();
         this.unpack = parts.terms().unpack();
         this.listener = parts.listener();
         this.clocks = parts.clocks();
@@ -63,6 +65,7 @@ final class ReleaseInstaller implements Installer {
 
     @Override
     public Optional<Release.Details> judge(Release release) throws IOException {
+        long approvedUntilMillis = approvals.admit(release);
         Release.Details details = release.details();
         hasTree = details.kind().isEmpty()
                 ? !files.isSingleFile()
@@ -81,7 +84,7 @@ final class ReleaseInstaller implements Installer {
         if (thorough) {
             thoroughAtMillis = nowMillis + THOROUGH_MILLIS;
         }
-        return Optional.of(details).filter(_ -> whole);
+        return Optional.of(details.approvedUntil(approvedUntilMillis)).filter(_ -> whole);
     }
 
     @Override
@@ -91,6 +94,7 @@ final class ReleaseInstaller implements Installer {
 
     @Override
     public Release.Details prepare(Release release, BooleanSupplier wanted) throws IOException, InterruptedException {
+        approvals.admitNext(release);
         CapsuleJson capsule = source.find(release.capsule().hex(), required);
         FollowSource.CapsuleFiles content =
                 source.files(capsule, folder.installed().map(FollowedFolder.Installed::contentId), required);
@@ -98,11 +102,12 @@ final class ReleaseInstaller implements Installer {
             checkBareFile(capsule, content);
         }
         // Only a fetch compares a capsule with its proof.
-        boolean reused = required.isEmpty() && content.tree() && files.stagePrevious(reads.apply(release));
+        boolean reused = !approvals.requiresAnything() && content.tree() && files.stagePrevious(reads.apply(release));
         if (!reused) {
             files.stage(reads.apply(release), content.files());
         }
-        Release.Details details = detailsOf(capsule, content.tree());
+        // The approvals may have expired during the fetch.
+        Release.Details details = detailsOf(capsule, content.tree()).approvedUntil(approvals.admit(release));
         if (checker.isPresent() && files.candidate().isPresent()) {
             check(new Release(release.zone(), release.version(), release.capsule(), details), wanted);
         }
@@ -181,10 +186,13 @@ final class ReleaseInstaller implements Installer {
 
     @Override
     public boolean restorePrevious() throws IOException {
-        return files.restorePrevious(required.isEmpty() ? Optional.empty() : Optional.of(this::isProved));
+        return files.restorePrevious(approvals.requiresAnything() ? Optional.of(this::isProved) : Optional.empty());
     }
 
     private boolean isProved(String capsuleId) {
+        if (required.isEmpty()) {
+            return approvals.hasAccepted(capsuleId);
+        }
         try {
             source.find(capsuleId, required);
             return true;

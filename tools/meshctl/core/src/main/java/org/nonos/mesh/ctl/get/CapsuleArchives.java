@@ -8,7 +8,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.unpack.BufferedArchive;
 
 /** Reads a capsule from a node as an archive. */
-final class CapsuleArchives {
+public final class CapsuleArchives {
 
     private static final int LOCAL_WINDOW_BYTES = 4 << 20;
 
@@ -18,7 +18,7 @@ final class CapsuleArchives {
     private CapsuleArchives() {}
 
     /** Reads a capsule that the node has fetched. */
-    static BufferedArchive held(NodeClient client, CapsuleJson capsule) {
+    public static BufferedArchive held(NodeClient client, CapsuleJson capsule) {
         return new BufferedArchive(ranges(client, capsule), capsule.length(), LOCAL_WINDOW_BYTES);
     }
 

@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.get;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -9,10 +10,12 @@ import org.nonos.mesh.protocol.text.TypedId;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.Resolution;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.ZoneRefusal;
+import org.nonos.mesh.zone.follow.LabelName;
 
 /** What the user asked to read: a link, a name or a capsule id. Its text may be a secret. */
 public final class ReadTarget {
@@ -61,6 +64,14 @@ public final class ReadTarget {
     public boolean hasLabels() {
         return name().map(name -> name.contains("."))
                 .orElseGet(() -> link(_ -> Optional.empty()).isEmpty());
+    }
+
+    /** Returns the label if the target is one label before a zone's name or address. */
+    public Optional<Label> onlyLabel() {
+        return resolve() instanceof Decoded.Ok<Resolution>(Resolution.Pending(ZoneLink _, List<Label> labels))
+                        && labels.size() == 1
+                ? Optional.of(labels.getFirst())
+                : name().flatMap(it -> LabelName.parse(it).asOptional()).map(LabelName::label);
     }
 
     boolean needsPetname() {

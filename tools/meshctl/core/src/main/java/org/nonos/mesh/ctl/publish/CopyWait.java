@@ -18,9 +18,19 @@ public final class CopyWait {
     /** A seed that follows the label has begun its download by this time. */
     private static final long IDLE_MILLIS = 15_000;
 
+    /** Says what is being copied. Its length is 0 if that is unknown. */
+    public record Subject(String words, long bytes) {
+
+        public static final Subject APPROVALS = new Subject("the capsule with the approvals", 0);
+
+        public static Subject release(long bytes) {
+            return new Subject("the whole release", bytes);
+        }
+    }
+
     private final LabelName name;
     private final String capsuleId;
-    private final long lengthBytes;
+    private final Subject subject;
     private final Duration timeout;
     private final ProgressBar bar;
     private final PrintStream err;
@@ -29,10 +39,10 @@ public final class CopyWait {
     private boolean advised;
 
     public CopyWait(
-            LabelName name, String capsuleId, long lengthBytes, Duration timeout, ProgressBar bar, PrintStream err) {
+            LabelName name, String capsuleId, Subject subject, Duration timeout, ProgressBar bar, PrintStream err) {
         this.name = name;
         this.capsuleId = capsuleId;
-        this.lengthBytes = lengthBytes;
+        this.subject = subject;
         this.timeout = timeout;
         this.bar = bar;
         this.err = err;
@@ -44,11 +54,11 @@ public final class CopyWait {
      * @throws CtlFailure if the time is over, or the node refuses the call
      */
     public List<String> run(Supplier<CandidateJson> node, LongSupplier elapsedMillis, Runnable pause) {
-        err.println("waiting up to " + timeout.toSeconds() + " s for another node to have the whole release");
+        err.println("waiting up to " + timeout.toSeconds() + " s for another node to have " + subject.words());
         while (true) {
             CandidateJson status = ask(node);
             if (!status.copies().isEmpty()) {
-                say(status.copies().getFirst() + " has the whole release and serves it");
+                say(status.copies().getFirst() + " has " + subject.words() + " and serves it");
                 return status.copies();
             }
             boolean late = elapsedMillis.getAsLong() >= timeout.toMillis();
@@ -56,7 +66,7 @@ public final class CopyWait {
             if (late) {
                 throw unmoved(
                         ExitCode.TRY_LATER,
-                        "no other node served the whole release within " + timeout.toSeconds()
+                        "no other node served " + subject.words() + " within " + timeout.toSeconds()
                                 + " s; --timeout allows more time.");
             }
             pause.run();
@@ -77,10 +87,12 @@ public final class CopyWait {
     private CtlFailure unmoved(int exitCode, String cause) {
         return new CtlFailure(
                 exitCode,
-                cause + " The capsule is published, but " + name.text()
-                        + " has not moved. Publish again, or move it without a copy: mesh zone set "
-                        + name.zone().text() + " "
-                        + name.label().text() + " " + capsuleId);
+                cause + " The capsule is published, but " + name.text() + " has not moved. Publish again"
+                        + (subject.equals(Subject.APPROVALS)
+                                ? ", with the same approvals."
+                                : ", or move it without a copy: mesh zone set "
+                                        + name.zone().text() + " "
+                                        + name.label().text() + " " + capsuleId));
     }
 
     private void show(CandidateJson status, long nowMillis, boolean late) {
@@ -97,10 +109,11 @@ public final class CopyWait {
         }
         bar.update(
                 uploadedBytes,
-                lengthBytes,
+                subject.bytes(),
                 status.offers() > 0
                         ? "testing another node's copy"
-                        : Sizes.bytes(uploadedBytes) + " sent; the release has " + Sizes.bytes(lengthBytes));
+                        : Sizes.bytes(uploadedBytes) + " sent"
+                                + (subject.bytes() == 0 ? "" : "; the release has " + Sizes.bytes(subject.bytes())));
     }
 
     private String advice(CandidateJson status) {

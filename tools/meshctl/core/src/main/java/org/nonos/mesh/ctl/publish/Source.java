@@ -144,6 +144,16 @@ public final class Source implements AutoCloseable {
         return folder == null ? 1 : folder.files().size() + links.stored().size();
     }
 
+    /** Describes each path of a folder as {@link PackedEntries} does. */
+    public SortedMap<String, String> entries() throws IOException {
+        return folder == null ? Collections.emptySortedMap() : PackedEntries.of(folder, links);
+    }
+
+    /** Returns the cause of a failed read of the body. */
+    public CtlFailure failureOr(IOException thrown) {
+        return Objects.requireNonNullElseGet(failure, () -> FileTrouble.reading(path, thrown));
+    }
+
     /** What of a folder is left out. */
     public SortedMap<String, Omission> omitted() {
         return folder == null ? Collections.emptySortedMap() : folder.omitted();
@@ -201,7 +211,8 @@ public final class Source implements AutoCloseable {
         }
     }
 
-    InputStream body(LongConsumer progress) {
+    /** Returns the bytes, which can be read once. {@link #failureOr} explains a read that fails. */
+    public InputStream body(LongConsumer progress) {
         return new BlockInputStream() {
             private long done;
 

@@ -32,6 +32,8 @@ import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.follow.FollowDelay;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
 
@@ -162,6 +164,21 @@ abstract class WithFakeReleases {
                     duringDownload.run();
                 }
             });
+        }
+
+        @Override
+        public Optional<Label> label() {
+            return Optional.empty();
+        }
+
+        @Override
+        public ZoneAddress zone() {
+            throw new AssertionError("these tests have no approvals");
+        }
+
+        @Override
+        public byte[] bytes(String capsuleId, int maxBytes) {
+            throw new AssertionError("these tests have no approvals");
         }
 
         @Override

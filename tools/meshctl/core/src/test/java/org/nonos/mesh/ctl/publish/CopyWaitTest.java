@@ -31,7 +31,7 @@ class CopyWaitTest {
         return new CopyWait(
                         LabelName.parse("stable.shop").asOptional().orElseThrow(),
                         ID,
-                        100,
+                        CopyWait.Subject.release(100),
                         Duration.ofMinutes(1),
                         new ProgressBar(out, false, ""),
                         out)

@@ -7,12 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.publish.PackingRules;
+import org.nonos.mesh.ctl.publish.Preview;
 import org.nonos.mesh.ctl.publish.Source;
+import org.nonos.mesh.ctl.view.ProgressBar;
+import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.protocol.secret.KnownSecrets;
 import picocli.CommandLine.Option;
 
 /** These options of {@code capsule publish} decide which parts of a folder go into the capsule. */
-final class ContentOptions {
+public final class ContentOptions {
     @Option(
             names = "--exclude",
             paramLabel = "PATTERN",
@@ -40,7 +45,7 @@ final class ContentOptions {
     boolean keepLinks;
 
     /** Refuses options that do not apply to this file. */
-    void check(Path file) {
+    public void check(Path file) {
         requireFolder(file, "--exclude", !excludes.isEmpty());
         requireFolder(file, "--include", !includes.isEmpty());
         requireFolder(file, "--keep-links", keepLinks);
@@ -49,6 +54,32 @@ final class ContentOptions {
     private static void requireFolder(Path file, String option, boolean given) {
         if (given && !Files.isDirectory(file)) {
             throw new CtlFailure(ExitCode.USAGE, option + " applies to a folder, and " + file + " is not a folder");
+        }
+    }
+
+    /** Returns the options as the user has given them. */
+    public String text() {
+        List<String> words = new ArrayList<>();
+        excludes.forEach(it -> words.add("--exclude '" + it + "'"));
+        includes.forEach(it -> words.add("--include '" + it + "'"));
+        words.addAll(includeSecrets ? List.of("--include-secrets") : List.of());
+        words.addAll(keepLinks ? List.of("--keep-links") : List.of());
+        return String.join(" ", words);
+    }
+
+    /** Opens a copy whose root is to be computed, and says what is left out of it. No node is needed. */
+    public Source openCopy(Path file, boolean release) {
+        if (file.toString().isEmpty()) {
+            throw new CtlFailure(ExitCode.USAGE, "FILE is empty; name a file or folder, or . for this folder");
+        }
+        check(file);
+        try (ProgressBar bar = ProgressBar.logging(Terminal.isInteractive(), "checking")) {
+            Source source = open(file, new Source.Checks(KnownSecrets.NONE, bar::expect, bar), release);
+            bar.clear();
+            Preview.printOmitted(source.omitted(), System.err);
+            return source;
+        } catch (IOException e) {
+            throw FileTrouble.reading(file, e);
         }
     }
 

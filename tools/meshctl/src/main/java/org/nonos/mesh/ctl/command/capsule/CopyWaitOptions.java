@@ -6,6 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.follow.CandidateApi;
+import org.nonos.mesh.admin.rollout.ApprovalJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
@@ -51,20 +52,25 @@ final class CopyWaitOptions {
      * @throws CtlFailure with the status 75 if the time is over
      */
     List<String> await(NodeClient client, LabelName name, CapsuleJson capsule, boolean showsBars) {
+        return await(client, name, capsule.capsuleId(), CopyWait.Subject.release(capsule.length()), showsBars);
+    }
+
+    /** The approvals go first, because a seed that requires them fetches no release without them. */
+    void awaitApprovals(NodeClient client, LabelName name, ApprovalJson approval, boolean showsBars) {
+        await(client, name, approval.companionId(), CopyWait.Subject.APPROVALS, showsBars);
+    }
+
+    private List<String> await(
+            NodeClient client, LabelName name, String capsuleId, CopyWait.Subject subject, boolean showsBars) {
         if (!waits) {
             return List.of();
         }
         Polling polling = new Polling(200, 1_000);
         try (ProgressBar bar = ProgressBar.logging(showsBars, "copying")) {
             CopyWait wait = new CopyWait(
-                    name,
-                    capsule.capsuleId(),
-                    capsule.length(),
-                    Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT),
-                    bar,
-                    System.err);
+                    name, capsuleId, subject, Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT), bar, System.err);
             return wait.run(
-                    () -> client.send(CandidateApi.propose(name.text(), capsule.capsuleId())),
+                    () -> client.send(CandidateApi.propose(name.text(), capsuleId)),
                     polling::elapsedMillis,
                     polling::pause);
         }

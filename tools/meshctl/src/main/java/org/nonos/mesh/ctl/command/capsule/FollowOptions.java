@@ -74,7 +74,7 @@ public final class FollowOptions {
         return follow;
     }
 
-    static LabelName name(String option, String typed) {
+    public static LabelName name(String option, String typed) {
         return switch (LabelName.parse(typed)) {
             case Decoded.Ok<LabelName>(LabelName name) -> name;
             case Decoded.Refused<LabelName> refused ->

@@ -4,6 +4,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongConsumer;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.rollout.ApprovalJson;
+import org.nonos.mesh.admin.rollout.ApprovalsJson;
 import org.nonos.mesh.admin.rollout.LabelMoveJson;
 import org.nonos.mesh.admin.rollout.NewReleaseJson;
 import org.nonos.mesh.admin.rollout.PlannedReleaseJson;
@@ -24,6 +26,13 @@ record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, Pub
     @Override
     public Optional<String> capsuleName() {
         return Optional.ofNullable(begun.capsuleName());
+    }
+
+    @Override
+    public Optional<ApprovalJson> stageApprovals() {
+
+        return Optional.ofNullable(options.approval.texts())
+                .map(it -> client.send(RolloutApi.stageApprovals(name.text(), new ApprovalsJson(it))));
     }
 
     @Override
@@ -63,7 +72,12 @@ record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, Pub
 
     private NewReleaseJson release(String capsuleId, boolean noPatches) {
         return new NewReleaseJson(
-                capsuleId, options.retain.count(), options.shrink.allowed, options.allowOlder, noPatches ? true : null);
+                capsuleId,
+                options.retain.count(),
+                options.shrink.allowed,
+                options.allowOlder,
+                noPatches ? true : null,
+                options.approval.texts());
     }
 
     @Override

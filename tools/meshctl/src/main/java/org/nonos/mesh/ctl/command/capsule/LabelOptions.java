@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.option.ApprovalOption;
 import org.nonos.mesh.ctl.option.ReleaseOptions;
 import org.nonos.mesh.zone.follow.LabelName;
 import picocli.CommandLine.Mixin;
@@ -18,6 +19,9 @@ final class LabelOptions {
                     + " switch to it. The zone is created if it does not exist.")
     @Nullable
     String as;
+
+    @Mixin
+    ApprovalOption approval = new ApprovalOption();
 
     @Mixin
     ReleaseOptions.Retain retain = new ReleaseOptions.Retain();
@@ -38,6 +42,9 @@ final class LabelOptions {
         if ((retain.count() != null || shrink.allowed || allowOlder || patches.off) && as == null) {
             throw new CtlFailure(
                     ExitCode.USAGE, "--retain, --no-patches, --allow-shrink and --allow-older apply only with --as");
+        }
+        if (approval.isGiven() && as == null) {
+            throw new CtlFailure(ExitCode.USAGE, "approvals are for a label, so --approval needs --as LABEL.ZONE");
         }
         return Optional.ofNullable(as).map(it -> FollowOptions.name("--as", it));
     }

@@ -11,25 +11,27 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.rollout.ApprovalJson;
 import org.nonos.mesh.admin.rollout.UploadedJson;
+import org.nonos.mesh.approval.Approvals;
+import org.nonos.mesh.ctl.approval.ApprovalText;
+import org.nonos.mesh.ctl.approval.ReleaseCopy;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.command.proof.ProofOptions;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.option.NodeOptions;
-import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.ctl.publish.Preview;
 import org.nonos.mesh.ctl.publish.Source;
-import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.ctl.run.RealmKeySetting;
 import org.nonos.mesh.ctl.view.ProgressBar;
+import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.proof.attached.AttachedProof;
-import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.zone.follow.LabelName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,24 +55,8 @@ public final class PublishCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "The file, folder or pipe to publish. Use - to read standard input.")
     Path file = Path.of("");
 
-    @Option(
-            names = "--name",
-            paramLabel = "NAME",
-            description = "The capsule's name, at most " + CapsuleDescription.MAX_NAME_BYTES
-                    + " bytes of UTF-8 (default: the file's name, shortened if necessary).")
-    @Nullable
-    String name;
-
-    @Option(names = "--version-label", paramLabel = "VERSION", defaultValue = "1", description = "Default: 1.")
-    String version = "1";
-
-    @Option(
-            names = "--data-shards",
-            paramLabel = "N",
-            defaultValue = "4",
-            description = "The number of data shards that each chunk is split into. Use 4 (the default) for"
-                    + " downloads over three circuits, or 6 for four circuits. Two parity shards are always added.")
-    int dataShards = 4;
+    @Mixin
+    HeaderOptions header = new HeaderOptions();
 
     @Option(
             names = "--dry-run",
@@ -96,14 +82,15 @@ public final class PublishCommand implements Callable<Integer> {
             // An unset variable in a script must not publish the working directory.
             throw new CtlFailure(ExitCode.USAGE, "FILE is empty; name a file or folder, or . for this folder");
         }
-        String label = name == null ? nameOfFile() : isFolder() ? name + FolderCapsule.ENDING : name;
-        CapsuleDescription.textProblem(label, version).ifPresent(problem -> {
-            throw new CtlFailure(ExitCode.USAGE, problem + " Choose a different one with --name or --version-label.");
-        });
+        Optional<LabelName> labelName = release.name();
+        Optional<Approvals> approvals = release.approval.merged();
+        String label = approvals.map(it -> header.adopt(it.statement(), file)).orElseGet(() -> header.usualName(file));
         content.check(file);
         Optional<AttachedProof> attached = attachedProof();
-        Optional<LabelName> labelName = release.name();
         wait.check(labelName.isPresent());
+        if (approvals.isPresent()) {
+            requireApproved(approvals.get());
+        }
         if (dryRun) {
             preview(label, attached);
         } else if (labelName.isPresent()) {
@@ -112,6 +99,29 @@ public final class PublishCommand implements Callable<Integer> {
             publish(label, attached);
         }
         return ExitCode.OK;
+    }
+
+    /** A capsule cannot be recalled, so it is compared before its upload. A stream can be read only once, so only the node compares it. */
+    private void requireApproved(Approvals approvals) {
+        if (Source.isDescriptor(file) || !(isFolder() || Files.isRegularFile(file))) {
+            return;
+        }
+        try (Source source = open(_ -> {})) {
+            approvals
+                    .statement()
+                    .content()
+                    .differenceOf(ReleaseCopy.of(source, approvals).content())
+                    .ifPresent(it -> {
+                        throw new CtlFailure(
+                                ExitCode.UNPROVEN,
+                                "nothing was published, because " + it + "; mesh approval show REQUEST " + file
+                                        + " lists what differs");
+                    });
+        }
+    }
+
+    private CapsuleHeader headerOf(String name, Optional<AttachedProof> attached) {
+        return new CapsuleHeader(name, header.version(), header.dataShards(), attached);
     }
 
     private Optional<AttachedProof> attachedProof() {
@@ -135,7 +145,8 @@ public final class PublishCommand implements Callable<Integer> {
                 attached.ifPresent(it -> System.out.println("proof    " + it.name()));
             });
             source.warnOfOutsideResources(System.err);
-            System.err.println(NOTICE);
+            printNotice(
+                    RealmKeySetting.find(node.data).isPresent() && !node.own().remote());
         }
     }
 
@@ -143,10 +154,10 @@ public final class PublishCommand implements Callable<Integer> {
         try (NodeClient client = node.connect();
                 Source source = open(client::makeRoom)) {
             warn(source);
-            CapsuleHeader header = new CapsuleHeader(nameFor(client, source, usualName), version, dataShards, attached);
+            CapsuleHeader chosen = headerOf(header.choose(client, file, source, usualName, Optional.empty()), attached);
             node.show(
                     System.out,
-                    upload(source, bar -> source.upload(client, header::publish, bar)),
+                    upload(source, RealmText.isClosed(client), bar -> source.upload(client, chosen::publish, bar)),
                     PublishCommand::print);
         }
     }
@@ -154,21 +165,22 @@ public final class PublishCommand implements Callable<Integer> {
     private void publishAs(LabelName labelName, String usualName, Optional<AttachedProof> attached) throws IOException {
         try (NodeClient client = node.connect()) {
             PublishedLabel label = PublishedLabel.begin(client, labelName, release);
+            Optional<ApprovalJson> approval = label.stageApprovals();
             Answer<UploadedJson> uploaded = uploadFor(client, label, usualName, attached);
             CapsuleJson capsule = uploaded.value().capsule();
             // The patches come first, so that the seeds for which --wait waits can use them.
             Optional<String> patchProblem = label.makePatches(capsule.capsuleId(), node.showsBars());
+            approval.ifPresent(it -> wait.awaitApprovals(client, labelName, it, node.showsBars()));
             List<String> copies = wait.await(client, labelName, capsule, node.showsBars());
             LabelOutcome outcome = pointAt(label, capsule.capsuleId(), patchProblem);
-            node.show(
-                    System.out,
-                    outcome.addTo(uploaded.json().asObject()).putPOJO("copies", copies),
-                    () -> print(uploaded.value()));
+            ObjectNode json = outcome.addTo(uploaded.json().asObject()).putPOJO("copies", copies);
+            approval.ifPresent(it -> json.putPOJO("approval", it));
+            node.show(System.out, json, () -> print(uploaded.value()));
+            approval.map(ApprovalText::summary).ifPresent(System.err::println);
             outcome.report();
         }
     }
 
-    /** Without a patch, followers reuse content only if the name stays, so a folder takes the name of the label's previous folder. */
     private Answer<UploadedJson> uploadFor(
             NodeClient client, PublishedLabel label, String usualName, Optional<AttachedProof> attached)
             throws IOException {
@@ -178,16 +190,13 @@ public final class PublishCommand implements Callable<Integer> {
             label.check(
                     source.length() < 0 ? expectedBytes.get() : source.length(),
                     isFolder() ? OptionalInt.of(source.fileCount()) : OptionalInt.empty());
-            Optional<String> inherited =
-                    label.capsuleName().filter(it -> name == null && isFolder() && it.endsWith(FolderCapsule.ENDING));
-            String chosen = inherited.isPresent() ? inherited.get() : nameFor(client, source, usualName);
-            label.capsuleName()
-                    .filter(it -> !it.equals(chosen))
-                    .ifPresent(it -> System.err.println("note: the previous version was named \""
-                            + PeerText.plain(isFolder() ? it.replace(FolderCapsule.ENDING, "") : it)
-                            + "\"; keep one name with --name, so that followers can reuse it even without a patch"));
-            CapsuleHeader header = new CapsuleHeader(chosen, version, dataShards, attached);
-            return upload(source, bar -> label.upload(header, source, bar));
+            String chosen = release.approval.isGiven()
+                    ? usualName
+                    : header.choose(client, file, source, usualName, label.capsuleName());
+            return upload(
+                    source,
+                    label instanceof GuardedLabel guarded && guarded.begun().closed(),
+                    bar -> label.upload(headerOf(chosen, attached), source, bar));
         }
     }
 
@@ -206,8 +215,12 @@ public final class PublishCommand implements Callable<Integer> {
         source.warnOfOutsideResources(System.err);
     }
 
-    private Answer<UploadedJson> upload(Source source, Function<LongConsumer, Answer<?>> send) {
-        System.err.println(NOTICE);
+    private static void printNotice(boolean closedMesh) {
+        System.err.println(closedMesh ? RealmText.PUBLISH_NOTICE : NOTICE);
+    }
+
+    private Answer<UploadedJson> upload(Source source, boolean closedMesh, Function<LongConsumer, Answer<?>> send) {
+        printNotice(closedMesh);
         ProgressBar bar = bar("publishing");
         bar.expect(source.length());
         try {
@@ -215,14 +228,6 @@ public final class PublishCommand implements Callable<Integer> {
         } finally {
             bar.clear();
         }
-    }
-
-    private String nameFor(NodeClient client, Source source, String label) throws IOException {
-        if (!source.mayBeServed()) {
-            return label;
-        }
-        SiteName names = SiteName.of(client, file);
-        return name == null ? names.choose(label) : names.take(label);
     }
 
     private Source open(LongConsumer room) {
@@ -255,16 +260,5 @@ public final class PublishCommand implements Callable<Integer> {
         if (capsule.proof() != null) {
             System.out.println("proof    " + capsule.proof().name());
         }
-    }
-
-    private String nameOfFile() {
-        String whole = Source.isDescriptor(file)
-                ? ""
-                : file.toAbsolutePath().normalize().getFileName() + (isFolder() ? FolderCapsule.ENDING : "");
-        String fitting = CapsuleDescription.nameOfFile(whole);
-        if (!fitting.equals(whole)) {
-            System.err.println("naming the capsule \"" + fitting + "\"; --name gives it another name");
-        }
-        return fitting;
     }
 }

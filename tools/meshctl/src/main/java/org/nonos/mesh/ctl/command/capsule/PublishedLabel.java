@@ -4,7 +4,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongConsumer;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.rollout.ApprovalJson;
 import org.nonos.mesh.admin.rollout.RolloutApi;
+import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
@@ -23,12 +25,20 @@ sealed interface PublishedLabel permits GuardedLabel, LegacyLabel {
             if (e.exitCode() != ExitCode.NOT_FOUND || NodeRefusal.hasCode(e, RefusalCode.LINK_WITHDRAWN)) {
                 throw e;
             }
+            if (options.approval.isGiven()) {
+                throw new CtlFailure(ExitCode.FAILED, "the node is too old for --approval; upgrade it");
+            }
             return LegacyLabel.begin(client, name, options);
         }
     }
 
     /** Returns the name of the label's latest capsule. */
     Optional<String> capsuleName();
+
+    /** Has the node verify the approvals before anything is uploaded, and refuses a label that lacks those that it needs. */
+    default Optional<ApprovalJson> stageApprovals() {
+        return Optional.empty();
+    }
 
     /**
      * Refuses a release before its upload, and makes room for it.

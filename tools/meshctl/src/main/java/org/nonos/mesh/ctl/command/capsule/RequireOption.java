@@ -4,12 +4,16 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.capsule.AttachedProofJson;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.approval.PolicyName;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.proof.attached.ProofName;
+import org.nonos.mesh.proof.attached.ProofRequirement;
 import org.nonos.mesh.protocol.wire.Decoded;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -23,13 +27,18 @@ public final class RequireOption {
             converter = TypedName.class,
             description = "Accept the capsule only if it has a proof for this key or program, and otherwise exit"
                     + " with status 65. Use the name that mesh proof id prints. Repeat the option to accept"
-                    + " any of several names.")
+                    + " any of several names. A follow also takes approved:POLICY, which mesh approval policy prints.")
     List<String> names = new ArrayList<>();
 
     /** Refuses a malformed or empty name before anything else happens. */
     static final class TypedName implements CommandLine.ITypeConverter<String> {
         @Override
         public String convert(String typed) {
+            if (ProofRequirement.namesPolicy(typed)) {
+                return policyAmong(List.of(typed), CommandLine.TypeConversionException::new)
+                        .orElseThrow()
+                        .toString();
+            }
             return switch (ProofName.parse(typed)) {
                 case Decoded.Ok<ProofName>(ProofName name) -> name.toString();
                 case Decoded.Refused<ProofName>(String _, String detail) ->
@@ -49,17 +58,35 @@ public final class RequireOption {
         return !names.isEmpty();
     }
 
+    private static Optional<PolicyName> policyAmong(List<String> names, Function<String, RuntimeException> refusal) {
+        return switch (PolicyName.among(names)) {
+            case Decoded.Ok<Optional<PolicyName>>(Optional<PolicyName> policy) -> policy;
+            case Decoded.Refused<Optional<PolicyName>> refused -> throw refusal.apply(refused.detail());
+        };
+    }
+
+    private void refusePolicy() {
+        if (names.stream().anyMatch(ProofRequirement::namesPolicy)) {
+            throw new CtlFailure(ExitCode.USAGE, ProofRequirement.ONLY_FOR_FOLLOWS);
+        }
+    }
+
+    /** Returns the names for a follow. */
     public List<String> names() {
-        return List.copyOf(names);
+        return policyAmong(names, it -> new CtlFailure(ExitCode.USAGE, it))
+                .map(it -> List.of(it.toString()))
+                .orElseGet(() -> List.copyOf(names));
     }
 
     /** Returns the call with the requirement, if there is one. */
     public <T> Call<T> on(Call<T> call) {
+        refusePolicy();
         return CapsuleApi.requiring(call, names);
     }
 
     /** @throws CtlFailure if there is a requirement, which no target but a capsule can meet */
     public void refuseZone() {
+        refusePolicy();
         if (isGiven()) {
             throw new CtlFailure(
                     ExitCode.UNPROVEN,

@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.command.rollout;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.admin.rollout.PromotionJson;
 import org.nonos.mesh.admin.rollout.RolloutApi;
+import org.nonos.mesh.ctl.option.ApprovalOption;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.ReleaseOptions;
 import org.nonos.mesh.zone.follow.LabelName;
@@ -36,11 +37,19 @@ final class PromoteCommand implements Callable<Integer> {
     @Mixin
     ReleaseOptions.Patches patches = new ReleaseOptions.Patches();
 
+    @Mixin
+    ApprovalOption approval = new ApprovalOption();
+
     @Override
     public Integer call() {
         LabelName name = RolloutCommand.name(to);
         PromotionJson promotion = new PromotionJson(
-                RolloutCommand.name(from).text(), retain.count(), shrink.allowed, missing.allowed, patches.noPatches());
+                RolloutCommand.name(from).text(),
+                retain.count(),
+                shrink.allowed,
+                missing.allowed,
+                patches.noPatches(),
+                approval.texts());
         return RolloutCommand.move(node, name, RolloutApi.promote(name.text(), promotion));
     }
 }

@@ -1,7 +1,9 @@
 package org.nonos.mesh.ctl.command.rollout;
 
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.admin.rollout.RolloutApi;
+import org.nonos.mesh.ctl.approval.ApprovalText;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.ReleaseText;
 import picocli.CommandLine.Command;
@@ -22,7 +24,9 @@ final class ReleaseHistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         String name = RolloutCommand.name(label).text();
-        return node.withClient(client -> node.show(
-                System.out, client.exchange(RolloutApi.history(name)), it -> ReleaseText.print(it, System.out)));
+        return node.withClient(client -> node.show(System.out, client.exchange(RolloutApi.history(name)), it -> {
+            ReleaseText.print(it, System.out);
+            Optional.ofNullable(it.approval()).map(ApprovalText::summary).ifPresent(System.out::println);
+        }));
     }
 }

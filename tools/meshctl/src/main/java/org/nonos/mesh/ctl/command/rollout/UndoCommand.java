@@ -6,6 +6,7 @@ import org.nonos.mesh.admin.rollout.RolloutApi;
 import org.nonos.mesh.admin.rollout.UndoJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.option.ApprovalOption;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.ReleaseOptions;
 import org.nonos.mesh.zone.follow.LabelName;
@@ -43,6 +44,9 @@ final class UndoCommand implements Callable<Integer> {
     @Mixin
     ReleaseOptions.Patches patches = new ReleaseOptions.Patches();
 
+    @Mixin
+    ApprovalOption approval = new ApprovalOption();
+
     @Override
     public Integer call() {
         if (revision != null && capsule != null) {
@@ -52,6 +56,8 @@ final class UndoCommand implements Callable<Integer> {
         return RolloutCommand.move(
                 node,
                 name,
-                RolloutApi.undo(name.text(), new UndoJson(revision, capsule, missing.allowed, patches.noPatches())));
+                RolloutApi.undo(
+                        name.text(),
+                        new UndoJson(revision, capsule, missing.allowed, patches.noPatches(), approval.texts())));
     }
 }

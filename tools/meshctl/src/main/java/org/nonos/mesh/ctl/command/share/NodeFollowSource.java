@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl.command.share;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
@@ -22,6 +24,8 @@ import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.get.VersionSource;
 import org.nonos.mesh.ctl.view.ProgressBar;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.ZoneAddress;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -92,5 +96,24 @@ final class NodeFollowSource implements FollowSource {
             }
         });
         return new CapsuleFiles(version.isTree(), version::isBareArchive, version);
+    }
+
+    @Override
+    public Optional<Label> label() {
+        return target.onlyLabel();
+    }
+
+    @Override
+    public ZoneAddress zone() {
+        return session.firstZone();
+    }
+
+    @Override
+    public byte[] bytes(String capsuleId, int maxBytes) {
+        try (Download download = session.client().download(CapsuleApi.range(capsuleId, 0, maxBytes))) {
+            return download.stream().readNBytes(maxBytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

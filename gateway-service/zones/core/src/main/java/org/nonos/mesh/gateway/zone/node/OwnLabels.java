@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.zone.node;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -77,11 +78,15 @@ final class OwnLabels {
 
     /** Signs and stores the zone's next version, and returns the zone's hash. */
     Bytes32 write(Locked label, Optional<LabelTarget> value) {
+        return write(label, Map.of(label.history().name().label(), value));
+    }
+
+    Bytes32 write(Locked label, Map<Label, Optional<LabelTarget>> changes) {
         LabelName name = label.history().name();
         ZoneOwner.Target target = label.zone()
                 .map(it -> ZoneOwner.target(it))
                 .orElseGet(() -> roles.owner().target(Optional.of(name.zone())));
-        return roles.owner().setLabel(target, name.label(), value);
+        return roles.owner().setLabels(target, changes);
     }
 
     /** Only what this node has written or adopted counts, so an undo never goes back to the release of a thief. */

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.zone.node;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.owner.OwnerStore;
@@ -35,7 +36,7 @@ public final class ReleaseService {
     public record Listing(int retain, List<Entry> entries) {}
 
     /** @param capsuleName is the name of the label's latest capsule */
-    public record Beginning(long ticket, Optional<String> capsuleName) {}
+    public record Beginning(long ticket, Optional<String> capsuleName, boolean needsApprovals) {}
 
     /** @param changed is false if the label named the capsule already */
     public record Moved(OwnerService.LabelChange zone, Entry entry, boolean changed, int retain, int pruned) {}
@@ -60,6 +61,7 @@ public final class ReleaseService {
     private final OwnLabels labels;
     private final ReleasePruner pruner;
     private final ReleasePatches patches;
+    private final LabelApprovals approvals;
 
     public ReleaseService(
             ZoneContext context, NodeRoles roles, OwnerService owner, RowTable.Source tables, ReleaseStore store) {
@@ -71,11 +73,17 @@ public final class ReleaseService {
         this.labels = new OwnLabels(roles, table, store);
         this.pruner = new ReleasePruner(context, table, store);
         this.patches = new ReleasePatches(store);
+        this.approvals = new LabelApprovals(context, labels, table, store);
+    }
+
+    public LabelApprovals approvals() {
+        return approvals;
     }
 
     /** Returns the labels that have a history, including removed ones, unless their zone is withdrawn. */
     public List<LabelName> names() {
         return table.names().stream()
+                .filter(name -> !name.label().text().endsWith(Companion.LABEL_ENDING))
                 .filter(name -> table.of(name).latest().isPresent())
                 .filter(name -> roles.owned()
                         .withLabelledName(name.zone())
@@ -128,7 +136,8 @@ public final class ReleaseService {
     public boolean isUploadOrRelease(LabelName name, Bytes32 capsule) {
         LabelHistory history = labels.locked(labels.name(name), OwnLabels.Locked::history);
         return history.copies().upload(capsule).isPresent()
-                || history.revisionOf(capsule).isPresent();
+                || history.revisionOf(capsule).isPresent()
+                || approvals.isStaged(history.name(), capsule);
     }
 
     /** A capsule cannot be recalled, so this refuses a label that cannot be moved before anything is uploaded. */
@@ -145,7 +154,8 @@ public final class ReleaseService {
                             .map(it -> store.find(it.capsule())
                                     .map(ReleaseStore.Capsule::name)
                                     .orElse(it.contents().name()))
-                            .filter(it -> !it.isEmpty()));
+                            .filter(it -> !it.isEmpty()),
+                    LabelApprovals.companionId(label).isPresent());
         });
     }
 
@@ -280,6 +290,7 @@ public final class ReleaseService {
             Move move = choice.apply(label);
             label.zone().ifPresent(roles.owner()::requireWritable);
             guard(label.history(), move, options);
+            approvals.check(label, move.capsule(), options.approvals());
             return new Planned(move, label.history());
         });
         Patched patched = pruner.sparing(planned.move().capsule(), () -> patchAndWrite(planned, options, 1));
@@ -341,7 +352,7 @@ public final class ReleaseService {
         Revision.Contents contents = guard(before, move, options);
         ReleaseCost cost = patches.cost(before.patchTo(move.capsule()));
         table.makeRoomFor(before.name());
-        Bytes32 zone = labels.write(label, Optional.of(new LabelTarget.Capsule(move.capsule())));
+        Bytes32 zone = approvals.write(label, move.capsule(), options.approvals());
         Revision revision =
                 new Revision(before.nextNumber(), context.nowMillis(), contents, move.cause(), move.source(), cost);
         LabelHistory after =

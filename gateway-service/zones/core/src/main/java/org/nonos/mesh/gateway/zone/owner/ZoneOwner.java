@@ -254,16 +254,23 @@ public final class ZoneOwner {
 
     /** @param value empty removes the label */
     public Bytes32 setLabel(Target target, Label label, Optional<LabelTarget> value) {
+        return setLabels(target, Map.of(label, value));
+    }
+
+    /** Changes several labels in one version. Without any change, it creates a new zone that is empty. */
+    public Bytes32 setLabels(Target target, Map<Label, Optional<LabelTarget>> changes) {
         return heads.change(target.zone(), target.name(), found -> {
             heads.requireWritable(target.zone(), false);
             WrittenVersion before =
                     store.find(target.zone()).map(OwnedZone::written).orElse(WrittenVersion.EMPTY);
             Map<Label, LabelTarget> labels = new HashMap<>(before.content().labels());
-            if (labels.remove(label) == null && value.isEmpty()) {
-                throw new ZoneFailure(
-                        ZoneFailure.Reason.UNKNOWN_NAME, "The zone has no such label; mesh zone show lists them.");
-            }
-            value.ifPresent(it -> labels.put(label, it));
+            changes.forEach((label, value) -> {
+                if (labels.remove(label) == null && value.isEmpty()) {
+                    throw new ZoneFailure(
+                            ZoneFailure.Reason.UNKNOWN_NAME, "The zone has no such label; mesh zone show lists them.");
+                }
+                value.ifPresent(it -> labels.put(label, it));
+            });
             heads.publish(
                     target,
                     before.with(new ZoneContent(

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.zone.release;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -10,6 +11,7 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
  * @param retain is empty if the label keeps its setting
  * @param patches is false if the move makes no patches
  * @param cancelled says whether the caller has gone, in which case a label that waits for its patches does not move
+ * @param approvals holds the text of each maintainer's approval
  */
 public record MoveOptions(
         Optional<Integer> retain,
@@ -17,7 +19,8 @@ public record MoveOptions(
         boolean allowOlder,
         boolean allowMissing,
         boolean patches,
-        BooleanSupplier cancelled) {
+        BooleanSupplier cancelled,
+        List<String> approvals) {
     public static final MoveOptions DEFAULT = new MoveOptions(Optional.empty(), false, false, false);
 
     public MoveOptions {
@@ -29,10 +32,14 @@ public record MoveOptions(
     }
 
     public MoveOptions(Optional<Integer> retain, boolean allowShrink, boolean allowOlder, boolean allowMissing) {
-        this(retain, allowShrink, allowOlder, allowMissing, true, () -> false);
+        this(retain, allowShrink, allowOlder, allowMissing, true, () -> false, List.of());
     }
 
     public MoveOptions withPatches(boolean wanted, BooleanSupplier callerHasGone) {
-        return new MoveOptions(retain, allowShrink, allowOlder, allowMissing, wanted, callerHasGone);
+        return new MoveOptions(retain, allowShrink, allowOlder, allowMissing, wanted, callerHasGone, approvals);
+    }
+
+    public MoveOptions withApprovals(List<String> texts) {
+        return new MoveOptions(retain, allowShrink, allowOlder, allowMissing, patches, cancelled, texts);
     }
 }

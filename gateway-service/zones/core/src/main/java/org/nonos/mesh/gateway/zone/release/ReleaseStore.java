@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.zone.release;
 
 import java.util.List;
 import java.util.Optional;
+import org.nonos.mesh.approval.ReleaseContent;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -43,4 +44,13 @@ public interface ReleaseStore extends PatchStore {
 
     /** Deletes the copy, and returns false if the store still needs it. */
     boolean remove(Bytes32 id);
+
+    /** Returns the fields of a known capsule's manifest that approvals bind. */
+    Optional<ReleaseContent> describe(Bytes32 id);
+
+    /** Returns all bytes of a small capsule that is held. */
+    byte[] read(Capsule capsule);
+
+    /** Publishes the capsule that carries a label's approvals. */
+    Bytes32 publishCompanion(byte[] sealed);
 }

@@ -2,8 +2,10 @@ package org.nonos.mesh.gateway.service.web.zone.reader;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.nonos.mesh.admin.zone.NameJson;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.gateway.zone.node.TypedNames;
@@ -66,7 +68,7 @@ final class ReadMapper {
                 0,
                 0,
                 0,
-                Map.of(),
+                companions(label),
                 null,
                 null,
                 head.isPresent() ? confirmedTimeMillis : 0);
@@ -74,5 +76,14 @@ final class ReadMapper {
 
     static NameJson of(PetnameTable.Binding binding) {
         return new NameJson(binding.name().text(), binding.link().secretText());
+    }
+
+    /** A follower needs the approvals from the same head as its label. */
+    private static Map<String, String> companions(ReaderService.Opened.Label label) {
+        Map<String, String> labels = new TreeMap<>();
+        label.followed()
+                .ifPresent(it -> labels.putAll(ZoneCalls.labels(it.zone().content())));
+        labels.keySet().removeIf(it -> !it.endsWith(Companion.LABEL_ENDING));
+        return labels;
     }
 }

@@ -19,7 +19,8 @@ record AddRelease(ReleaseService releases) {
         Bytes32 capsule = Params.capsule(Objects.requireNonNullElse(body.capsuleId(), ""));
         return ReleaseMapper.move(
                 name,
-                () -> ReleaseMapper.options(body.retain(), body.allowShrink(), body.allowOlder(), false),
+                () -> ReleaseMapper.options(body.retain(), body.allowShrink(), body.allowOlder(), false)
+                        .withApprovals(ReleaseMapper.texts(body.approvals())),
                 body.noPatches(),
                 (label, options) -> releases.release(label, capsule, options));
     }

@@ -21,7 +21,8 @@ record PromoteRelease(ReleaseService releases) {
         }
         return ReleaseMapper.move(
                 name,
-                () -> ReleaseMapper.options(body.retain(), body.allowShrink(), false, body.allowMissing()),
+                () -> ReleaseMapper.options(body.retain(), body.allowShrink(), false, body.allowMissing())
+                        .withApprovals(ReleaseMapper.texts(body.approvals())),
                 body.noPatches(),
                 (label, options) -> releases.promote(ReleaseMapper.name(body.from()), label, options));
     }

@@ -1,17 +1,23 @@
 package org.nonos.mesh.gateway.service.web.zone.release;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.rollout.ApprovalJson;
 import org.nonos.mesh.admin.rollout.LabelMoveJson;
 import org.nonos.mesh.admin.rollout.PatchProgressJson;
 import org.nonos.mesh.admin.rollout.ReleaseCostJson;
 import org.nonos.mesh.admin.rollout.RevisionJson;
+import org.nonos.mesh.approval.Policy;
+import org.nonos.mesh.approval.ReleaseContent;
+import org.nonos.mesh.approval.ReleaseStatement;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.node.LabelApprovals;
 import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.gateway.zone.node.ReleaseService;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
@@ -29,6 +35,13 @@ final class ReleaseMapper {
     static LabelName name(@Nullable String typed) {
         return ZoneFailure.require(
                 LabelName.parse(Objects.requireNonNullElse(typed, "")), ZoneFailure.Reason.BAD_INPUT);
+    }
+
+    /** JSON can put a null into a list, which is then refused like any other text that is no approval. */
+    static List<String> texts(@Nullable List<String> approvals) {
+        return approvals == null
+                ? List.of()
+                : approvals.stream().map(it -> Objects.toString(it, "")).toList();
     }
 
     static MoveOptions options(
@@ -62,6 +75,24 @@ final class ReleaseMapper {
         return cost.equals(ReleaseCost.UNKNOWN)
                 ? null
                 : new ReleaseCostJson(cost.updateBytes(), cost.firstDownloadBytes(), cost.unpatchedBytes());
+    }
+
+    static ApprovalJson of(LabelApprovals.Carried carried) {
+        Policy policy = carried.approvals().chain().newest();
+        ReleaseStatement statement = carried.approvals().statement();
+        ReleaseContent content = statement.content();
+        return new ApprovalJson(
+                policy.name(),
+                policy.threshold(),
+                policy.members().size(),
+                content.name(),
+                content.version(),
+                content.dataShards(),
+                content.length(),
+                content.shardRoot().hex(),
+                statement.requestedAtMillis(),
+                statement.expiresAtMillis(),
+                carried.companion().hex());
     }
 
     static PatchProgressJson of(PatchStore.Progress progress) {

@@ -19,7 +19,8 @@ record ShowReleases(ReleaseService releases) {
             return new ReleaseHistoryJson(
                     label.text(),
                     listing.retain(),
-                    listing.entries().stream().map(ReleaseMapper::of).toList());
+                    listing.entries().stream().map(ReleaseMapper::of).toList(),
+                    releases.approvals().current(label).map(ReleaseMapper::of).orElse(null));
         });
     }
 }

@@ -16,7 +16,8 @@ record UndoRelease(ReleaseService releases) {
     Mono<LabelMoveJson> undoRelease(@PathVariable String name, @RequestBody UndoJson body) {
         return ReleaseMapper.move(
                 name,
-                () -> ReleaseMapper.options(null, false, false, body.allowMissing()),
+                () -> ReleaseMapper.options(null, false, false, body.allowMissing())
+                        .withApprovals(ReleaseMapper.texts(body.approvals())),
                 body.noPatches(),
                 (label, options) -> releases.undo(
                         label,

@@ -1,0 +1,23 @@
+package org.nonos.mesh.gateway.service.web.zone.release;
+
+import org.nonos.mesh.admin.rollout.ApprovalJson;
+import org.nonos.mesh.admin.rollout.ApprovalsJson;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.ReleaseService;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "Verifies approvals before an upload, and publishes their encrypted capsule. It does not move the label.")
+record StageApprovals(ReleaseService releases) {
+
+    @PostMapping("/rollouts/{name}/approvals")
+    Mono<ApprovalJson> stageApprovals(@PathVariable String name, @RequestBody ApprovalsJson body) {
+        return ZoneCalls.call(() -> ReleaseMapper.of(
+                releases.approvals().stage(ReleaseMapper.name(name), ReleaseMapper.texts(body.approvals()))));
+    }
+}

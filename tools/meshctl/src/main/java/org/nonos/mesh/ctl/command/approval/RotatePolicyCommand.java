@@ -1,0 +1,54 @@
+package org.nonos.mesh.ctl.command.approval;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.nonos.mesh.approval.Armor;
+import org.nonos.mesh.approval.PolicyChain;
+import org.nonos.mesh.approval.PolicyProposal;
+import org.nonos.mesh.ctl.approval.ApprovalFiles;
+import org.nonos.mesh.ctl.client.ExitCode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "rotate",
+        mixinStandardHelpOptions = true,
+        description = "Completes a change of members to which enough old and new members have consented.")
+final class RotatePolicyCommand implements Callable<Integer> {
+
+    @Parameters(
+            index = "0",
+            paramLabel = "PROPOSAL",
+            description = "Give the file from mesh approval policy --previous.")
+    Path file = Path.of("");
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "CONSENT",
+            description = "Give the .old and .new files from mesh approval sign.")
+    List<Path> files = List.of();
+
+    @Option(
+            names = {"-o", "--output"},
+            required = true,
+            paramLabel = "FILE",
+            description = "Write the new policy to this file. It may replace the old one.")
+    Path output = Path.of("");
+
+    @Override
+    public Integer call() {
+        PolicyProposal proposal = ApprovalFiles.load(file).proposal();
+        List<PolicyProposal.Consent> consents = files.stream()
+                .map(it -> ApprovalFiles.load(it).as(Armor.CONSENT, PolicyProposal.Consent::decode))
+                .toList();
+        PolicyChain chain = ApprovalFiles.refusing(() -> proposal.complete(consents));
+        ApprovalFiles.write(output, Armor.POLICY, chain.encode());
+        System.out.println(chain.newest().name());
+        System.err.println(
+                "a label's servers accept the old members until you publish with approvals under this policy; the current release can be approved again for that");
+        return ExitCode.OK;
+    }
+}
