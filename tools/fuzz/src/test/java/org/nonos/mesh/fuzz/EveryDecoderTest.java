@@ -100,6 +100,7 @@ class EveryDecoderTest {
                         "RealmTag",
                         "SaltedIds",
                         "FirstSeen",
+                        "KeyRoster",
                         "Vanguards",
                         "ProvenAddresses",
                         "FileTables",
