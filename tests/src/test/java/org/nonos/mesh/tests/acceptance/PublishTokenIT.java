@@ -100,6 +100,8 @@ class PublishTokenIT {
         assertThat(routes(LABEL)).hasSizeGreaterThan(100);
         assertThat(routes(LABEL).filter(this::isAdmitted))
                 .containsExactlyInAnyOrder(
+                        "POST " + OWN + "approval-requests",
+                        "POST " + OWN + "approvals",
                         "POST " + OWN + "begin",
                         "POST " + OWN + "proofs",
                         "POST " + OWN + "check",

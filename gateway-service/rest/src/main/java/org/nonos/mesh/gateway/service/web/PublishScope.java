@@ -10,7 +10,7 @@ public final class PublishScope {
 
     /** These paths lie below the token's label. None of their answers may contain the zone's link or another label. */
     private static final Pattern CALLS = Pattern.compile(
-            "POST (begin|proofs|check|capsules|patches|releases)|PUT candidates/[0-9a-f]{64}|GET status");
+            "POST (approval-requests|approvals|begin|proofs|check|capsules|patches|releases)|PUT candidates/[0-9a-f]{64}|GET status");
 
     private PublishScope() {}
 
