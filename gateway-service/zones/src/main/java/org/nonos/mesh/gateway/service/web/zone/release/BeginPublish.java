@@ -14,6 +14,7 @@ record BeginPublish(ReleaseService releases, RealmService realm) {
     @PostMapping("/rollouts/{name}/begin")
     Mono<PublishTicketJson> beginPublish(@PathVariable String name) {
         return ZoneCalls.call(() -> releases.begin(ReleaseMapper.name(name)))
-                .map(it -> new PublishTicketJson(it.ticket(), it.capsuleName().orElse(null), realm.isClosed()));
+                .map(it -> new PublishTicketJson(
+                        it.ticket(), it.capsuleName().orElse(null), realm.isClosed(), it.needsApprovals()));
     }
 }
