@@ -23,6 +23,11 @@ public final class ReportApi {
                 .timeout(TIMEOUT);
     }
 
+    /** With {@code peek}, a complete rollout does not become the release that the label keeps for going back. */
+    public static Call<RolloutStatusJson> status(String name, int expect, boolean peek) {
+        return status(name, expect).query("peek", peek, false);
+    }
+
     /** Removes retired servers from the status. A server that reports again comes back. */
     public static Call<ForgottenServersJson> forget(String name, ForgetServersJson servers) {
         return Call.post(ForgottenServersJson.class, "rollouts/{name}/forget", name)

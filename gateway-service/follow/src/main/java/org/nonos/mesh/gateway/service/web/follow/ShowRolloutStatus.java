@@ -14,17 +14,20 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "Collects the reports of the servers that follow LABEL.ZONE. The state is `complete` if at least `expect` servers report, and all of them run the label's capsule.",
+                "Collects the reports of the servers that follow LABEL.ZONE. The state is `complete` if at least `expect` servers report, and all of them run the label's capsule. The label then keeps that release for going back, unless `peek` is set.",
         adminOnly = true)
 record ShowRolloutStatus(ReportService reports, ReleaseService releases) {
     @GetMapping("/rollouts/{name}/status")
-    Mono<RolloutStatusJson> showRolloutStatus(@PathVariable String name, @RequestParam(defaultValue = "1") int expect) {
+    Mono<RolloutStatusJson> showRolloutStatus(
+            @PathVariable String name,
+            @RequestParam(defaultValue = "1") int expect,
+            @RequestParam(defaultValue = "false") boolean peek) {
         return ZoneCalls.call(() -> {
             ReportMapper.require(
                     expect >= 1, "expect must be at least 1, because a rollout without reports is never complete.");
             LabelName label = FollowMapper.name(name);
             RolloutSummary summary = reports.status(reports.labelOf(label.text()));
-            if (summary.outcome(expect) == RolloutSummary.Outcome.COMPLETE) {
+            if (!peek && summary.outcome(expect) == RolloutSummary.Outcome.COMPLETE) {
                 releases.completed(label, summary.capsule());
             }
             return ReportMapper.status(label.text(), summary, expect);
