@@ -27,7 +27,7 @@ export const contentSize = ({ entries, bytes }) => size(bytes) + (entries > 1 ? 
 export const brief = id => id.replace('zone:', '').slice(0, 8);
 
 /** @param {number} millis */
-export const time = millis => new Date(millis).toLocaleTimeString();
+export const time = millis => new Date(millis).toLocaleTimeString('en-GB');
 
 /**
  * "4 March", with the time if it is near.
@@ -46,3 +46,33 @@ export const sum = numbers => numbers.reduce((a, b) => a + b, 0);
  * @param {string} text
  */
 export const shortenIds = text => text.replace(/\b(?:[0-9a-f]{32,}|[a-z2-7]{56}(?:\.onion|\.mesh)?)\b/g, id => `${brief(id)}…`);
+
+/**
+ * Returns a date such as "4 Mar 2027, 14:05".
+ * @param {number} millis
+ */
+export const date = millis => new Date(millis).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+
+/** @param {number} millis may come from a clock that is ahead */
+export function ago(millis) {
+  const minutes = Math.floor((Date.now() - millis) / 60_000);
+  if (minutes < 1) return 'just now';
+  if (minutes < 60) return `${plural(minutes, 'minute')} ago`;
+  const hours = Math.floor(minutes / 60);
+  return `${hours < 48 ? plural(hours, 'hour') : plural(Math.floor(hours / 24), 'day')} ago`;
+}
+
+/** @param {string} text */
+export const capitalised = text => text.charAt(0).toUpperCase() + text.slice(1);
+
+/**
+ * Gives a message its capital and its full stop, but leaves a name such as stable.shop as it is.
+ * @param {string} text
+ */
+export const sentence = text => text.replace(/^[a-z]+(?= |$)/, capitalised).replace(/[^.!?]$/u, '$&.');
+
+/**
+ * Turns a code such as "idle-timeout" or "idleTimeout" into words.
+ * @param {string} code
+ */
+export const words = code => code.replace(/[-_]|(?<=[a-z])(?=[A-Z])/g, ' ').toLowerCase();

@@ -242,7 +242,10 @@ class OperatingIT {
                             .loginUrl()
                             .replace(second.client().url().toString(), "https://localhost:" + port + "/mesh/")
                     + "#operator");
-            PageIT.shows(browser, "document.getElementById('events').textContent.includes('transfer-done')", "true");
+            PageIT.shows(
+                    browser,
+                    "document.getElementById('events').textContent.includes('This node fetched capsule')",
+                    "true");
             PageIT.shows(browser, "document.getElementById('storage').textContent.includes('of 1.00 MB')", "true");
             PageUser user = new PageUser(browser);
             user.press("nav", "Friends");

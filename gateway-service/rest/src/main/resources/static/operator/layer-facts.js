@@ -1,0 +1,82 @@
+// Names each fact of each layer. wording.test.js compares this table with the facts that the layers report.
+
+import { capitalised, count, size, words } from '../format.js';
+
+/** @typedef {[title: string, format?: (value: string) => string]} Wording */
+
+/** @param {string} value */
+const plain = value => /^\d{1,15}$/.test(value) ? count(Number(value)) : value || 'none';
+
+/** @type {Record<string, Record<string, Wording>>} */
+export const FACTS = {
+  gateway: {
+    links: ['Connections'],
+    endpoints: ['Addresses', value => value.replaceAll(' ', ', ') || 'none'],
+    attachedLayers: ['Attached layers'],
+    routing: ['Routing layer'],
+    circuitsFromHere: ['Own circuits'],
+    circuitsRelayed: ['Relayed circuits'],
+    streams: ['Open streams'],
+    banned: ['Bans'],
+  },
+  discovery: {
+    nodes: ['Known nodes'],
+    'heard by beacon': ['Heard by beacon'],
+    remembered: ['Saved for a restart'],
+    links: ['Connected'],
+    dialling: ['Being dialled'],
+    'beacon interval ms': ['Beacon interval', value => `${count(Number(value) / 1000)} s`],
+    sequence: ['Record number', String],
+  },
+  trust: {
+    'observed nodes': ['Observed nodes'],
+    trusted: ['Trusted nodes'],
+    distrusted: ['Distrusted nodes'],
+    evidence: ['Pieces of evidence'],
+    issuers: ['Issuers of evidence'],
+    contradictions: ['Contradictions'],
+    'evidence root': ['Evidence hash'],
+    ring: ['Proof ring', value => value.replace('cold: ', '')],
+    'score watchers': ['Subscribers'],
+  },
+  routing: {
+    nodes: ['Possible relays'],
+    edges: ['Known connections'],
+    circuits: ['Ready circuits'],
+    building: ['Circuits being built'],
+    leased: ['Circuits in use'],
+    guards: ['Usable entry relays'],
+    anonymity: ['Anonymity', value => value.replace(/^reduced anonymity: (.*)/, 'reduced ($1)')],
+  },
+  gossip: {
+    peers: ['Peers'],
+    'mesh peers': ['Gossip partners'],
+    'eager links': ['Peers that get whole items'],
+    'fast peers': ['Fast peers'],
+    'items remembered': ['Items seen'],
+    'items at hand': ['Items cached'],
+    'items pending': ['Items pending'],
+    'queued bytes': ['Waiting to be sent', value => size(Number(value))],
+    subscribers: ['Subscribers'],
+  },
+  state: {
+    capsules: ['Known capsules'],
+    running: ['Running capsules'],
+    receipts: ['Receipts'],
+    cache: ['Cache'],
+    root: ['State hash'],
+    'peers that agree': ['Peers that agree'],
+  },
+};
+
+/**
+ * Returns a layer's facts by their titles. Facts of a later release come last, under the words of their keys.
+ * @param {Pick<Api.Layer, 'name' | 'facts'>} layer
+ */
+export function factsOf({ name, facts }) {
+  const known = FACTS[name] ?? {};
+  return Object.fromEntries(Object.keys({ ...known, ...facts }).filter(key => key in facts).map(key => {
+    const [title, format = plain] = known[key] ?? [capitalised(words(key))];
+    return [title, format(facts[key])];
+  }));
+}
