@@ -13,6 +13,7 @@ declare namespace Api {
     'operator-events': OperatorEvent;
     peers: Peer;
     receipts: Receipt;
+    rollouts: Rollout;
     'runtime/capsules': Running;
     zones: Zone; jobs: Job;
   }
@@ -25,9 +26,11 @@ declare namespace Api {
     follows: Page<Follow>;
     market: Market;
     radio: { ports: RadioPort[]; stations: Station[]; objects: AirObject[]; broadcasts: Broadcast[] };
+    realm: Realm;
     runs: Page<Run>;
     services: { socks: string; items: Service[] };
     settings: Page<{ key: string; value: string }>;
+    status: Status;
     storage: Storage;
     topology: Topology;
     traffic: Page<Traffic>;
@@ -37,7 +40,7 @@ declare namespace Api {
   interface Zone {
     zoneId: string; name?: string; link: string; version: string; state: string; expiresAtMillis: number; entries: number; bytes: number;
     retainedBytes: number; mirrors: string[]; sentBytes: number; totalBytes: number; warnings: string[]; reach: string; anonymity: string; title: string;
-    incomplete: boolean; changes?: { added: number; changed: number; removed: number; identical: boolean };
+    incomplete: boolean; undelivered: boolean; changes?: { added: number; changed: number; removed: number; identical: boolean };
   }
   interface KeptVersion { version: string; current: boolean; sharedAtMillis: number; entries: number; bytes: number }
   interface History { versions: KeptVersion[]; keptDays: number; budgetBytes: number }
@@ -57,7 +60,7 @@ declare namespace Api {
   // The node
   interface Status {
     onionAddress: string; realm: string; cycle: number; links: number; peers: number; layers: Layer[]; anonymity: string; state?: Roots;
-    processes: Process[]; disks: Disk[];
+    processes: Process[]; disks: Disk[]; closed: boolean;
   }
   interface Process { layers: string[]; cpuPercent: number; memoryBytes: number; memoryLimitBytes: number; heapBytes: number; heapLimitBytes: number }
   interface Disk { layers: string[]; sizeBytes: number; freeBytes: number; state: string }
@@ -71,6 +74,8 @@ declare namespace Api {
   interface Service { id: string; address: string; port: number; targetHost: string; targetPort: number; clients: string[]; state: string }
 
   // The mesh
+  interface Realm { keys: string[]; fileProblem?: string; complete: boolean; members: RealmMember[] }
+  interface RealmMember { node: string; state: string; keys: string[]; linked: boolean; reportedAtMillis?: number }
   interface Topology { self: string; nodes: Node[]; edges: Edge[]; circuits: Path[]; transfers: Transfer[] }
   interface Node { onionAddress: string; self: boolean; linked: boolean; trust?: Trust }
   interface Edge { a: string; b: string; bothSigned: boolean; rttMicros: number }
@@ -83,18 +88,19 @@ declare namespace Api {
   }
 
   // Capsules and proofs
-  interface Capsule { capsuleId: string; name: string; version: string; length: number; held: boolean; pinnedByOperator: boolean; holders: string[]; proof?: AttachedProof }
+  interface Capsule { capsuleId: string; name: string; version: string; length: number; storedAtMillis: number; held: boolean; pinnedByOperator: boolean; holders: string[]; proof?: AttachedProof }
   interface AttachedProof { state: string; name?: string; system?: string; trusted: boolean; contentHash?: string; inputs: string[]; journal?: string; problem?: string }
   interface Transfer {
     transferId: string; capsuleId: string; state: string; doneBytes: number; totalBytes: number; startedAtMillis: number;
     legs: (Path & { shards: number })[]; endedAtMillis?: number; failure?: string; waitingFor?: 'slot' | 'holder' | 'room';
     holders: string[]; reusedBytes: number; patchBytes: number; servedBytes: number;
   }
-  interface FollowedVersion { capsuleId: string; version: string }
+  interface FollowedVersion { capsuleId: string; version: string; approvalExpiresAtMillis: number }
   interface Follow {
     name: string; action: string; declared: boolean; state: string; address?: string;
     wanted?: FollowedVersion; running?: FollowedVersion; suspended?: FollowedVersion;
     require: string[]; jobId?: string; expiresSoon: boolean; expiresAtMillis: number;
+    previous?: FollowedVersion; listen?: string; folder?: string; switchedAtMillis: number;
     switchAtMillis: number; confirmedAtMillis: number; stale: boolean; problem?: string; lookupProblem?: string;
   }
   interface Running { capsuleId: string; reported: boolean; kind: string; address?: string }
@@ -113,6 +119,21 @@ declare namespace Api {
     turn?: { number: number; participant: string; lastCycle: number; own: boolean };
     work?: { stage: string; done: number; total: number };
   }
+
+  // Releases
+  interface Rollout { name: string; latest: Revision }
+  interface Revision {
+    revision: number; atMillis: number; capsuleId: string; version: string; bytes: number; cause: string; source: string; current: boolean; held: boolean;
+    cost?: { updateBytes: number; firstDownloadBytes: number };
+  }
+  interface ReleaseHistory { retain: number; revisions: Revision[]; approval?: Approval }
+  interface Approval { policy: string; threshold: number; members: number; expiresAtMillis: number }
+  interface LabelMove { name: string; revision: Revision; changed: boolean; pruned: number; zoneCreated: boolean; patchProblem?: string }
+  interface RolloutStatus {
+    name: string; capsuleId: string; state: string; summary: string; current: number; overflow: boolean; storesAsked: number; storesRead: number;
+    servers: RolloutServer[];
+  }
+  interface RolloutServer { id: string; name: string; node: string; state: string; running?: string; version: string; reason?: string; reportedAtMillis: number }
 
   // Fees
   interface Fees {

@@ -9,10 +9,12 @@ import { MirrorsView } from './mirrors/mirrors-view.js';
 import { NamesView } from './names/names-view.js';
 import { OperatorView } from './operator/operator-view.js';
 import { usePoll } from './polling.js';
+import { ReleasesView } from './releases/releases-view.js';
 import { ShareView } from './share/share-view.js';
 
 const VIEWS = [
   { hash: '#share', title: 'Share', View: ShareView },
+  { hash: '#releases', title: 'Releases', View: ReleasesView },
   { hash: '#names', title: 'Names', View: NamesView },
   { hash: '#mirrors', title: 'Mirrors', View: MirrorsView },
   { hash: '#friends', title: 'Friends', View: FriendsView },

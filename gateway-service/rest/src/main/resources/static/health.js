@@ -29,7 +29,7 @@ function summarise(status) {
   const critical = findings.find(finding => finding.severity.toLowerCase() === 'critical');
   if (critical) return { level: 'bad', sentence: critical.sentence };
   if (!status.links) return { level: 'warn', sentence: 'Not connected to any other node, so links do not work yet.', alone: true };
-  const connected = `Connected to ${plural(status.links, 'node')}`;
+  const connected = `Connected to ${plural(status.links, 'node')}${status.closed ? ' of a closed mesh' : ''}`;
   const warnings = findings.filter(finding => finding.severity.toLowerCase() === 'warning');
   if (warnings.length === 0) return { level: 'good', sentence: `${connected}, and all is well.` };
   return warnings.every(finding => finding.code === 'ROUTING-REDUCED-ANONYMITY')

@@ -1,7 +1,7 @@
 // Keeps what the page shows up to date.
 
 import { PAGE_ITEMS, get, list } from './api.js';
-import { useLayoutEffect, useState } from './libraries.js';
+import { useLayoutEffect, useRef, useState } from './libraries.js';
 
 const POLL_MILLIS = 2000;
 
@@ -75,4 +75,19 @@ export function useList(path) {
   const [wanted, onMore] = useState(PAGE_ITEMS);
   const page = usePoll(() => list(path, wanted), wanted);
   return { items: page?.items, total: page?.total, onMore };
+}
+
+/**
+ * Polls a path whose failure the user must see. The last value stays beside the error.
+ * @param {string} path
+ * @param {string} [key] reloads the answer at once when it changes
+ * @param {number} [intervalMillis]
+ * @returns {{value?: any, error?: Error}}
+ */
+export function useOutcome(path, key = '', intervalMillis) {
+  const value = useRef(undefined);
+  /** @type {{value?: any, error?: Error} | undefined} */
+  const outcome = usePoll(() => get(path).then(value => ({ value }), error => ({ error })), path + key, intervalMillis);
+  value.current = outcome?.value ?? value.current;
+  return { value: value.current, error: outcome?.error };
 }

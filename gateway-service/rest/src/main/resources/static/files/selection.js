@@ -35,7 +35,7 @@ function byPath({ path: a }, { path: b }) {
 
 /** @param {string} path */
 const unreadable = path => (/** @type {unknown} */ cause) => {
-  throw new Error(`The browser cannot read ${path}. Check its permissions and choose it again, or use mesh share.`, { cause });
+  throw new Error(`The browser cannot read ${path}. Check its permissions and choose it again, or use the mesh command.`, { cause });
 };
 
 /**

@@ -1,6 +1,7 @@
 import { send } from '../api.js';
 import { html } from '../libraries.js';
 import { Action } from '../ui/action.js';
+import { KeyNeeded } from '../ui/closed-note.js';
 import { showDialog } from '../ui/dialog.js';
 import { Panel } from '../ui/panel.js';
 import { SecretText } from '../ui/secret-text.js';
@@ -10,6 +11,7 @@ async function invite() {
   showDialog('An invitation to this node', html`
     <p>Your friend pastes it under Friends on their own page.</p>
     <${SecretText} text=${uri} noun="invitation" />
+    <${KeyNeeded} noun="invitation" />
     ${warning && html`<p class="note warn">${warning}</p>`}`);
 }
 

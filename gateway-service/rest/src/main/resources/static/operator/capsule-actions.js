@@ -1,4 +1,5 @@
 import { apiUrl, send } from '../api.js';
+import { brief } from '../format.js';
 import { html } from '../libraries.js';
 import { Action } from '../ui/action.js';
 import { ConfirmedAction } from '../ui/confirmed-action.js';
@@ -16,7 +17,7 @@ export function CapsuleActions({ capsule, transfer }) {
       ${/\.(wasm|zip)$/.test(name) && html`<${Action} label="Run…" about=${name} work=${() => showRunnable(capsule)} />`}
       <${Action} label=${pinned ? 'Unpin' : 'Pin'} about=${name} work=${() => send(pinned ? 'DELETE' : 'PUT', `${path}/pin`)} />
       <${ConfirmedAction} label="Remove" about=${name} work=${() => send('DELETE', path)}
-        consequence="This node deletes its copy. Other nodes keep theirs." />`;
+        consequence="This node deletes its copy of version ${capsule.version} (${brief(capsuleId)}). Other nodes keep theirs." />`;
   }
   if (transfer?.state === 'running') {
     return html`

@@ -1,8 +1,9 @@
 import { send } from '../api.js';
 import { uploadUnchanged } from '../files/changes.js';
-import { size } from '../format.js';
+import { brief, date, size } from '../format.js';
 import { html } from '../libraries.js';
 import { useAnswer, useList } from '../polling.js';
+import { capsuleReaders } from '../readers.js';
 import { Action } from '../ui/action.js';
 import { AttachedProof } from '../ui/attached-proof.js';
 import { showDialog } from '../ui/dialog.js';
@@ -36,21 +37,30 @@ function proofButton({ name, proof }) {
   return proof && html`<${Action} readOnly label="Proof…" about=${name} work=${show} />`;
 }
 
-/** @param {{transfers: Api.Transfer[]}} props the newest first */
-export function Capsules({ transfers }) {
+/** @type {(a: Api.Capsule, b: Api.Capsule) => number} */
+const newestFirst = (a, b) => b.storedAtMillis - a.storedAtMillis;
+
+/** @param {{status: Api.Status, transfers: Api.Transfer[]}} props the newest transfer comes first */
+export function Capsules({ status, transfers }) {
+  const capsules = useList('capsules');
+  // The node lists capsules by id, so sorting only a part of them would pass old ones off as the newest.
+  const items = capsules.items?.length === capsules.total ? capsules.items?.toSorted(newestFirst) : capsules.items;
   const storage = useAnswer('storage', STORAGE_POLL_MILLIS);
   /** @param {Api.Capsule} capsule */
   const row = capsule => html`
     <tr key=${capsule.capsuleId}>
-      <td class="name" title=${`${capsule.name} ${capsule.version}\n${capsule.capsuleId}`}>${capsule.name}</td>
+      <td class="name">
+        <bdi>${capsule.name}</bdi> <bdi class="title">${capsule.version}</bdi>
+        <p class="quiet"><code title=${capsule.capsuleId}>${brief(capsule.capsuleId)}</code> <span>known since ${date(capsule.storedAtMillis)}</span></p>
+      </td>
       <td>${size(capsule.length)}</td>
       <td>${capsule.holders.length}</td>
       <td class="actions"><${CapsuleActions} capsule=${capsule} transfer=${transfers.find(each => each.capsuleId === capsule.capsuleId)} />${proofButton(capsule)}</td>
     </tr>`;
   return html`
-    <${Panel} title="Capsules" hint="A capsule is public, carries this node’s name and cannot be recalled.">
-      <${Form} id="publish" label="Publish" work=${publish}><${Field} id="file" label="File to publish to everyone" name="file" type="file" required /><//>
+    <${Panel} title="Capsules" hint=${capsuleReaders(status)}>
+      <${Form} id="publish" label="Publish" work=${publish}><${Field} id="file" label="File to publish without a label" name="file" type="file" required /><//>
       ${storage && usage(storage)}
-      <${Table} id="capsules" label="Capsules" columns=${['Name', 'Size', 'Holders', '']} ...${useList('capsules')} first=${50} row=${row} />
+      <${Table} id="capsules" label="Capsules" columns=${['Name and version', 'Size', 'Holders', '']} ...${capsules} items=${items} row=${row} />
     <//>`;
 }

@@ -5,7 +5,6 @@ import { Ceremonies } from './ceremonies.js';
 import { Events } from './events.js';
 import { Fees } from './fees.js';
 import { Findings } from './findings.js';
-import { Follows } from './follows.js';
 import { Layers } from './layers.js';
 import { Network } from './network.js';
 import { NodeState } from './node-state.js';
@@ -13,6 +12,7 @@ import { OperatorEvents } from './operator-events.js';
 import { Peers } from './peers.js';
 import { Picture } from './picture.js';
 import { Radio } from './radio.js';
+import { Realm } from './realm.js';
 import { Receipts } from './receipts.js';
 import { Resources } from './resources.js';
 import { Running } from './running.js';
@@ -35,22 +35,22 @@ export function OperatorView({ status }) {
         <${Radio} />
         <${Picture} topology=${topology} known=${status.peers + 1} />
         <${Traffic} transfers=${topology.transfers} />
-        <${Capsules} transfers=${topology.transfers} />
-        <${Follows} />
+        <${Capsules} status=${status} transfers=${topology.transfers} />
         <${Running} />
         <${Fees} />
-        <${Layers} layers=${status.layers} />
       </div>
       <div class="stack">
         <${NodeState} status=${status} />
+        ${status.closed && html`<${Realm} />`}
         <${Peers} circuits=${topology.circuits} />
+        <${Events} />
         <${Receipts} />
         <${Services} />
         <${OperatorEvents} />
         <${Ceremonies} />
         <${Network} />
-        <${Events} />
         <${Settings} />
       </div>
+      <${Layers} layers=${status.layers} />
     </div>`;
 }

@@ -74,6 +74,16 @@ function nodeMark({ onionAddress, self, linked, trust }, places) {
     </g>`;
 }
 
+/**
+ * One or two nodes need only a strip of the picture.
+ * @param {Places} places
+ */
+function frame(places) {
+  const heights = [...places.values()].map(point => point.y);
+  const flat = places.size <= 2 && heights.every(y => Math.abs(y) < 70);
+  return flat ? '-500 -100 1000 240' : '-500 -340 1000 720';
+}
+
 /** @param {{topology: Api.Topology, known: number}} props */
 export function Picture({ topology, known }) {
   const { self, nodes, edges, circuits, transfers } = topology;
@@ -83,7 +93,7 @@ export function Picture({ topology, known }) {
   const idle = circuits.filter(circuit => !legs.some(leg => leg.path.join() === circuit.path.join()));
   return html`
     <section>
-      <svg id="mesh" viewBox="-500 -340 1000 720" role="img" aria-label="The mesh as this node sees it">
+      <svg id="mesh" viewBox=${frame(places)} role="img" aria-label="The mesh as this node sees it">
         <g>${edges.map(edge => edgeLine(edge, places))}</g>
         <g>${idle.map(({ state, path }) => html`
           <path class="circuit ${state === 'building' ? state : 'idle'}" d=${curve([self, ...path], places)} />`)}</g>

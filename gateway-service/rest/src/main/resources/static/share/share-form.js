@@ -1,3 +1,4 @@
+import { Omissions } from '../files/omissions.js';
 import { contentSize, sum } from '../format.js';
 import { html, useMemo, useState } from '../libraries.js';
 import { Field, NAME_INPUT } from '../ui/field.js';
@@ -5,7 +6,6 @@ import { useLostFocus } from '../ui/focus.js';
 import { Item } from '../ui/item.js';
 import { Progress } from '../ui/progress.js';
 import { NameWarning } from './name-warning.js';
-import { Omissions } from './omissions.js';
 import { Replacement } from './replacement.js';
 import { share } from './upload.js';
 

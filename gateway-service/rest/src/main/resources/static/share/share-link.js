@@ -2,6 +2,7 @@ import { send } from '../api.js';
 import { size } from '../format.js';
 import { html } from '../libraries.js';
 import { Action } from '../ui/action.js';
+import { KeyBypassed, useClosed } from '../ui/closed-note.js';
 import { closeDialog, showDialog } from '../ui/dialog.js';
 import { SecretText } from '../ui/secret-text.js';
 import { Availability } from './availability.js';
@@ -14,6 +15,12 @@ const READERS = {
   local: 'Nobody outside this network can reach this link.',
   mesh: 'Only people whose node is in your mesh can get it.',
 };
+
+/** @param {{reach: string}} props */
+const Readers = ({ reach }) => html`
+  <p class="state ${reach === 'internet' ? 'good' : 'warn'}">
+    ${READERS[reach]}${useClosed() && ' This mesh is closed, so their node also needs the realm key, which the link does not contain.'}
+  </p>`;
 
 /** @param {Api.Zone} zone */
 async function invite({ zoneId }) {
@@ -33,7 +40,7 @@ const webWarning = url => `Browser readers are not anonymous, and whoever contro
 /** @param {Api.Zone} zone */
 async function putOnWeb({ zoneId }) {
   const { url } = await send('POST', 'mirrors/web');
-  const question = html`<p>It will open on any phone or computer, with nothing installed.</p><p>${webWarning(url)}</p>`;
+  const question = html`<p>It will open on any phone or computer, with nothing installed.</p><p>${webWarning(url)}</p><${KeyBypassed} />`;
   if (await showDialog('Make this link open in browsers?', question, { id: 'question', confirm: 'Make browser link' })) {
     showDialog('A link for browsers', html`<${ShareLink} zone=${await send('PUT', `zones/${zoneId}/web`)} />`);
   }
@@ -56,8 +63,8 @@ export const ShareLink = ({ zone, inviting, children }) => html`
   <//>
   <div class="quiet">
     ${isOnWeb(zone)
-      ? html`<p class="state good">Anybody who has the link can open it in a browser.</p><p class="state warn">${webWarning(zone.link)}</p>`
-      : html`<p class="state ${zone.reach === 'internet' ? 'good' : 'warn'}">${READERS[zone.reach]}</p>`}
+      ? html`<p class="state good">Anybody who has the link can open it in a browser.</p><p class="state warn">${webWarning(zone.link)}</p><${KeyBypassed} />`
+      : html`<${Readers} reach=${zone.reach} />`}
     <${Availability} zone=${zone} />
     ${zone.state === 'placing' && html`<p>The link gives these files once that is done. Keep the node running; you may close this page.</p>`}
     ${zone.state === 'local' && html`

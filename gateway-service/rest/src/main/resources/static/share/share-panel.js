@@ -1,3 +1,4 @@
+import { DropArea, useDrop } from '../files/drop-area.js';
 import { select } from '../files/selection.js';
 import { plural } from '../format.js';
 import { html, useState } from '../libraries.js';
@@ -6,7 +7,6 @@ import { Panel } from '../ui/panel.js';
 import { Progress } from '../ui/progress.js';
 import { useTask } from '../ui/task.js';
 import { hasEnded } from './availability.js';
-import { DropArea, useDrop } from './drop-area.js';
 import { ShareForm } from './share-form.js';
 import { ShareLink } from './share-link.js';
 import { titleOf } from './titles.js';
@@ -45,7 +45,10 @@ export function SharePanel({ zones = [] }) {
     if (chosen.length === 0) throw new Error('There are no files in that folder. Choose another folder.');
     setStep({ roots: chosen, selection: await select(chosen, { includeSecrets, signal, onProgress: setChecked }) });
   });
-  const dragging = useDrop(busy ? undefined : choose);
+  const dragging = useDrop(busy ? undefined : dropped => {
+    choose(dropped);
+    location.hash = '#share';
+  });
   const zone = shared && (zones.find(each => isAsNew(each, shared)) ?? shared);
 
   function step() {

@@ -1,8 +1,6 @@
 import { uploadUnchanged } from '../files/changes.js';
 import { tar } from '../files/tar.js';
-
-/** @param {Event} event */
-const askBeforeLeaving = event => event.preventDefault();
+import { askBeforeLeaving } from '../ui/leaving.js';
 
 /**
  * Answers once the node has the files; it copies them to mirrors by itself.
@@ -14,12 +12,7 @@ const askBeforeLeaving = event => event.preventDefault();
  */
 export async function share({ entries, single, title, folderName }, parameters, signal, onProgress) {
   const query = new URLSearchParams({ ...parameters, single: String(single), background: 'true' });
-  addEventListener('beforeunload', askBeforeLeaving);
-  try {
-    const archive = tar(entries);
-    const files = entries.flatMap(entry => entry.file ?? []);
-    return await uploadUnchanged(`zones?${query}`, archive, files, { signal, title, folderName, onProgress: sentBytes => onProgress(sentBytes / archive.size) });
-  } finally {
-    removeEventListener('beforeunload', askBeforeLeaving);
-  }
+  const archive = tar(entries);
+  const files = entries.flatMap(entry => entry.file ?? []);
+  return askBeforeLeaving(uploadUnchanged(`zones?${query}`, archive, files, { signal, title, folderName, onProgress: sentBytes => onProgress(sentBytes / archive.size) }));
 }

@@ -4,10 +4,11 @@ import { html, render } from '../libraries.js';
  * Opens a modal dialog, in place of another of that id.
  * @param {string} title
  * @param {unknown} content
- * @param {{id?: string, confirm?: string}} options confirm: the label of a button that agrees
+ * @param {{id?: string, confirm?: string, ownButtons?: boolean}} options confirm is the label of a button that agrees, and
+ *   ownButtons says that the content has the buttons
  * @returns {Promise<boolean>} once it is closed, whether the user agreed
  */
-export function showDialog(title, content, { id = 'details', confirm } = {}) {
+export function showDialog(title, content, { id = 'details', confirm, ownButtons } = {}) {
   closeDialog(id);
   const host = document.body.appendChild(document.createElement('div'));
   return new Promise(resolve => {
@@ -21,10 +22,11 @@ export function showDialog(title, content, { id = 'details', confirm } = {}) {
       <dialog id=${id} aria-label=${title} onClose=${closed}>
         <h2>${title}</h2>
         <div id="${id}-body" class="stack">${content}</div>
-        <form method="dialog" class="buttons">
-          <button autofocus>${confirm ? 'Cancel' : 'Close'}</button>
-          ${confirm && html`<button value="yes" class="primary danger">${confirm}</button>`}
-        </form>
+        ${!ownButtons && html`
+          <form method="dialog" class="buttons">
+            <button autofocus>${confirm ? 'Cancel' : 'Close'}</button>
+            ${confirm && html`<button value="yes" class="primary danger">${confirm}</button>`}
+          </form>`}
       </dialog>`, host);
     const dialog = /** @type {HTMLDialogElement} */ (host.firstElementChild);
     dialog.showModal();

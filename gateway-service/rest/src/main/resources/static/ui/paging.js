@@ -21,12 +21,12 @@ import { useKeptFocus } from './focus.js';
 export function usePaging({ items = [], row, first = 20, total = items.length, onMore }) {
   const [wanted, setWanted] = useState(first);
   useKeptFocus();
-  const rows = items.slice(0, wanted).map(row);
+  const shown = items.slice(0, wanted);
   function showMore() {
     setWanted(wanted + PAGE_ITEMS);
     onMore?.(wanted + PAGE_ITEMS);
   }
-  const more = rows.length < total && html`
-    <p class="buttons quiet">${count(rows.length)} of ${count(total)}<button type="button" onClick=${showMore}>Show more</button></p>`;
-  return { rows, more };
+  const more = shown.length < total && html`
+    <p class="buttons quiet">${count(shown.length)} of ${count(total)}<button type="button" onClick=${showMore}>Show more</button></p>`;
+  return { rows: shown.flatMap(row), more };
 }

@@ -1,0 +1,75 @@
+import { send } from '../api.js';
+import { date, sentence } from '../format.js';
+import { html } from '../libraries.js';
+import { Action } from '../ui/action.js';
+import { ConfirmedAction } from '../ui/confirmed-action.js';
+import { Facts } from '../ui/facts.js';
+import { Panel } from '../ui/panel.js';
+import { expiry } from './approvals.js';
+import { isPublicPort } from './follow-form.js';
+import { versionOf } from './version.js';
+
+/** @type {Record<string, string>} */
+const PURPOSES = {
+  start: 'This node serves each release as a site.',
+  seed: 'This node stores each release and offers it to others.',
+  folder: 'A mesh follow command writes each release to a folder.',
+};
+
+/**
+ * Returns the level and the words for the state of a follow.
+ * @param {Api.Follow} follow
+ */
+export function followState({ state, stale, suspended, switchAtMillis }) {
+  if (suspended) return ['bad', 'Suspended'];
+  switch (state) {
+    case 'current': return stale ? ['warn', 'May be out of date'] : ['good', 'Up to date'];
+    case 'failed': return ['bad', 'Update failed'];
+    case 'waiting': return ['active', `Waiting until ${date(switchAtMillis)}`];
+    case 'fetching': return ['active', 'Updating'];
+    default: return ['', 'Reading the label'];
+  }
+}
+
+/** @param {Api.Follow} follow */
+const actions = ({ name, state, action, declared, jobId }) => !jobId && html`
+  <${Action} label=${state === 'failed' ? 'Retry' : 'Check'} about=${name} work=${() => send('POST', `follows/${name}/check`)} />
+  ${!declared && html`
+    <${ConfirmedAction} label="Stop" about="following ${name}" work=${() => send('DELETE', `follows/${name}`)}
+      consequence=${action === 'start' ? 'Your node stops serving this site.' : 'Your node fetches no further versions.'} />`}`;
+
+/** @param {Api.Follow} follow */
+const problems = ({ problem, lookupProblem, suspended, running, expiresSoon, expiresAtMillis }) => html`
+  ${problem && html`<p class="note bad">${running && html`<strong>The previous release stays in use</strong>`}${sentence(problem)}</p>`}
+  ${suspended && html`<p class="note bad">Version ${versionOf(suspended)} is suspended, because it no longer meets the follow’s terms.</p>`}
+  ${lookupProblem && html`<p class="note warn">${sentence(lookupProblem)}</p>`}
+  ${expiresSoon && html`<p class="note warn">The label expires on ${date(expiresAtMillis)} unless its publisher’s node renews it.</p>`}`;
+
+/** @param {string[]} names */
+const requirement = names => names.length === 0 ? 'None; any release of the publisher is accepted.' : names.map((name, i) => html`
+  <p>${i > 0 ? 'Or' : 'Each release needs'} ${name.startsWith('approved:') ? 'its maintainers’ approval under' : 'a proof for'} <code class="whole">${name}</code></p>`);
+
+/** @param {string} [text] */
+const whole = text => text ? html`<code class="whole">${text}</code>` : null;
+
+/** @param {{follow: Api.Follow}} props */
+export function FollowDetails({ follow }) {
+  const { name, action, declared, wanted, running, previous, listen, switchedAtMillis, confirmedAtMillis } = follow;
+  const [level, words] = followState(follow);
+  return html`
+    <${Panel} id="follow" title=${name} actions=${actions(follow)} hint="${PURPOSES[action]}${declared ? ' The node’s settings declare this follow.' : ''}">
+      ${problems(follow)}
+      <${Facts} of=${{
+        State: html`<p class="state ${level}">${words}</p>`,
+        'In use': running ? html`${versionOf(running)}${switchedAtMillis > 0 && ` since ${date(switchedAtMillis)}`}` : 'No release',
+        Wanted: wanted && wanted.capsuleId !== running?.capsuleId ? versionOf(wanted) : null,
+        Previous: previous && versionOf(previous),
+        Requirement: requirement(follow.require),
+        Approval: running?.approvalExpiresAtMillis ? expiry(running.approvalExpiresAtMillis) : null,
+        'HTTP port': listen && html`${whole(listen)} <span class="quiet">${isPublicPort(listen) ? 'for other machines too' : 'for the node’s machine only'}</span>`,
+        Address: whole(follow.address),
+        Folder: whole(follow.folder),
+        Confirmed: confirmedAtMillis ? date(confirmedAtMillis) : 'No other node has confirmed the label yet.',
+      }} />
+    <//>`;
+}

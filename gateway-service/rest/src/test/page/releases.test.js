@@ -1,0 +1,74 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import './globals.js';
+import { zip, zipLength } from '../../main/resources/static/files/zip.js';
+import { keyProgress } from '../../main/resources/static/operator/realm.js';
+import { readApprovals } from '../../main/resources/static/releases/approvals.js';
+import { followRequest, isPublicPort } from '../../main/resources/static/releases/follow-form.js';
+import { capsuleName, publish } from '../../main/resources/static/releases/publishing.js';
+import { progressOf } from '../../main/resources/static/releases/servers.js';
+
+const FOLDER = { title: 'dist', folderName: 'dist', single: false, omitted: [], entries: [{ path: 'ä', file: new File(['123456789'], 'ä') }] };
+const RELEASE = { label: 'stable.shop', version: '1', name: '', options: {} };
+const WORK = { signal: new AbortController().signal, onStep: () => {} };
+
+/** @param {Record<string, string | File>} fields */
+function form(fields) {
+  const data = new FormData();
+  Object.entries(fields).forEach(([name, value]) => data.append(name, value));
+  return data;
+}
+
+test('an archive has the announced length and the standard checksum', async () => {
+  const bytes = await (await zip(FOLDER.entries, () => {})).arrayBuffer();
+  assert.equal(bytes.byteLength, zipLength(FOLDER.entries));
+  assert.equal(new DataView(bytes).getUint32(14, true), 0xcbf43926);
+});
+
+test('a folder that needs ZIP64 is refused before it is read', () => {
+  assert.doesNotThrow(() => zipLength(Array(65_534).fill({ path: 'a/' })));
+  assert.throws(() => zipLength(Array(65_535).fill({ path: 'a/' })), /mesh capsule publish/);
+  assert.throws(() => zipLength([{ path: 'a', file: /** @type {File} */ ({ size: 2 ** 32 - 50 }) }]), /4 GiB/);
+});
+
+test('a folder inherits the name of the previous folder, unless the user names it', () => {
+  assert.equal(capsuleName(FOLDER, RELEASE, 'shop.folder.zip'), 'shop.folder.zip');
+  assert.equal(capsuleName(FOLDER, RELEASE, 'shop.zip'), 'dist.folder.zip');
+  assert.equal(capsuleName(FOLDER, { ...RELEASE, name: 'new' }, 'shop.folder.zip'), 'new.folder.zip');
+});
+
+test('nothing is uploaded if approvals are missing, or are for content of another length', async context => {
+  context.mock.method(globalThis, 'fetch', async () => Response.json({ needsApprovals: true, bytes: 5 }));
+  await assert.rejects(publish(FOLDER, RELEASE, WORK), /need approvals/);
+  await assert.rejects(publish(FOLDER, { ...RELEASE, approvals: ['signed'] }, WORK), /approved 5 bytes/);
+});
+
+test('a private key is not sent as an approval', async () => {
+  const key = new File(['-----BEGIN MESH APPROVAL PRIVATE KEY-----'], 'my.key');
+  await assert.rejects(readApprovals(form({ approvals: key })), /my.key is not an approval/);
+  assert.equal(await readApprovals(form({ approvals: new File([], '') })), undefined);
+});
+
+test('a site stays hidden unless it reports, and a requirement keeps its commas', () => {
+  assert.deepEqual(followRequest(form({ action: 'start', link: '', listen: ' 8080 ', require: 'groth16:a@1,2 sp1:b' })),
+    { action: 'start', listen: '8080', require: ['groth16:a@1,2', 'sp1:b'], report: false, listed: false });
+  assert.deepEqual(['start', 'seed'].map(action => followRequest(form({ action, report: 'on' })).listed), [true, false]);
+});
+
+test('only a port beyond loopback gets the warning', () => {
+  assert.deepEqual(['80', '127.0.0.1:80', '[::1]:80', '0.0.0.0:80', '[::]:80'].filter(isPublicPort), ['0.0.0.0:80', '[::]:80']);
+});
+
+test('a rollout whose reports may be missing does not read as complete', () => {
+  const status = /** @type {Api.RolloutStatus} */ ({ servers: [{}], current: 1, state: 'complete', summary: 'Reports are missing.' });
+  assert.match(progressOf(status), /1 of 1/);
+  assert.equal(progressOf({ ...status, overflow: true }), status.summary);
+  assert.equal(progressOf({ ...status, state: 'pending' }), status.summary);
+});
+
+test('a change of key is unfinished while a member lacks the new key or accepts the old one', () => {
+  const progress = (/** @type {string[]} */ ...states) => keyProgress(/** @type {Api.Realm} */ ({ members: states.map(state => ({ state })) })).join();
+  assert.match(progress('current', 'extra', 'lacking'), /warn,1 node still lacks/);
+  assert.match(progress('current', 'extra'), /warn,1 node accepts/);
+  assert.match(progress('current', 'excluded'), /good,1 other node has/);
+});
