@@ -10,6 +10,9 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
@@ -34,26 +37,41 @@ class ApprovalsIT {
     private TestNode server;
     private String policy;
 
-    @Test
-    void serversRunOnlyWhatTheMaintainersHaveApproved() throws IOException {
-        try (TestMesh mesh = TestMesh.of(3).start()) {
-            publisher = mesh.node(1);
-            seed = mesh.node(2);
-            server = mesh.node(3);
-            mesh.awaitLinked();
-            Stream.of("a", "b", "c", "d").forEach(it -> offline("key", at(it)).done());
-            policy = offline("policy", "--threshold", 2, at("a.pub"), at("b.pub"), at("c.pub"), "-o", at("policy"))
-                    .done()
-                    .strip();
+    private TestMesh mesh;
 
-            String first = releaseAndFollow();
-            String oldCompanion = companion();
-            refuseMistakes();
-            String second = releaseOneWhoseHookFails();
-            withstandTheThief(first, oldCompanion, second);
-            changeMembersAndGoBack(first);
-            startWithoutThePublisher();
-        }
+    @BeforeEach
+    void start() throws IOException {
+        mesh = TestMesh.of(3).start();
+        publisher = mesh.node(1);
+        seed = mesh.node(2);
+        server = mesh.node(3);
+        mesh.awaitLinked();
+        Stream.of("a", "b", "c", "d").forEach(it -> offline("key", at(it)).done());
+        policy = offline("policy", "--threshold", 2, at("a.pub"), at("b.pub"), at("c.pub"), "-o", at("policy"))
+                .done()
+                .strip();
+    }
+
+    @AfterEach
+    void stop() {
+        mesh.close();
+    }
+
+    @Test
+    void anApprovedReleaseArrivesAndMistakesPublishNothing() throws IOException {
+        releaseAndFollow();
+        refuseMistakes();
+    }
+
+    @Test
+    @Tag("long")
+    void serversOutlastAThiefAChangeOfMembersAndThePublisher() throws IOException {
+        String first = releaseAndFollow();
+        String oldCompanion = companion();
+        String second = releaseOneWhoseHookFails();
+        withstandTheThief(first, oldCompanion, second);
+        changeMembersAndGoBack(first);
+        startWithoutThePublisher();
     }
 
     private String releaseAndFollow() throws IOException {

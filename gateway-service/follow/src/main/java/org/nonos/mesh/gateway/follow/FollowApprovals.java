@@ -37,9 +37,10 @@ final class FollowApprovals implements ApprovalGate.Host {
     private final FollowCopies copies;
     private final Optional<ApprovalGate> gate;
 
-    // Only the thread that calls advance uses these two fields.
+    // Only the thread that calls advance uses these fields.
     private Optional<Bytes32> lastCompanion = Optional.empty();
     private long retryMillis;
+    private long offerAtMillis = Long.MIN_VALUE;
 
     FollowApprovals(FollowParts parts, FollowSpec spec, RolloutDriver driver, FollowCopies copies) {
         this.parts = parts;
@@ -80,23 +81,31 @@ final class FollowApprovals implements ApprovalGate.Host {
         if (!companion.equals(lastCompanion)) {
             lastCompanion = companion;
             retryMillis = 0;
+            offerAtMillis = Long.MIN_VALUE;
         }
         if (companion.isEmpty()) {
             return Intervals.DAY;
         }
         try {
-            boolean usable = gate.flatMap(ApprovalGate::catchUp).isEmpty();
-            if (usable
-                    && spec.terms().listed()
-                    && driver.status().suspended().isEmpty()
-                    && Companion.isPlausible(describe(companion.get()))) {
-                fetch(companion.get());
+            if (gate.flatMap(ApprovalGate::catchUp).isEmpty() && spec.terms().listed()) {
+                offer(companion.get());
             }
             return Intervals.MINUTE;
         } catch (RolloutFailure _) {
             // A release that needs the companion meets the same failure, and reports it.
             retryMillis = Math.clamp(2 * retryMillis, Intervals.SECOND, MAX_PAUSE_MILLIS);
             return retryMillis;
+        }
+    }
+
+    /** The offer is repeated after a suspension, which ends it, and once an hour in case the copy was lost. */
+    private void offer(Bytes32 companion) {
+        long nowMillis = parts.context().steadyMillis();
+        if (driver.status().suspended().isPresent()) {
+            offerAtMillis = Long.MIN_VALUE;
+        } else if (nowMillis >= offerAtMillis && Companion.isPlausible(describe(companion))) {
+            fetch(companion);
+            offerAtMillis = nowMillis + Intervals.HOUR;
         }
     }
 

@@ -100,6 +100,15 @@ class CandidatesTest extends WithSignals {
     }
 
     @Test
+    void aSeedThatRequiresApprovalsFetchesNoCandidateWithoutThem() {
+        follow("seed stable.shop require=approved:" + "a".repeat(64));
+        propose(2);
+
+        assertThat(host.fetched).isEmpty();
+        assertThat(host.log).anyMatch(it -> it.contains("no approvals were announced"));
+    }
+
+    @Test
     void aFetchThatFailsIsRepeated() {
         follow("seed stable.shop");
         host.failAt("fetch", capsule(2), RolloutFailure.Kind.BLOCKED);

@@ -13,7 +13,9 @@ import org.nonos.mesh.admin.rollout.PublishTicketJson;
 import org.nonos.mesh.admin.rollout.RolloutApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.publish.PatchWait;
 import org.nonos.mesh.ctl.publish.Source;
@@ -30,6 +32,14 @@ record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, Pub
 
     @Override
     public Optional<ApprovalJson> stageApprovals() {
+        if (begun.needsApprovals() && !options.approval.isGiven()) {
+            throw new CtlFailure(
+                    ExitCode.UNPROVEN,
+                    "nothing was published, because " + name.text()
+                            + " needs approvals; ask for them with mesh approval request, and give each with --approval."
+                            + " If no server requires them any more, end that with mesh zone unset "
+                            + name.zone().text() + " " + name.label().text() + Companion.LABEL_ENDING);
+        }
 
         return Optional.ofNullable(options.approval.texts())
                 .map(it -> client.send(RolloutApi.stageApprovals(name.text(), new ApprovalsJson(it))));
