@@ -165,7 +165,14 @@ class PageReleasesIT {
     private void anApprovedReleaseCanOnlyBeUndoneWithApproval() throws IOException {
         offline("key", work.resolve("my.key"));
         offline("key", work.resolve("other.key"));
-        offline("policy", "--threshold", "1", work.resolve("my.key.pub"), work.resolve("other.key.pub"), "-o", work.resolve("policy"));
+        offline(
+                "policy",
+                "--threshold",
+                "1",
+                work.resolve("my.key.pub"),
+                work.resolve("other.key.pub"),
+                "-o",
+                work.resolve("policy"));
         Path approval = approve("4");
         browser.drop(site);
         user.sees(FORM, "Approval files");
@@ -223,10 +230,7 @@ class PageReleasesIT {
 
     private void theOperatorSeesVersionsEventsAndKeys() throws IOException {
         user.press("nav", "Operator");
-        user.sees(
-                "#capsules",
-                "folder.zip 2",
-                revisions().getLast().capsuleId().substring(0, 8));
+        user.sees("#capsules", "folder.zip 2", revisions().getLast().capsuleId().substring(0, 8));
         user.sees("#events", "This node published");
         user.sees("#layers", "Usable entry relays");
         user.sees("#realm", "1 node still lacks", TestMesh.address(server).substring(0, 8));
