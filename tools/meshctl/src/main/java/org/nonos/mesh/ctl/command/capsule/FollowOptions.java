@@ -18,6 +18,7 @@ import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDelay;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.follow.FollowDelay;
 import org.nonos.mesh.zone.follow.LabelName;
@@ -214,6 +215,10 @@ public final class FollowOptions {
                     + String.join(" or ", answer.value().require()) + "; --drop-require ends that");
         }
         printPortNotes(before, answer.value(), request);
+        String listen = answer.value().listen();
+        if (listen != null) {
+            RealmText.warnOutside(client, "whoever can reach " + listen + " reads the site without the realm key");
+        }
         Polling polling = Polling.every(POLL_MILLIS);
         while (answer.value().knownState() == FollowJson.State.FETCHING) {
             polling.pause();
