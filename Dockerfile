@@ -1,4 +1,5 @@
 # One service of a node as an image:  docker build --build-arg SERVICE=gateway -t sovereign-mesh/gateway .
+# With SERVICE=node, the image runs all six services in one process, as in examples/fleet. That needs the build with Maven.
 #
 # The build stage compiles the sources with Maven. Given an image without Maven, it takes the jars that
 # "mvn -DskipTests package" has left in the work tree instead (docs/adr/0007-container-build.md):
@@ -16,8 +17,9 @@ RUN groupadd --gid 10001 mesh \
  && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /var/lib/nonos-mesh --shell /usr/sbin/nologin mesh \
  && install -d -m 0700 -o 10001 -g 10001 /var/lib/nonos-mesh /run/nonos-mesh /run/nonos-mesh-runtime \
  && install -d -m 0700 -o 10001 -g 10001 /data/gateway /data/discovery /data/trust /data/routing /data/gossip /data/state \
+ && install -d -m 0755 -o 10001 -g 10001 /releases \
  && ln -s /opt/mesh/mesh /usr/local/bin/mesh
-COPY docker/check-mesh docker/*-options docker/healthcheck docker/mesh docker/runtime docker/volumes /opt/mesh/
+COPY docker/await-closed docker/check-mesh docker/*-options docker/healthcheck docker/mesh docker/runtime docker/volumes /opt/mesh/
 WORKDIR /opt/mesh
 # What every service is started with, whatever JDK_JAVA_OPTIONS says.
 # COPY keeps the clone's modes, which may shut other users out.
@@ -31,9 +33,9 @@ RUN ./record-caches
 FROM base
 ARG SERVICE
 RUN case "$SERVICE" in \
-      gateway|gossip|state) cat default-options container-options >service-options ;; \
+      gateway|gossip|state|node) cat default-options container-options >service-options ;; \
       discovery|trust|routing) cat default-options container-options control-options >service-options ;; \
-      *) echo "SERVICE is '$SERVICE'; it must be gateway, discovery, trust, routing, gossip or state." >&2; exit 1 ;; \
+      *) echo "SERVICE is '$SERVICE'; it must be gateway, discovery, trust, routing, gossip, state or node." >&2; exit 1 ;; \
     esac
 COPY --from=cached /out/${SERVICE}/dependencies/ ./
 COPY --from=cached /out/${SERVICE}/spring-boot-loader/ ./
