@@ -16,6 +16,11 @@ image:
 
 # Nodes of one realm find each other; those of another are ignored.
 realm: nonos
+# With this Secret the mesh is closed: only nodes that have one of its keys can connect (docs/kubernetes.md).
+# Only the gateway's container sees it, and a change reaches running pods.
+realmKey:
+  existingSecret: ""
+  key: realm-key
 # Length of a proof cycle. All nodes of a realm must agree on it.
 cycleSeconds: 60
 
@@ -55,7 +60,17 @@ follows:
   # The action "start" also takes public, listed, allow and probe. With report, mesh rollout status lists each pod by its name; a hidden site cannot report.
   # With direct, fetches skip the relays, so each source sees the pod's node and address; a hidden site cannot use it.
   # For releases above 2 GB, give their size, as in {size: 20GB}. The volume grows by three times as much.
+  #
+  # These options hand a release to visitors and sidecars (docs/kubernetes-releases.md):
+  #   listen: 8080            The node serves the site on this port, and a Service leads to it in all pods.
+  #   folder: /releases/app   The node keeps the files in /releases/app/current, on the volume "releases".
+  #   sidecarPort: http       The Service leads to this named port of a container in extraContainers instead.
+  #   service: {name: "", type: ClusterIP, port: 80, nodePort: 0, annotations: {}}
+  #   ingress: {host: shop.example.org, className: "", tlsSecret: "", annotations: {}}
+  #   from: []                These NetworkPolicyPeer objects may visit. By default, anybody may.
   entries: []
+  # A deleted pod serves its sites for this long, while proxies and load balancers learn that it is leaving.
+  drainSeconds: 10
 
 # Further settings for all six services, as environment variables (docs/reference/node.md says how they are named). A service
 # refuses a setting that it does not know, so what only one layer knows goes to services.<layer>.config.
@@ -182,6 +197,8 @@ networkPolicy:
   # with serviceMonitor.enabled those that the Prometheus operator labels as Prometheus.
   adminFrom: []
   metricsFrom: []
+  # These NetworkPolicyIngressRule objects are added, for example for the ports of extraContainers.
+  extraIngress: []
   # The pods may connect to these ipBlock or NetworkPolicyPeer objects. By default, only a cloud's metadata address is blocked.
   # Cilium matches no pod by its address, so add a podSelector there for a trace collector or another release.
   egressTo:

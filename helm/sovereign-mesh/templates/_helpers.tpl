@@ -64,42 +64,6 @@ state: 8645
 {{- join "," (prepend .Values.discovery.unicastTargets $own) -}}
 {{- end -}}
 
-{{/* Writes one entry as mesh.gateway.follows expects it. The link stays in the mounted Secret. */}}
-{{- define "mesh.follow" -}}
-{{ .action }} {{ .name }} link-file=/run/secrets/follows/{{ splitList "." .name | last }}
-{{- range $flag := list "public" "listed" "direct" "live" "report" }}{{ if get $ $flag }} {{ $flag }}{{ end }}{{ end }}
-{{- with .allow }} allow={{ join "+" . }}{{ end }}
-{{- range .require }} require={{ . }}{{ end }}
-{{- with .delay }} delay={{ . }}{{ end }}
-{{- with .probe }} probe={{ . }}{{ end }}
-{{- end -}}
-
-{{/* The node would refuse these mistakes too, but only after an upgrade has stopped a working pod. */}}
-{{- define "mesh.follows" -}}
-{{- $names := dict -}}
-{{- $public := "" -}}
-{{- $entries := list -}}
-{{- range $index, $entry := . -}}
-{{- $where := printf "follows.entries[%d] (%s)" $index .name -}}
-{{- if hasKey $names .name -}}
-{{- fail (printf "%s repeats an earlier name; a node follows each label once" $where) -}}
-{{- else if and (eq .action "seed") (or .public .allow .probe) -}}
-{{- fail (printf "%s only seeds; public, allow and probe need the action start" $where) -}}
-{{- else if and .report (eq .action "start") (not (or .public .listed)) -}}
-{{- fail (printf "%s is a hidden site, and a report would name its node; leave report out, or add listed or public" $where) -}}
-{{- else if and .direct (eq .action "start") (not (or .public .listed)) -}}
-{{- fail (printf "%s is a hidden site, and a direct fetch would show its node; leave direct out, or add listed or public" $where) -}}
-{{- else if and .public $public -}}
-{{- fail (printf "%s cannot be public, because %s already has the node's own address" $where $public) -}}
-{{- else if .public -}}
-{{- $public = .name -}}
-{{- end -}}
-{{- $_ := set $names .name true -}}
-{{- $entries = append $entries (include "mesh.follow" $entry) -}}
-{{- end -}}
-{{- join "; " $entries -}}
-{{- end -}}
-
 {{/* Environment of one service, as a map: the operator's settings win over the chart's. */}}
 {{- define "mesh.settings" -}}
 {{- $settings := dict
@@ -143,6 +107,9 @@ state: 8645
 {{- end -}}
 {{- with (.root.Values.follows).entries -}}
 {{- $_ := set $settings "MESH_GATEWAY_FOLLOWS" (include "mesh.follows" .) -}}
+{{- end -}}
+{{- if (.root.Values.realmKey).existingSecret -}}
+{{- $_ := set $settings "MESH_REALM_KEY_FILE" "/run/secrets/realm/keys" -}}
 {{- end -}}
 {{- if (.root.Values.web).host -}}
 {{- /* Only the first pod finds a URL under its name. */ -}}

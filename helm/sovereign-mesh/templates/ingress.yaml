@@ -8,6 +8,7 @@ metadata:
   labels:
     {{- include "mesh.labels" . | nindent 4 }}
 spec:
+  {{- include "mesh.reachableWhileWaiting" $ }}
   selector:
     {{- include "mesh.selectorLabels" . | nindent 4 }}
     statefulset.kubernetes.io/pod-name: {{ include "mesh.fullname" . }}-0

@@ -35,6 +35,7 @@ metadata:
   {{- end }}
 spec:
   type: {{ .Values.service.type }}
+  {{- include "mesh.reachableWhileWaiting" $ }}
   selector:
     {{- include "mesh.selectorLabels" . | nindent 4 }}
     statefulset.kubernetes.io/pod-name: {{ include "mesh.fullname" . }}-0
@@ -88,6 +89,7 @@ metadata:
 spec:
   type: {{ $root.Values.externalLinks.type }}
   externalTrafficPolicy: Local
+  {{- include "mesh.reachableWhileWaiting" $ }}
   selector:
     {{- include "mesh.selectorLabels" $root | nindent 4 }}
     statefulset.kubernetes.io/pod-name: {{ include "mesh.fullname" $root }}-{{ $ordinal }}

@@ -1,5 +1,9 @@
 {{- $root := . -}}
 {{- $ports := fromYaml (include "mesh.httpPorts" .) -}}
+{{- $hasFolders := false -}}
+{{- range (.Values.follows).entries }}{{ if .folder }}{{ $hasFolders = true }}{{ end }}{{ end -}}
+{{- $extraVolumes := list -}}
+{{- range .Values.extraVolumes }}{{ $extraVolumes = append $extraVolumes .name }}{{ end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -138,6 +142,12 @@ spec:
             - name: web
               containerPort: 8650
             {{- end }}
+            {{- range include "mesh.sites" $root | fromJsonArray }}
+            {{- if .listens }}
+            - name: {{ .portName }}
+              containerPort: {{ .port }}
+            {{- end }}
+            {{- end }}
             {{- end }}
           startupProbe:
             {{- include "mesh.probe" (dict "root" $root "path" "/livez" "port" $port) | nindent 12 }}
@@ -145,7 +155,17 @@ spec:
           livenessProbe:
             {{- include "mesh.probe" (dict "root" $root "path" "/livez" "port" $port) | nindent 12 }}
           readinessProbe:
+            {{- if and (eq $service "gateway") (include "mesh.awaited" $root) }}
+            exec:
+              command: {{ printf "/opt/mesh/healthcheck %s" (include "mesh.awaited" $root) | trim | splitList " " | toJson }}
+            periodSeconds: {{ $root.Values.probes.periodSeconds }}
+            timeoutSeconds: {{ $root.Values.probes.timeoutSeconds }}
+            {{- else }}
             {{- include "mesh.probe" (dict "root" $root "path" "/readyz" "port" $port) | nindent 12 }}
+            {{- end }}
+          {{- with include "mesh.drain" (dict "root" $root "container" $service) }}
+          {{- . | nindent 10 }}
+          {{- end }}
           resources:
             {{- toYaml $values.resources | nindent 12 }}
           securityContext:
@@ -171,6 +191,16 @@ spec:
               mountPath: /run/secrets/follows
               readOnly: true
             {{- end }}
+            {{- if $hasFolders }}
+            - name: releases
+              mountPath: /releases
+            {{- end }}
+            {{- if ($root.Values.realmKey).existingSecret }}
+            # With a subPath, a changed Secret would not reach the running pod.
+            - name: realm-key
+              mountPath: /run/secrets/realm
+              readOnly: true
+            {{- end }}
             {{- if ($root.Values.tokens).existingSecret }}
             - name: tokens
               mountPath: /run/secrets/tokens
@@ -191,6 +221,9 @@ spec:
             initialDelaySeconds: {{ .Values.probes.startupSeconds }}
             periodSeconds: 30
             timeoutSeconds: 30
+          {{- with include "mesh.drain" (dict "root" . "container" "runtime") }}
+          {{- . | nindent 10 }}
+          {{- end }}
           resources:
             {{- toYaml .Values.runtime.resources | nindent 12 }}
           volumeMounts:
@@ -227,6 +260,19 @@ spec:
           secret:
             secretName: {{ required "follows.existingSecret must name a Secret that holds each zone's link under the zone's name" .Values.follows.existingSecret | quote }}
             defaultMode: 0440
+        {{- end }}
+        {{- if and $hasFolders (not (has "releases" $extraVolumes)) }}
+        - name: releases
+          emptyDir: {}
+        {{- end }}
+        {{- if (.Values.realmKey).existingSecret }}
+        - name: realm-key
+          secret:
+            secretName: {{ .Values.realmKey.existingSecret | quote }}
+            defaultMode: 0440
+            items:
+              - key: {{ .Values.realmKey.key | default "realm-key" | quote }}
+                path: keys
         {{- end }}
         {{- with include "mesh.tokenKeys" . | fromYaml }}
         - name: tokens

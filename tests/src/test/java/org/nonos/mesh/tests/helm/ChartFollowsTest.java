@@ -53,6 +53,15 @@ class ChartFollowsTest {
                         + " seed canary.blog link-file=/run/secrets/follows/blog direct report");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"approved:ab12", "groth16:ab@1,2+0=1", "risc0:ab+32=0xff+40=00"})
+    void everyKindOfRequirementPasses(String name) throws IOException {
+        assertThat(lists(following("{name: stable.shop, action: seed, require: ['" + name + "']}")))
+                .singleElement()
+                .asString()
+                .endsWith(" require=" + name);
+    }
+
     @Test
     void onlyTheGatewaySeesTheLinks() throws IOException {
         PodSpec pod = following("{name: stable.shop, action: seed}");
