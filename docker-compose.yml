@@ -25,6 +25,9 @@ x-service: &service
 # Docker forwards the name of a stopped service to the host's DNS, which an internal network cannot reach.
 x-quick-lookups: &quick-lookups ["timeout:1", "attempts:1"]
 
+x-after-files: &after-files
+  files: {condition: service_healthy}
+
 x-build: &build
   context: .
   dockerfile: Dockerfile
@@ -51,6 +54,7 @@ x-proof-settings: &proof-settings
 services:
   gateway:
     <<: *service
+    depends_on: *after-files
     image: sovereign-mesh/gateway:${MESH_VERSION:-0.4.0}
     build:
       <<: *build
@@ -72,6 +76,8 @@ services:
       MESH_GATEWAY_ZONES_OPENQUOTABYTES: ${MESH_MIRROR_QUOTA:-0}
       # The node follows these labels (docs/rollouts.md).
       MESH_GATEWAY_FOLLOWS: ${MESH_FOLLOWS:-}
+      # With /run/mesh-secrets/NAME here, the keys in the file secrets/NAME close the mesh.
+      MESH_REALM_KEY_FILE: ${MESH_REALM_KEY_FILE:-}
       # Listens only if there is a URL, and is not published: Caddy forwards to it.
       MESH_GATEWAY_WEB_URL: ${MESH_WEB_URL:-}
       MESH_GATEWAY_WEB_CONTACT: ${MESH_WEB_CONTACT:-}
@@ -85,8 +91,10 @@ services:
     volumes:
       - gateway:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh
-      - ./settings:/etc/nonos-mesh:ro,z
+      - settings:/etc/nonos-mesh:ro
       - runtime:/run/nonos-mesh-runtime:ro
+      - secrets:/run/mesh-secrets:ro
+      - releases:/releases
 
   # Runs capsules: no key, no token, no network.
   runtime:
@@ -108,6 +116,7 @@ services:
 
   discovery:
     <<: *service
+    depends_on: *after-files
     image: sovereign-mesh/discovery:${MESH_VERSION:-0.4.0}
     build:
       <<: *build
@@ -121,10 +130,11 @@ services:
     volumes:
       - discovery:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh:ro
-      - ./settings:/etc/nonos-mesh:ro,z
+      - settings:/etc/nonos-mesh:ro
 
   trust:
     <<: *service
+    depends_on: *after-files
     image: sovereign-mesh/trust:${MESH_VERSION:-0.4.0}
     build:
       <<: *build
@@ -137,10 +147,11 @@ services:
     volumes:
       - trust:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh:ro
-      - ./settings:/etc/nonos-mesh:ro,z
+      - settings:/etc/nonos-mesh:ro
 
   routing:
     <<: *service
+    depends_on: *after-files
     image: sovereign-mesh/routing:${MESH_VERSION:-0.4.0}
     build:
       <<: *build
@@ -153,10 +164,11 @@ services:
     volumes:
       - routing:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh:ro
-      - ./settings:/etc/nonos-mesh:ro,z
+      - settings:/etc/nonos-mesh:ro
 
   gossip:
     <<: *service
+    depends_on: *after-files
     image: sovereign-mesh/gossip:${MESH_VERSION:-0.4.0}
     build:
       <<: *build
@@ -169,10 +181,11 @@ services:
     volumes:
       - gossip:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh:ro
-      - ./settings:/etc/nonos-mesh:ro,z
+      - settings:/etc/nonos-mesh:ro
 
   state:
     <<: *service
+    depends_on: *after-files
     image: sovereign-mesh/state:${MESH_VERSION:-0.4.0}
     build:
       <<: *build
@@ -185,7 +198,35 @@ services:
     volumes:
       - state:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh:ro
-      - ./settings:/etc/nonos-mesh:ro,z
+      - settings:/etc/nonos-mesh:ro
+
+  # The other containers run as users that may not be allowed to read your files, so this one keeps copies for them.
+  files:
+    <<: *service
+    image: sovereign-mesh/files:${MESH_VERSION:-0.4.0}
+    build: docker/files
+    user: "0:0"
+    cap_add: [CHOWN, DAC_OVERRIDE]
+    network_mode: none
+    mem_limit: 64m
+    # Each word names a folder below /from, a volume below /to, and the user who reads the copies.
+    command:
+      - settings:settings:10001
+      - secrets:secrets:10001
+      - observability/prometheus:prometheus-settings:65534
+      - observability/grafana/dashboards:grafana-dashboards:472
+      - observability/grafana/provisioning/dashboards:grafana-providers:472
+      - observability/grafana/provisioning/datasources:grafana-datasources:472
+    volumes:
+      - ./settings:/from/settings:ro,z
+      - ./secrets:/from/secrets:ro,z
+      - ./observability:/from/observability:ro,z
+      - settings:/to/settings
+      - secrets:/to/secrets
+      - prometheus-settings:/to/prometheus-settings
+      - grafana-dashboards:/to/grafana-dashboards
+      - grafana-providers:/to/grafana-providers
+      - grafana-datasources:/to/grafana-datasources
 
   # Backs up and restores the six volumes. It runs only for "docker compose run".
   volumes:
@@ -212,7 +253,8 @@ services:
     restart: unless-stopped
     read_only: true
     cap_drop: [ALL]
-    cap_add: [NET_BIND_SERVICE]
+    # The second lets Caddy read its file in a clone that is closed to other users.
+    cap_add: [NET_BIND_SERVICE, DAC_OVERRIDE]
     security_opt: ["no-new-privileges:true"]
     mem_limit: 256m
     logging: *logging
@@ -230,6 +272,7 @@ services:
     # A release with long-term support.
     image: prom/prometheus:v3.13.5
     profiles: [observability]
+    depends_on: *after-files
     restart: unless-stopped
     user: "65534:65534"
     read_only: true
@@ -238,13 +281,13 @@ services:
     mem_limit: 512m
     logging: *logging
     command:
-      - --config.file=/etc/prometheus/prometheus.yml
+      - --config.file=/etc/prometheus/${MESH_PROMETHEUS_CONFIG:-prometheus.yml}
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=15d
     networks: [local, operator]
     ports: ["127.0.0.1:${MESH_PROMETHEUS_PORT:-9090}:9090/tcp"]
     volumes:
-      - ./observability/prometheus:/etc/prometheus:ro
+      - prometheus-settings:/etc/prometheus:ro,nocopy
       - prometheus:/prometheus
     healthcheck:
       test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:9090/-/ready"]
@@ -256,6 +299,7 @@ services:
     # From 13.2 on, the Prometheus data source is a plugin that replaces itself, which a read-only file system refuses.
     image: grafana/grafana:12.4.15
     profiles: [observability]
+    depends_on: *after-files
     restart: unless-stopped
     user: "472:472"
     read_only: true
@@ -275,9 +319,9 @@ services:
     networks: [operator]
     ports: ["127.0.0.1:${MESH_GRAFANA_PORT:-3000}:3000/tcp"]
     volumes:
-      - ./observability/grafana/provisioning/dashboards:/etc/grafana/provisioning/dashboards:ro
-      - ./observability/grafana/provisioning/datasources:/etc/grafana/provisioning/datasources:ro
-      - ./observability/grafana/dashboards:/etc/nonos-mesh/dashboards:ro
+      - grafana-providers:/etc/grafana/provisioning/dashboards:ro
+      - grafana-datasources:/etc/grafana/provisioning/datasources:ro
+      - grafana-dashboards:/etc/nonos-mesh/dashboards:ro
       - grafana:/var/lib/grafana
     healthcheck:
       test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:3000/api/health"]
@@ -311,3 +355,12 @@ volumes:
   caddy: {}
   prometheus: {}
   grafana: {}
+  # Follows with the option "folder" write here, and your own containers read it (docs/compose-releases.md).
+  releases: {}
+  # The service "files" fills these.
+  settings: {}
+  secrets: {}
+  prometheus-settings: {}
+  grafana-dashboards: {}
+  grafana-providers: {}
+  grafana-datasources: {}

@@ -18,17 +18,25 @@ docker() {
   esac
 }
 
+status_of() { "$@" >&2 && echo 0 || echo $?; }
 container() { docker ps -aq --filter "label=com.docker.compose.service=$1"; }
 server() { docker exec "$(container gateway)" mesh "$@"; }
 friend() { MESH_DATA_DIR=/run/node/friend ip netns exec friend "${MESH:-$root/mesh}" "$@"; }
 get() { curl -sS --fail-with-body --max-time 30 "http://127.0.0.1:8640/$1"; }
 
-# check_out TREE TAG: copies what Compose needs, and enters that folder.
+# check_out TREE TAG: copies what Compose needs, and enters that folder. The files belong to a user whose umask is 027.
 check_out() {
   mkdir -p /run/node
   cd /run/node || return
   cp -r "$1"/{docker-compose.yml,observability} .
   [ ! -d "$1/settings" ] || cp -r "$1/settings" .
+  # Release 0.4.0 lacks this folder, and cannot read such files.
+  if [ -d "$1/secrets" ]; then
+    mkdir -p secrets docker/files
+    chown -R 1234:1234 settings secrets observability
+    chmod -R o= settings secrets observability
+    umask 027
+  fi
   export MESH_VERSION=$2
 }
 

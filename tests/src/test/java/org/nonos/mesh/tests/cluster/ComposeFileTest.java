@@ -27,7 +27,8 @@ class ComposeFileTest {
             assertThat(service.get("cap_drop")).as(name).isEqualTo(List.of("ALL"));
             assertThat(service.get("security_opt")).as(name).isEqualTo(List.of("no-new-privileges:true"));
             assertThat(service).as(name).containsKeys("mem_limit", "pids_limit", "tmpfs");
-            assertThat(service).as(name).doesNotContainKeys("privileged", "cap_add", "network_mode", "depends_on");
+            assertThat(service).as(name).doesNotContainKeys("privileged", "cap_add", "network_mode");
+            assertThat(map(service.get("depends_on"))).as(name).containsOnlyKeys("files");
         }
     }
 
@@ -71,7 +72,7 @@ class ComposeFileTest {
     @Test
     void observabilityAndTheWebAreProfiles() {
         for (String name : map(COMPOSE.get("services")).keySet()) {
-            boolean ours = DockerHere.SERVICES.contains(name) || name.equals("runtime");
+            boolean ours = DockerHere.SERVICES.contains(name) || name.equals("runtime") || name.equals("files");
             assertThat(service(name).get("profiles"))
                     .isEqualTo(
                             ours
@@ -166,6 +167,27 @@ class ComposeFileTest {
                 .filteredOn(service -> service.get("image").toString().startsWith("sovereign-mesh/"))
                 .isNotEmpty()
                 .allSatisfy(service -> assertThat(service).containsEntry("pull_policy", "never"));
+    }
+
+    @Test
+    void onlyTheGatewayGetsTheSecrets() {
+        assertThat(map(COMPOSE.get("services")).keySet())
+                .filteredOn(name -> service(name).get("volumes").toString().contains("secrets:"))
+                .containsExactlyInAnyOrder("files", "gateway");
+        assertThat(service("files")).containsEntry("network_mode", "none");
+    }
+
+    @Test
+    void onlyContainersThatCanReadAStrictCloneMountItAndNoneWritesToIt() {
+        for (String name : map(COMPOSE.get("services")).keySet()) {
+            assertThat((List<?>) service(name).get("volumes"))
+                    .map(String::valueOf)
+                    .filteredOn(volume -> volume.startsWith("."))
+                    .allSatisfy(volume -> {
+                        assertThat(volume).contains(":ro");
+                        assertThat(service(name).get("cap_add")).asString().contains("DAC_OVERRIDE");
+                    });
+        }
     }
 
     @Test
