@@ -333,3 +333,21 @@ groups:
           summary: "Node {{ $labels.node }} cannot confirm that its version of {{ $labels.follow }} is the newest."
           remedy: "Run mesh capsule ps on that node for the reason. Check that it has peers, and that the publisher's node is running and renews the zone."
           runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshfollowstale"
+
+      - alert: MeshRealmKeyUnusable
+        expr: min by (namespace, node) (mesh_gateway_realm_key_file_usable) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} cannot use its realm key file, and would not start again."
+          remedy: "Run mesh status on that node for the cause, and repair the file or the Secret. Until then, the node keeps its last good keys."
+          runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshrealmkeyunusable"
+
+      - alert: MeshRealmKeyLacking
+        expr: max by (namespace, node) (mesh_gateway_realm_key_lacking{preferred="true"}) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Some members lack the realm key that node {{ $labels.node }} prefers."
+          remedy: "Run mesh status on that node to see which ones. Give the new key to those that should stay, and then remove the old key everywhere."
+          runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshrealmkeylacking"

@@ -724,3 +724,45 @@ tests:
               summary: "Node a has reached its monthly traffic limit and has closed its links."
               remedy: "Wait for the next period, or raise mesh.gateway.monthly-traffic-bytes and restart the gateway."
               runbook_url: docs/reference/alerts.md#meshtrafficlimitreached
+
+  - name: a realm key file breaks on one node, and briefly on another
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_realm_key_file_usable{namespace="prod", node="a"}'
+        values: '0x10'
+      - series: 'mesh_gateway_realm_key_file_usable{namespace="prod", node="b"}'
+        values: '0 0 1x8'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: MeshRealmKeyUnusable
+        exp_alerts: []
+      - eval_time: 8m
+        alertname: MeshRealmKeyUnusable
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: prod, node: a}
+            exp_annotations:
+              summary: "Node a cannot use its realm key file, and would not start again."
+              remedy: "Run mesh status on that node for the cause, and repair the file or the Secret. Until then, the node keeps its last good keys."
+              runbook_url: docs/reference/alerts.md#meshrealmkeyunusable
+
+  - name: members lack a new realm key, while others lack only an old one
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_realm_key_lacking{namespace="prod", node="a", preferred="true"}'
+        values: '2x70'
+      - series: 'mesh_gateway_realm_key_lacking{namespace="prod", node="b", preferred="true"}'
+        values: '0x70'
+      - series: 'mesh_gateway_realm_key_lacking{namespace="prod", node="b", preferred="false"}'
+        values: '3x70'
+    alert_rule_test:
+      - eval_time: 50m
+        alertname: MeshRealmKeyLacking
+        exp_alerts: []
+      - eval_time: 65m
+        alertname: MeshRealmKeyLacking
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: prod, node: a}
+            exp_annotations:
+              summary: "Some members lack the realm key that node a prefers."
+              remedy: "Run mesh status on that node to see which ones. Give the new key to those that should stay, and then remove the old key everywhere."
+              runbook_url: docs/reference/alerts.md#meshrealmkeylacking
