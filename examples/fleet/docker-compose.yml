@@ -1,0 +1,96 @@
+# This file starts a publisher, three followers and Prometheus. README.md says what to try.
+# To fit a laptop, each node is one process in one container.
+
+x-container: &container
+  image: sovereign-mesh/node:${MESH_VERSION:-fleet}
+  pull_policy: never
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+  tmpfs: ["/tmp:exec,nosuid,nodev,size=128m,mode=1777"]
+  mem_limit: 768m
+
+x-settings: &settings
+  MESH_REALM: fleet-example
+  MESH_DISCOVERY_UNICASTTARGETS: publisher:40512
+  MESH_GATEWAY_ADMINADDRESS: 0.0.0.0
+  MESH_GATEWAY_ADMINHOSTS: publisher,berlin,lagos,tokyo
+  MESH_GATEWAY_ADMINNETWORKTRUSTED: "true"
+
+x-follower: &follower
+  <<: *container
+  depends_on:
+    setup: {condition: service_completed_successfully}
+  environment:
+    <<: *settings
+    MESH_GATEWAY_FOLLOWS: start stable.shop link-file=/setup/link listen=0.0.0.0:8080 probe=/checkout.html listed direct report
+  healthcheck:
+    test: [CMD, /opt/mesh/healthcheck, "8080"]
+
+# These containers run the mesh command against the publisher. They are root so that they can read your files whatever their modes are.
+x-command: &command
+  <<: *container
+  user: "0:0"
+  cap_add: [DAC_OVERRIDE]
+  working_dir: /fleet
+  healthcheck: {disable: true}
+  network_mode: service:publisher
+  depends_on:
+    publisher: {condition: service_healthy}
+  volumes:
+    - .:/fleet:ro,z
+    - ../../observability/prometheus/alerts:/alerts:ro,z
+    - publisher:/var/lib/nonos-mesh:ro
+    - setup:/setup
+
+services:
+  publisher:
+    <<: *container
+    build:
+      context: ../..
+      args: {SERVICE: node}
+    environment: *settings
+    ports: ["127.0.0.1:8080:8640"]
+    volumes: ["publisher:/var/lib/nonos-mesh"]
+
+  setup:
+    <<: *command
+    entrypoint: [sh, setup]
+
+  mesh:
+    <<: *command
+    profiles: [tools]
+    entrypoint: [mesh]
+
+  berlin:
+    <<: *follower
+    hostname: berlin
+    ports: ["127.0.0.1:8081:8080"]
+    volumes: ["berlin:/var/lib/nonos-mesh", "setup:/setup:ro"]
+
+  lagos:
+    <<: *follower
+    hostname: lagos
+    ports: ["127.0.0.1:8082:8080"]
+    volumes: ["lagos:/var/lib/nonos-mesh", "setup:/setup:ro"]
+
+  tokyo:
+    <<: *follower
+    hostname: tokyo
+    ports: ["127.0.0.1:8083:8080"]
+    volumes: ["tokyo:/var/lib/nonos-mesh", "setup:/setup:ro"]
+
+  prometheus:
+    image: prom/prometheus:v3.13.5
+    depends_on:
+      setup: {condition: service_completed_successfully}
+    command: [--config.file=/setup/prometheus.yml, --storage.tsdb.path=/prometheus]
+    ports: ["127.0.0.1:8084:9090"]
+    volumes: ["setup:/setup:ro"]
+
+volumes:
+  publisher: {}
+  berlin: {}
+  lagos: {}
+  tokyo: {}
+  setup: {}
