@@ -8,7 +8,7 @@ source tests/kubernetes/pods.sh
 # deploy RELEASE [HELM-OPTION…]: installs or upgrades, and leaves the notes in a file.
 deploy() {
   helm upgrade --install "$1" "$chart" --reset-then-reuse-values -f machine.yaml \
-    --set "fullnameOverride=$1,image.tag=check" "${@:2}" >notes
+    --set "fullnameOverride=$1,image.tag=${IMAGE_TAG:-check}" "${@:2}" >notes
 }
 
 # With the targets and labels of the chart's ServiceMonitor. Debian's build has no service discovery for Kubernetes.

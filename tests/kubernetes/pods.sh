@@ -31,6 +31,11 @@ eventually() {
 # field OBJECT JSONPATH
 field() { kubectl get "$1" -o "jsonpath={$2}"; }
 
+note_address_and_token() {
+  field "pod/$1" .status.podIP >"$1.address"
+  echo "Authorization: Bearer $(kubectl exec "$1" -- cat /var/lib/nonos-mesh/gateway/admin-token)" >"$1.token"
+}
+
 # ready RELEASE: waits for its pods, and notes their addresses and tokens.
 ready() {
   local pod
@@ -38,8 +43,7 @@ ready() {
   for pod in $(kubectl get pods -l "app.kubernetes.io/instance=$1" -o 'jsonpath={.items[*].metadata.name}'); do
     kubectl wait --for condition=Ready "pod/$pod" --timeout 10m >/dev/null
     says '^0( 0){6,}$' field "pod/$pod" '.status.containerStatuses[*].restartCount'
-    field "pod/$pod" .status.podIP >"$pod.address"
-    echo "Authorization: Bearer $(kubectl exec "$pod" -- cat /var/lib/nonos-mesh/gateway/admin-token)" >"$pod.token"
+    note_address_and_token "$pod"
     # Each container is ready by itself, before the gateway has reconnected to it.
     eventually is true ask "$pod" status 'all(.layers[]; .state == "up")'
   done
