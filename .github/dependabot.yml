@@ -21,7 +21,7 @@ updates:
     schedule:
       interval: monthly
   - package-ecosystem: docker-compose
-    directory: /
+    directories: [/, /examples/fleet]
     schedule:
       interval: monthly
     ignore:

@@ -29,6 +29,19 @@ jobs:
           cache: maven
       - run: mvn -B -ntp verify
 
+  compose:
+    name: docker compose up -d
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    env:
+      PULL_BASE_IMAGE: 'true'
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: tests/compose/stock
+      - run: tests/compose/fleet
+
   all:
     name: .ci/run --all
     runs-on: ubuntu-24.04
