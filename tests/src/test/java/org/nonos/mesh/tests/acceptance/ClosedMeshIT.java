@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.node.RealmMemberJson;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.protocol.realm.RealmKeys;
 
 /** Two closed nodes find each other by beacons, and node 1 then removes node 2. tests/networks/closed has the long version. */
@@ -57,6 +58,10 @@ class ClosedMeshIT {
 
     private void commandsNameTheirReaders(TestNode node) throws IOException {
         Path file = Files.writeString(work.resolve("notes.txt"), "notes");
+        assertThat(node.mesh("capsule", "publish", file).err()).contains(RealmText.PUBLISH_NOTICE);
+        assertThat(node.mesh("capsule", "publish", file, "--as", "stable.notes", "--no-patches")
+                        .err())
+                .contains(RealmText.PUBLISH_NOTICE);
         assertThat(node.mesh("invite").err()).contains("also needs the realm key");
         assertThat(node.mesh("share", file, "--copies", "0").err()).contains("the link and this mesh's realm key");
         assertThat(node.mesh("broadcast", "records", "--to", work.resolve("frames"))

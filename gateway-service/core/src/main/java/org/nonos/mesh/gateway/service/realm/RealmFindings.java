@@ -43,7 +43,7 @@ public final class RealmFindings {
                         "Repair the file. The node reads it again within seconds."));
         long differing = view.count(Member.State.LACKING) + view.count(Member.State.EXTRA);
         findings.when(
-                differing > 0 || view.keys().size() > 1,
+                view.isChanging(),
                 Finding.info(
                         "GATEWAY-REALM-KEY-CHANGE",
                         "A change of the realm key is not finished, so holders of an old key may still connect.",

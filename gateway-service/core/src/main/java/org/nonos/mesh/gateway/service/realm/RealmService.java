@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.realm;
 
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.admin.node.CheckJson;
 import org.nonos.mesh.gateway.service.health.DoctorCheck;
 import org.nonos.mesh.gateway.service.health.FindingSource;
@@ -11,10 +12,14 @@ import org.nonos.mesh.protocol.identity.NodeId;
 /** Tells the rest of the gateway about the realm keys. On an open node it has no thread, and only explains a closed mesh's refusals. */
 public final class RealmService implements FindingSource, DoctorCheck, AutoCloseable {
 
+    /** Circuits through a removed member break just as the change ends. */
+    private static final long SETTLE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private final Links links;
     private final Optional<KeyFileWatch> watch;
     private final RosterService roster;
     private volatile RealmView latest = RealmView.OPEN;
+    private volatile long settledAtNanos = System.nanoTime();
 
     RealmService(Links links, Optional<KeyFileWatch> watch, RosterService roster) {
         this.links = links;
@@ -24,6 +29,11 @@ public final class RealmService implements FindingSource, DoctorCheck, AutoClose
 
     public boolean isClosed() {
         return links.gate().isClosed();
+    }
+
+    /** Returns whether a change of key is under way, so that a relay may be removed at any moment. */
+    public boolean isChanging() {
+        return System.nanoTime() - settledAtNanos < 0;
     }
 
     /** May wait while the roster is written to disk. */
@@ -39,6 +49,9 @@ public final class RealmService implements FindingSource, DoctorCheck, AutoClose
     /** Keeps a view for the findings, which must not wait. */
     RealmView takeView() {
         latest = view();
+        if (latest.isChanging()) {
+            settledAtNanos = System.nanoTime() + SETTLE_NANOS;
+        }
         return latest;
     }
 

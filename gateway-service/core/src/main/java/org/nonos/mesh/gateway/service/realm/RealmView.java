@@ -18,6 +18,11 @@ public record RealmView(List<String> keys, List<Member> members, boolean complet
         return members.stream().filter(it -> it.state(keys) == state).count();
     }
 
+    /** Returns whether a change of key is unfinished on this node or on another member. */
+    boolean isChanging() {
+        return keys.size() > 1 || count(Member.State.LACKING) + count(Member.State.EXTRA) > 0;
+    }
+
     /** Returns the members that share a key with this node. */
     List<Member> admitted() {
         return members.stream()

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
@@ -35,13 +36,23 @@ public final class MeshReach implements SocksServer.Reach {
     private final OnionServices hidden;
     private final BondedStreams streams;
     private final ExposeHandler own;
+    private final BooleanSupplier relaysMayVanish;
     private final PreferredPaths preferred = new PreferredPaths();
     private final Map<Target, Long> connectedAtNanos = Collections.synchronizedMap(new BoundedMap<>(MAX_TARGETS));
 
     private record Target(Bytes32 service, int port, String isolation) {}
 
-    /** @param own has the services at this node's own address */
-    public MeshReach(SharedCircuits circuits, OnionServices hidden, BondedStreams streams, ExposeHandler own) {
+    /**
+     * @param own has the services at this node's own address
+     * @param relaysMayVanish is true while a closed mesh changes its key. No request is then sent before its connection can survive its circuit.
+     */
+    public MeshReach(
+            SharedCircuits circuits,
+            OnionServices hidden,
+            BondedStreams streams,
+            ExposeHandler own,
+            BooleanSupplier relaysMayVanish) {
+        this.relaysMayVanish = relaysMayVanish;
         this.own = own;
         this.circuits = circuits;
         this.hidden = hidden;
@@ -50,6 +61,20 @@ public final class MeshReach implements SocksServer.Reach {
 
     @Override
     public StreamEnd connect(String host, int port, String isolation, long deadlineNanos) throws StreamFailure {
+        try {
+            return open(host, port, isolation, deadlineNanos);
+        } catch (StreamFailure e) {
+            if (!relaysMayVanish.getAsBoolean()
+                    || e.reason() == EndReason.NO_SERVICE
+                    || System.nanoTime() - deadlineNanos >= 0) {
+                throw e;
+            }
+            // The program has sent nothing yet, so a second attempt repeats no request.
+            return open(host, port, isolation, deadlineNanos);
+        }
+    }
+
+    private StreamEnd open(String host, int port, String isolation, long deadlineNanos) throws StreamFailure {
         if (OnionAddress.parse(host) instanceof Decoded.Ok<OnionAddress>(OnionAddress address)) {
             return streams.open(
                     address.nodeId().equals(hidden.self())
@@ -152,7 +177,8 @@ public final class MeshReach implements SocksServer.Reach {
         @Override
         public Optional<ByteStream> optimisticFirst() {
             return Optional.ofNullable(connectedAtNanos.get(target()))
-                    .filter(atNanos -> System.nanoTime() - atNanos < OPTIMISTIC_NANOS)
+                    .filter(atNanos ->
+                            System.nanoTime() - atNanos < OPTIMISTIC_NANOS && !relaysMayVanish.getAsBoolean())
                     .flatMap(_ -> hidden.connectOptimistically(address, port, paths.isolation(0)));
         }
 

@@ -15,6 +15,7 @@ import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.gateway.service.socks.LocalNames;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.gateway.service.socks.StrayRequests;
@@ -102,6 +103,7 @@ public class ServicesConfiguration {
 
     @Bean(destroyMethod = "")
     SocksServer gatewaySocks(
+            RealmService gatewayRealm,
             Optional<LocalNames> localNames,
             ExposeHandler exposed,
             ServicesProperties properties,
@@ -114,7 +116,12 @@ public class ServicesConfiguration {
                 properties.socksPort(),
                 properties.socksClients(),
                 properties.serviceLimits(),
-                new MeshReach(gatewaySharedCircuits, gatewayOnionServices, gatewayBondedStreams, exposed),
+                new MeshReach(
+                        gatewaySharedCircuits,
+                        gatewayOnionServices,
+                        gatewayBondedStreams,
+                        exposed,
+                        gatewayRealm::isChanging),
                 localNames,
                 gatewayForwarding.eventLoop(),
                 gatewayRefusals::count,
