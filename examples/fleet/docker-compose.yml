@@ -40,7 +40,7 @@ x-command: &command
   volumes:
     - .:/fleet:ro,z
     - ../../observability/prometheus/alerts:/alerts:ro,z
-    - publisher:/var/lib/nonos-mesh:ro
+    - publisher:/publisher:ro
     - setup:/setup
 
 services:
@@ -60,7 +60,7 @@ services:
   mesh:
     <<: *command
     profiles: [tools]
-    entrypoint: [mesh]
+    entrypoint: [sh, mesh]
 
   berlin:
     <<: *follower
