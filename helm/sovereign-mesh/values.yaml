@@ -120,7 +120,7 @@ services:
 # The container that runs capsules, from the gateway's image. It mounts neither the node's volume nor its token.
 runtime:
   resources:
-    requests: {cpu: 10m, memory: 32Mi}
+    requests: {cpu: 50m, memory: 32Mi}
     limits: {memory: 1Gi}
 
 persistence:

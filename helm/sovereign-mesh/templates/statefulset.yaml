@@ -215,12 +215,14 @@ spec:
           {{- include "mesh.scriptContainer" . | nindent 10 }}
           command: [/opt/mesh/runtime]
           # Each probe starts a small JVM, so it runs seldom.
+          # A restart takes the pod out of its Services, and a rush of visitors slows all pods at once, so the probe is patient.
           livenessProbe:
             exec:
               command: [/opt/mesh/runtime, check]
             initialDelaySeconds: {{ .Values.probes.startupSeconds }}
             periodSeconds: 30
             timeoutSeconds: 30
+            failureThreshold: 10
           {{- with include "mesh.drain" (dict "root" . "container" "runtime") }}
           {{- . | nindent 10 }}
           {{- end }}

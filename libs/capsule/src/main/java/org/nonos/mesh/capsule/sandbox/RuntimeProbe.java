@@ -22,12 +22,12 @@ public final class RuntimeProbe {
     private RuntimeProbe() {}
 
     /**
-     * The health check of the runtime's container, which exits with 0 if the server answers within two seconds.
+     * The health check of the runtime's container, which exits with 0 if the server answers within ten seconds.
      *
      * @param args the socket's path
      */
     public static void main(String[] args) {
-        System.exit(answers(Path.of(args[0]), Duration.ofSeconds(2)) ? 0 : 1);
+        System.exit(answers(Path.of(args[0]), Duration.ofSeconds(10)) ? 0 : 1);
     }
 
     /** Blocks until the server has answered, or the timeout has passed. */
