@@ -248,7 +248,7 @@ updateStrategy: {}
 podAnnotations: {}
 podLabels: {}
 priorityClassName: ""
-terminationGracePeriodSeconds: 30
+terminationGracePeriodSeconds: 60
 nodeSelector: {}
 tolerations: []
 affinity: {}

@@ -16,6 +16,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.netty.ChannelBindException;
 import reactor.netty.DisposableServer;
@@ -37,8 +38,8 @@ public final class SitePort implements AutoCloseable {
     /** A client that is using its connection sends another request within this time, and is then told to reconnect. */
     private static final Duration LAST_REQUEST = Duration.ofSeconds(1);
 
-    /** Docker kills a container ten seconds after it has asked the container to stop. */
-    private static final Duration MAX_DRAIN = Duration.ofSeconds(6);
+    /** This fits the chart's grace period. A supervisor may kill the node sooner, which loses no stored data. */
+    private static final Duration MAX_DRAIN = Duration.ofSeconds(45);
 
     /** Visitors have their own threads, so that a busy site does not delay the admin API and its health checks. */
     private static final LoopResources LOOPS =
@@ -107,7 +108,7 @@ public final class SitePort implements AutoCloseable {
         return listener.port();
     }
 
-    /** Refuses new connections, lets the requests under way finish for a few seconds, and then closes the port. */
+    /** Refuses new connections, lets the requests under way finish , and then closes the port. */
     public void drain() {
         drain(MAX_DRAIN);
     }
@@ -116,6 +117,13 @@ public final class SitePort implements AutoCloseable {
         draining = true;
         listener.channel().close().awaitUninterruptibly();
         connections.newCloseFuture().awaitUninterruptibly(LAST_REQUEST.toMillis());
+        if (running.availablePermits() < SiteServer.MAX_REQUESTS) {
+            LoggerFactory.getLogger(SitePort.class)
+                    .info(
+                            "the node waits up to {} s for the requests under way on port {}",
+                            timeout.toSeconds(),
+                            address.getPort());
+        }
         long deadlineNanos = System.nanoTime() + timeout.minus(LAST_REQUEST).toNanos();
         while (running.availablePermits() < SiteServer.MAX_REQUESTS && System.nanoTime() - deadlineNanos < 0) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));

@@ -1,10 +1,11 @@
 package org.nonos.mesh.gateway.service.site;
 
 import io.micrometer.core.instrument.Counter;
+import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
@@ -128,16 +129,17 @@ public final class SiteServer {
     }
 
     private static void serve(Handler handler, Function<CallFailure, String> explanation, Exchange exchange) {
-        AtomicReference<Runnable> close = new AtomicReference<>(() -> {});
-        exchange.response()
-                .withConnection(connection ->
-                        close.set(() -> connection.channel().pipeline().close()));
+        // The connection forgets its channel once the visitor has gone.
+        AtomicReference<Channel> channel = new AtomicReference<>();
+        exchange.response().withConnection(connection -> channel.set(connection.channel()));
         try {
             handler.handle(exchange);
         } catch (IOException | RuntimeException e) {
             if (!explain(Exceptions.unwrap(e), explanation, exchange)) {
                 // Only a broken connection tells the visitor that the body is incomplete.
-                Objects.requireNonNull(close.get()).run();
+                Optional.ofNullable(channel.get())
+                        .filter(Channel::isRegistered)
+                        .ifPresent(it -> it.pipeline().close());
             }
         }
     }
