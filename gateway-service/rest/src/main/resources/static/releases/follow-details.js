@@ -40,7 +40,7 @@ const actions = ({ name, state, action, declared, jobId }) => !jobId && html`
 
 /** @param {Api.Follow} follow */
 const problems = ({ problem, lookupProblem, suspended, running, expiresSoon, expiresAtMillis }) => html`
-  ${problem && html`<p class="note bad">${running && html`<strong>The previous release stays in use</strong>`}${sentence(problem)}</p>`}
+  ${problem && html`<p class="note bad">${running && html`<strong>The release in use has not changed</strong>`}${sentence(problem)}</p>`}
   ${suspended && html`<p class="note bad">Version ${versionOf(suspended)} is suspended, because it no longer meets the follow’s terms.</p>`}
   ${lookupProblem && html`<p class="note warn">${sentence(lookupProblem)}</p>`}
   ${expiresSoon && html`<p class="note warn">The label expires on ${date(expiresAtMillis)} unless its publisher’s node renews it.</p>`}`;

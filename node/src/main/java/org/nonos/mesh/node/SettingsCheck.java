@@ -23,7 +23,10 @@ final class SettingsCheck {
 
     static void run(String[] args) {
         String[] quiet = Stream.concat(
-                        Stream.of("--spring.main.web-application-type=none", "--spring.main.log-startup-info=false"),
+                        Stream.of(
+                                "--spring.main.web-application-type=none",
+                                "--spring.main.log-startup-info=false",
+                                "--logging.level.org.springframework.context=error"),
                         Arrays.stream(args).filter(it -> !it.equals(ARGUMENT)))
                 .toArray(String[]::new);
         MeshApplication.run(SettingsCheck.class, List.of(Layer.values()), quiet).close();

@@ -83,6 +83,15 @@ class CurlGuideIT {
                 .contains(cause);
     }
 
+    @Test
+    void aTruncatedFolderDoesNotMoveTheLabel() throws IOException {
+        assertThat(bash("""
+   zip -qr whole.zip "$SAMPLE" && head -c 500 whole.zip > cut.zip
+   id=$(publisher "/rollouts/stable.cut/capsules?capsuleName=cut.folder.zip&version=1" -X POST -T cut.zip | jq -r .capsule.capsuleId)
+   publisher /rollouts/stable.cut/releases --json '{"capsuleId": "'$id'"}'
+   """).refused()).contains("archive is damaged");
+    }
+
     private Typed bash(String script) throws IOException {
         return Typed.other(
                 "env",

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.nonos.mesh.protocol.text.SavedText;
@@ -69,9 +70,7 @@ public final class RealmKeys {
                         "has " + text.length() + " characters in line " + number
                                 + " that are not a key of 64 hexadecimal digits");
             }
-            byte[] secret = text.endsWith("=")
-                    ? Base64.getDecoder().decode(text)
-                    : HexFormat.of().parseHex(text);
+            byte[] secret = secretOf(text);
             if (isWeak(secret)) {
                 return Decoded.refused("weak-key", "has a weak key in line " + number + ", whose bytes are not random");
             }
@@ -81,6 +80,21 @@ public final class RealmKeys {
             }
         }
         return written.isEmpty() ? Decoded.refused("no-key", "contains no key") : Decoded.ok(new RealmKeys(written));
+    }
+
+    private static byte[] secretOf(String text) {
+        return text.endsWith("=")
+                ? Base64.getDecoder().decode(text)
+                : HexFormat.of().parseHex(text);
+    }
+
+    private static Stream<String> spellings(String text) {
+        byte[] secret = secretOf(text);
+        return Stream.of(
+                text,
+                HexFormat.of().formatHex(secret),
+                HexFormat.of().withUpperCase().formatHex(secret),
+                Base64.getEncoder().encodeToString(secret));
     }
 
     /** Returns whether the text has the form of a key, and so must not be printed. */
@@ -110,9 +124,11 @@ public final class RealmKeys {
         return keys.stream().map(RealmKey::fingerprint).toList();
     }
 
-    /** Returns each key as the file spells it, for the search that keeps secrets from being published. */
+    /** Returns each key as the file spells it and in its other usual spellings, for the search that keeps secrets from being published. */
     public List<KnownSecrets.SecretFile> asSecrets() {
         return texts.stream()
+                .flatMap(RealmKeys::spellings)
+                .distinct()
                 .map(text -> new KnownSecrets.SecretFile("this mesh's realm key", text.getBytes(UTF_8)))
                 .toList();
     }

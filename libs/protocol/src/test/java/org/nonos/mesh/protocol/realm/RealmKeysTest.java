@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -29,6 +30,21 @@ class RealmKeysTest {
     private final String second = RealmKeys.generate(random);
 
     /** Python's hmac and Node's crypto have computed these from the specification. */
+    @Test
+    void aKeyIsASecretInEachSpellingThatAFileCanHave() {
+        String hex = RealmKeys.generate(new Random(1));
+        RealmKeys keys = RealmKeys.parse(hex.getBytes(StandardCharsets.UTF_8))
+                .asOptional()
+                .orElseThrow();
+
+        assertThat(keys.asSecrets())
+                .map(it -> new String(it.content(), StandardCharsets.UTF_8))
+                .containsExactly(
+                        hex,
+                        hex.toUpperCase(Locale.ROOT),
+                        Base64.getEncoder().encodeToString(HexFormat.of().parseHex(hex)));
+    }
+
     @Test
     void theVectorsHold() {
         HexFormat hex = HexFormat.of();

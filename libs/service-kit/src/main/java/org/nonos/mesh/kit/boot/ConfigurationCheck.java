@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.protocol.realm.RealmKeys;
 import org.nonos.mesh.protocol.text.Quotes;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
@@ -96,7 +97,9 @@ public final class ConfigurationCheck implements EnvironmentPostProcessor, Order
                         .anyMatch(key -> String.valueOf(source.getProperty(key)).contains("${" + name)));
     }
 
-    private static OperatorError unknown(String name, String place, String meant) {
+    private static OperatorError unknown(String name, String place, String nearest) {
+        // The nearest name is that of the realm, which would make the key the name of an open mesh.
+        String meant = name.matches("(?i).*realm.?(key|secret|password).*") ? RealmKeys.SETTING : nearest;
         return new OperatorError(
                 "unknown-setting",
                 "there is no setting " + name + place

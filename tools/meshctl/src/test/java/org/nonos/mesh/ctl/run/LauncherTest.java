@@ -101,7 +101,8 @@ class LauncherTest {
         Process waiting = start(Map.of(), "up");
         try {
             assertThat(waiting.inputReader().readLine())
-                    .isEqualTo("waiting for process " + preparing.pid() + ", which makes the node ready");
+                    .isEqualTo("waiting for process " + preparing.pid()
+                            + ", which builds the node or prepares its quick starts");
             assertThat(Files.readSymbolicLink(busy)).hasToString(String.valueOf(preparing.pid()));
             assertThat(waiting.isAlive()).isTrue();
         } finally {

@@ -25,7 +25,7 @@ public final class RealmFindings {
             default ->
                 mismatch(
                         "The keys differ: this node and the other have no realm key in common.",
-                        "Compare the fingerprints that mesh status shows on both, and get the current key file from the mesh's operator.");
+                        "Compare the fingerprints that mesh status shows on both, and get the current key file from the mesh's operator. If you have removed the other node, nothing is wrong.");
         };
     }
 
@@ -43,7 +43,7 @@ public final class RealmFindings {
                         "Repair the file. The node reads it again within seconds."));
         long differing = view.count(Member.State.LACKING) + view.count(Member.State.EXTRA);
         findings.when(
-                view.isChanging(),
+                view.isChanging() && (lockedOut.isEmpty() || view.keys().size() > 1),
                 Finding.info(
                         "GATEWAY-REALM-KEY-CHANGE",
                         "A change of the realm key is not finished, so holders of an old key may still connect.",

@@ -50,6 +50,9 @@ public final class RealmKeyFile {
                 throw new OperatorError(
                         "realm-key-unusable",
                         RealmKeys.SETTING + " names " + named.toAbsolutePath() + ", which " + detail
+                                + (named.isAbsolute()
+                                        ? ""
+                                        : "; a relative path begins in the folder from which the node is started")
                                 + "; copy the file from a member of the mesh, or make a key for a new mesh with openssl rand -hex 32");
         };
     }

@@ -68,8 +68,10 @@ final class VolumeFolder implements AutoCloseable {
     void stage(Bytes32 capsule, Supplier<CapsuleContent> content) throws IOException {
         open();
         staged.remove(capsule);
+        // An undo gets a new folder, because a web server would take the older file times for a reason to answer 304.
+        long currentNumber = VERSION_NAME.matcher(current()).matches() ? numberOf(current()) : 0;
         for (String name : versions()) {
-            if (name.endsWith(suffixOf(capsule))) {
+            if (name.endsWith(suffixOf(capsule)) && numberOf(name) >= currentNumber) {
                 FileStamps stamps = FileStamps.read(own.resolve(name));
                 if (stamps.capsuleId().equals(capsule.hex()) && stamps.match(releases.resolve(name))) {
                     staged.put(capsule, name);

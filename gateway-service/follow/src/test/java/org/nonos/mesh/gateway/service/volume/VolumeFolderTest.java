@@ -97,16 +97,18 @@ class VolumeFolderTest {
     }
 
     @Test
-    void neitherARestartNorAnUndoWritesFilesAgain() throws IOException {
+    void aRestartKeepsTheFolderAndAnUndoGetsANewOne() throws IOException {
         install("one");
+        Files.writeString(current.resolve("added"), "");
         install("two");
         close();
         open();
         install("two");
-        install("one");
-
-        assertThat(current.resolve("a")).hasContent("one");
         assertThat(reads).isEqualTo(2);
+
+        install("one");
+        assertThat(current.resolve("a")).hasContent("one");
+        assertThat(current.resolve("added")).doesNotExist();
     }
 
     @Test

@@ -35,6 +35,7 @@ import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
 import reactor.core.publisher.Mono;
 
@@ -134,8 +135,14 @@ final class StateReleases implements ReleaseStore {
 
     private int count(Capsule capsule) {
         ArchiveBytes bytes = new HeldBytes(layers, capsule.id(), capsule.bytes());
-        return ZipIndex.read(bytes, capsule.id(), COUNTING)
-                .asOptional()
+        Decoded<ZipIndex> read = ZipIndex.read(bytes, capsule.id(), COUNTING);
+        // No follower can unpack a folder whose archive is damaged, for example because its upload was cut short.
+        if (read instanceof Decoded.Refused<ZipIndex> refused
+                && !refused.code().equals(ZipIndex.TOO_LARGE)
+                && capsule.name().endsWith(".folder.zip")) {
+            return 0;
+        }
+        return read.asOptional()
                 .map(index -> (int) index.members().filter(it -> !it.isFolder()).count())
                 .orElseGet(() -> ZipIndex.isZip(bytes) ? UNCOUNTED : 1);
     }

@@ -61,8 +61,9 @@ public final class ReleaseText {
     /** A mistyped label would otherwise look like an update. A new zone has a notice of its own. */
     public static Optional<String> newLabel(LabelMoveJson move) {
         return move.changed() && move.revision().revision() == 1 && !move.zoneCreated()
-                ? Optional.of("note: " + move.name()
-                        + " is a new label, so no server follows it yet; check its spelling if you meant to update one")
+                ? Optional.of(
+                        "note: " + move.name()
+                                + " is a new label, so only servers whose settings already declare it will get this release; check its spelling if you meant to update one")
                 : Optional.empty();
     }
 

@@ -40,9 +40,10 @@ final class PassphraseOption {
 
     private static String ask(String prompt) {
         Console console = Terminal.console()
-                .orElseThrow(() -> new CtlFailure(
-                        ExitCode.USAGE,
-                        "there is no terminal on which to ask for the passphrase; give --passphrase-file"));
+                .orElseThrow(
+                        () -> new CtlFailure(
+                                ExitCode.USAGE,
+                                "there is no terminal on which to ask for the passphrase; redirect neither input nor output, or give --passphrase-file"));
         return new String(Objects.requireNonNullElse(console.readPassword("%s", prompt), new char[0]));
     }
 }

@@ -9,9 +9,11 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.Backup;
 import org.nonos.mesh.ctl.run.FolderSettings;
 import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.run.RealmKeySetting;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.protocol.realm.RealmKeys;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,6 +61,10 @@ public final class BackupCommands {
             bar.clear();
             System.out.println("restored into " + data
                     + "; make sure that the original node is stopped before you start this one");
+            RealmKeySetting.find(data)
+                    .ifPresent(keys -> System.out.println("the node is in a closed mesh, and reads its keys only from "
+                            + keys + "; put the current keys there, or change " + RealmKeys.SETTING + " in "
+                            + data.resolve("mesh.properties")));
             if (Files.isDirectory(data.resolve("gateway/zone-keys/tickets"))) {
                 System.out.println(
                         "run mesh zone recover -o DIR to get back the named shares that you created or updated"

@@ -11,6 +11,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.proof.attached.AttachedProofVerifier;
 import org.nonos.mesh.proof.attached.CircuitProof;
+import org.nonos.mesh.proof.attached.OpenValues;
 import org.nonos.mesh.proof.attached.ZkvmReleases;
 import org.nonos.mesh.proof.formats.CircuitFiles;
 import org.nonos.mesh.proof.formats.ProofSource;
@@ -129,6 +130,9 @@ final class ProofVerifyCommand implements Callable<Integer> {
         print(
                 release.isEmpty() ? answer : answer.put("release", release),
                 "valid: " + proof.name() + (release.isEmpty() ? "" : " (" + release + ")"));
+        if (!json) {
+            OpenValues.warning(proof).ifPresent(it -> System.err.println("note: " + it));
+        }
         return ExitCode.OK;
     }
 

@@ -79,7 +79,7 @@ public record ReleaseGuards(ReleaseStore store, LabelHistory history, MoveOption
         }
         int before = history.current().map(this::filesOf).orElse(ReleaseStore.UNCOUNTED);
         if (files == 0 && before != 0) {
-            refuseShrunk("no files");
+            refuseShrunk("no files, or its archive is damaged");
         }
         if (2L * files < before) {
             refuseShrunk("only " + files + (files == 1 ? " file" : " files") + " where the current one has " + before);

@@ -11,7 +11,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.ctl.run.FolderSettings;
 import org.nonos.mesh.zone.DialPolicy;
 
-class ExportedDialPolicyTest {
+class ExportedSettingsTest {
+    @Test
+    void aRestoreNamesTheKeyFileThatTheNodeWillRead(@TempDir Path work) throws IOException {
+        Path data = work.resolve("data");
+        WithFakeZone.done(Ran.of("init", "--realm", "fleet", "--new-realm-key", "--data", data.toString()));
+        Files.writeString(Files.createDirectories(data.resolve("gateway")).resolve("identity.key"), "key");
+        String file = work.resolve("id.zip").toString();
+        WithFakeZone.done(Ran.of("identity", "export", file, "--data", data.toString()));
+
+        assertThat(Ran.of("restore", file, "--data", work.resolve("copy").toString())
+                        .out())
+                .contains("only from " + data.resolve("realm-key"));
+    }
+
     @Test
     void anIdentityExportCarriesTheDialPolicyButNoPorts(@TempDir Path work) throws IOException {
         Path data = work.resolve("data");
