@@ -1,8 +1,8 @@
 package org.nonos.mesh.gateway.service.site;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.util.regex.Pattern;
-import reactor.netty.http.server.HttpServerRequest;
 
 /** Reads which compression a visitor accepts (RFC 9110 §12.5.3). */
 final class AcceptEncoding {
@@ -11,8 +11,8 @@ final class AcceptEncoding {
 
     private AcceptEncoding() {}
 
-    static boolean allowsGzip(HttpServerRequest request) {
-        for (String line : request.requestHeaders().getAll(HttpHeaderNames.ACCEPT_ENCODING)) {
+    static boolean allowsGzip(HttpHeaders request) {
+        for (String line : request.getAll(HttpHeaderNames.ACCEPT_ENCODING)) {
             if (line.contains("gzip")) {
                 return line.indexOf(';') < 0 || !GZIP_REFUSED.matcher(line).find();
             }

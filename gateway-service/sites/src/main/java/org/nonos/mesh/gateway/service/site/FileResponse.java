@@ -70,7 +70,7 @@ final class FileResponse {
             return false;
         }
         headers.setVary(List.of(HttpHeaders.ACCEPT_ENCODING));
-        return AcceptEncoding.allowsGzip(exchange.request())
+        return AcceptEncoding.allowsGzip(exchange.request().requestHeaders())
                 && exchange.header(HttpHeaders.RANGE).isEmpty()
                 && exchange.header(HttpHeaders.IF_MATCH).isEmpty();
     }

@@ -2,28 +2,33 @@ package org.nonos.mesh.gateway.service.site;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.ReadOnlyHttpHeaders;
 import io.netty.util.AsciiString;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.springframework.http.HttpHeaders;
-import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
-import reactor.netty.http.server.HttpServerResponse;
 
 /**
  * Repeats the answers that {@link StaticFiles} has given for small files, without leaving the event loop. A version's files never change,
@@ -40,15 +45,14 @@ final class ResponseCache {
     private static final long LEASE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private record Key(Bytes32 version, String path, boolean gzip) {
-        static Key of(Bytes32 version, HttpServerRequest request) {
-            String target = request.uri();
+        static Key of(Bytes32 version, String target, HttpHeaders request) {
             int query = target.indexOf('?');
             return new Key(
                     version, query < 0 ? target : target.substring(0, query), AcceptEncoding.allowsGzip(request));
         }
     }
 
-    private record Answer(String tag, Map<AsciiString, AsciiString> headers, ByteBuffer body) {}
+    private record Answer(String tag, HttpHeaders headers, HttpHeaders unmodified, ByteBuffer body) {}
 
     private record Lease(long sinceNanos, AtomicBoolean renewing) {}
 
@@ -66,26 +70,37 @@ final class ResponseCache {
     }
 
     /** Returns nothing if the request must take the full path. */
-    Optional<Mono<Void>> answer(Bytes32 version, HttpServerRequest request, HttpServerResponse response) {
-        Answer answer = isPlain(request) ? answers.getIfPresent(Key.of(version, request)) : null;
-        String held = request.requestHeaders().get(HttpHeaderNames.IF_NONE_MATCH);
+    Optional<FullHttpResponse> answer(Bytes32 version, HttpRequest request) {
+        HttpHeaders asked = request.headers();
+        Answer answer = isBare(request) && isPlain(request.method(), asked)
+                ? answers.getIfPresent(Key.of(version, request.uri(), asked))
+                : null;
+        String held = asked.get(HttpHeaderNames.IF_NONE_MATCH);
         if (answer == null || (held != null && !held.equals(answer.tag())) || !isConfirmed(version)) {
             return Optional.empty();
         }
-        answer.headers().forEach(response.responseHeaders()::add);
-        if (held != null) {
-            response.responseHeaders().remove(HttpHeaderNames.CONTENT_LENGTH).remove(HttpHeaderNames.CONTENT_ENCODING);
-            return Optional.of(response.status(HttpResponseStatus.NOT_MODIFIED).send());
-        }
         return Optional.of(
-                response.sendObject(Unpooled.wrappedBuffer(answer.body())).then());
+                held == null
+                        ? response(HttpResponseStatus.OK, answer.headers(), Unpooled.wrappedBuffer(answer.body()))
+                        : response(HttpResponseStatus.NOT_MODIFIED, answer.unmodified(), Unpooled.EMPTY_BUFFER));
+    }
+
+    private static FullHttpResponse response(HttpResponseStatus status, HttpHeaders headers, ByteBuf body) {
+        return new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, body, headers, EmptyHttpHeaders.INSTANCE);
+    }
+
+    /** Returns whether the request is well formed and has no body. */
+    private static boolean isBare(HttpRequest request) {
+        return request.decoderResult().isSuccess()
+                && !request.headers().contains(HttpHeaderNames.CONTENT_LENGTH)
+                && !request.headers().contains(HttpHeaderNames.TRANSFER_ENCODING);
     }
 
     /** An ordinary port tells no time of modification, so the conditions on dates have no effect there. */
-    private static boolean isPlain(HttpServerRequest request) {
-        return request.method().equals(HttpMethod.GET)
-                && !request.requestHeaders().contains(HttpHeaderNames.RANGE)
-                && !request.requestHeaders().contains(HttpHeaderNames.IF_MATCH);
+    private static boolean isPlain(HttpMethod method, HttpHeaders request) {
+        return method.equals(HttpMethod.GET)
+                && !request.contains(HttpHeaderNames.RANGE)
+                && !request.contains(HttpHeaderNames.IF_MATCH);
     }
 
     private boolean isConfirmed(Bytes32 version) {
@@ -100,28 +115,44 @@ final class ResponseCache {
 
     Exchange recording(Bytes32 version, Exchange exchange) {
         leases.put(version, new Lease(nanos.getAsLong(), new AtomicBoolean()));
-        return isPlain(exchange.request())
+        HttpServerRequest request = exchange.request();
+        return isPlain(request.method(), request.requestHeaders())
                 ? new Exchange(
                         exchange.request(),
                         exchange.response(),
                         exchange.writeTimeout(),
-                        (headers, body) -> answers.put(Key.of(version, exchange.request()), answerOf(headers, body)))
+                        (headers, body) -> answers.put(
+                                Key.of(version, request.uri(), request.requestHeaders()),
+                                answerOf(headers.toSingleValueMap(), body)))
                 : exchange;
     }
 
     /** {@link FileResponse} gives a weak tag to exactly the answers that are compressed. */
-    private static Answer answerOf(HttpHeaders sent, byte[] file) {
-        HttpHeaders headers = HttpHeaders.copyOf(sent);
-        String tag = Objects.requireNonNullElse(headers.getETag(), "");
+    private static Answer answerOf(Map<String, String> sent, byte[] file) {
+        HttpHeaders headers = new DefaultHttpHeaders();
+        SitePolicy.ordinary(headers);
+        sent.forEach(headers::set);
+        HttpHeaders unmodified = frozen(headers.remove(HttpHeaderNames.CONTENT_LENGTH));
+        String tag = headers.get(HttpHeaderNames.ETAG, "");
         byte[] body = file;
         if (tag.startsWith("W/")) {
             body = gzip(file);
-            headers.set(HttpHeaders.CONTENT_ENCODING, "gzip");
-            headers.setContentLength(body.length);
+            headers.set(HttpHeaderNames.CONTENT_ENCODING, "gzip");
         }
-        Map<AsciiString, AsciiString> lines = new LinkedHashMap<>();
-        headers.forEach((name, values) -> lines.put(AsciiString.of(name), AsciiString.of(String.join(", ", values))));
-        return new Answer(tag, lines, ByteBuffer.wrap(body));
+        return new Answer(
+                tag,
+                frozen(headers.setInt(HttpHeaderNames.CONTENT_LENGTH, body.length)),
+                unmodified,
+                ByteBuffer.wrap(body));
+    }
+
+    private static HttpHeaders frozen(HttpHeaders headers) {
+        return new ReadOnlyHttpHeaders(
+                false,
+                headers.entries().stream()
+                        .flatMap(it -> Stream.of(it.getKey(), it.getValue()))
+                        .map(AsciiString::of)
+                        .toArray(CharSequence[]::new));
     }
 
     private static byte[] gzip(byte[] file) {

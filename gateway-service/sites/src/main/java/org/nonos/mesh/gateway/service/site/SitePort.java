@@ -1,7 +1,10 @@
 package org.nonos.mesh.gateway.service.site;
 
+import io.micrometer.core.instrument.Counter;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
@@ -12,16 +15,13 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.slf4j.LoggerFactory;
-import reactor.core.publisher.Mono;
 import reactor.netty.ChannelBindException;
 import reactor.netty.DisposableServer;
-import reactor.netty.http.server.HttpServerRequest;
-import reactor.netty.http.server.HttpServerResponse;
+import reactor.netty.NettyPipeline;
 import reactor.netty.resources.LoopResources;
 
 /** Serves one site on an ordinary HTTP port, for any host name. */
@@ -54,10 +54,16 @@ public final class SitePort implements AutoCloseable {
     /** @param cached answers a request on the event loop if it can */
     SitePort(
             InetSocketAddress address,
-            BiFunction<HttpServerRequest, HttpServerResponse, Optional<Mono<Void>>> cached,
+            Counter requests,
+            Function<HttpRequest, Optional<FullHttpResponse>> cached,
             SiteServer.Handler handler,
             Function<CallFailure, String> explanation) {
         this.address = address;
+        Function<HttpRequest, Optional<FullHttpResponse>> counted = request -> {
+            Optional<FullHttpResponse> answer = draining ? Optional.empty() : cached.apply(request);
+            answer.ifPresent(_ -> requests.increment());
+            return answer;
+        };
         try {
             this.listener = SiteServer.bounded()
                     .bindAddress(() -> address)
@@ -66,18 +72,20 @@ public final class SitePort implements AutoCloseable {
                     .doOnChannelInit((_, channel, _) -> {
                         if (connections.size() < MAX_CONNECTIONS) {
                             connections.add(channel);
+                            channel.pipeline()
+                                    .addBefore(NettyPipeline.HttpTrafficHandler, null, new CachedAnswers(counted));
                         } else {
                             channel.close();
                         }
                     })
                     .handle((request, response) -> {
+                        requests.increment();
                         SitePolicy.ordinary(response.responseHeaders());
                         if (draining) {
                             response.keepAlive(false);
                         }
-                        return cached.apply(request, response)
-                                .orElseGet(() -> SiteServer.dispatch(
-                                        running, handler, explanation, new Exchange(request, response, WRITE_TIMEOUT)));
+                        return SiteServer.dispatch(
+                                running, handler, explanation, new Exchange(request, response, WRITE_TIMEOUT));
                     })
                     .bindNow();
         } catch (ChannelBindException _) {

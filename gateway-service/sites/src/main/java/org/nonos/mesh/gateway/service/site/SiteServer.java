@@ -86,14 +86,7 @@ public final class SiteServer {
             Supplier<Bytes32> version,
             Handler handler,
             Function<CallFailure, String> explanation) {
-        return new SitePort(
-                address,
-                (request, response) -> {
-                    requests.increment();
-                    return cache.answer(version.get(), request, response);
-                },
-                handler,
-                explanation);
+        return new SitePort(address, requests, request -> cache.answer(version.get(), request), handler, explanation);
     }
 
     /** Confirms that a version may be served, and returns an exchange whose answer the ordinary ports may repeat. */

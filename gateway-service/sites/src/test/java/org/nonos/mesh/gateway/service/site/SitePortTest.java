@@ -33,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -162,6 +164,22 @@ class SitePortTest implements Site {
                             .toList())
                     .containsExactly("404", "200", "405", "200");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HTTP/1.0", "HTTP/1.1\r\nConnection: close"})
+    void aCachedAnswerEndsAConnectionThatAsksForIt(String ending) throws IOException {
+        get("/a.js");
+        try (Socket socket = new Socket("127.0.0.1", number)) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(("GET /a.js " + ending + "\r\n\r\n").getBytes(UTF_8));
+
+            assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+                    .contains("connection: close")
+                    .endsWith(text("a.js"));
+        }
+        assertThat(get("/a.js").headers().firstValue("Connection")).isEmpty();
+        assertThat(handled).hasValue(1);
     }
 
     @Test
