@@ -152,7 +152,7 @@ class CommandOutputTest extends WithFakeNode {
                 size     18 B in 1 chunk
                 receipt  %s
                 """.formatted(CAPSULE, RECEIPT), PublishCommand.NOTICE + "\n"));
-        FakeNode.Call call = node.calls().getFirst();
+        FakeNode.Call call = node.calls().getLast();
         assertThat(call.text()).isEqualTo("bytes of a capsule");
         assertThat(call.contentType()).isEqualTo("application/octet-stream");
     }

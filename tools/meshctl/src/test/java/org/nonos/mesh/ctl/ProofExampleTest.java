@@ -41,7 +41,7 @@ class ProofExampleTest {
         String id = blocks[3].lines().toList().getFirst();
         String verify = blocks[3].lines().toList().getLast();
 
-        assertThat(mesh(verify)).isEqualTo(new Ran(0, "valid: " + mesh(id).out(), ""));
+        assertThat(mesh(verify)).isEqualTo(new Ran(0, "valid: " + mesh(id).out(), mesh(id).err()));
         assertThat(mesh(verify.replace("report.txt", "members.txt")).out()).contains("not valid", "other bytes");
         assertThat(mesh(id.replace("verification_key", "forgeable")).err())
                 .contains("anybody can forge", "zkey contribute");

@@ -30,7 +30,7 @@ class ProofNameCommandTest {
         assertThat(id.out()).isEqualTo(NAME + "\n");
         assertThat(id.err()).contains("any value in the public input 0.", "+0=VALUE");
         assertThat(proof("verify ALL --hash-inputs 1,2 --content ./report.txt"))
-                .isEqualTo(new Ran(0, "valid: " + NAME + "\n", ""));
+                .isEqualTo(new Ran(0, "valid: " + NAME + "\n", id.err()));
     }
 
     @ParameterizedTest
