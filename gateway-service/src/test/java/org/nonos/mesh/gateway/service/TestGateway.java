@@ -23,6 +23,7 @@ import java.util.function.BooleanSupplier;
 import org.nonos.mesh.gateway.service.expose.ServicesConfiguration;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.realm.RealmConfiguration;
 import org.nonos.mesh.kit.boot.KitAutoConfiguration;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalService;
@@ -58,7 +59,12 @@ final class TestGateway implements AutoCloseable {
     static class Application {}
 
     /** The core with SOCKS and onion services, and no other feature. */
-    @ImportAutoConfiguration({KitAutoConfiguration.class, GatewayAutoConfiguration.class, ServicesConfiguration.class})
+    @ImportAutoConfiguration({
+        KitAutoConfiguration.class,
+        GatewayAutoConfiguration.class,
+        RealmConfiguration.class,
+        ServicesConfiguration.class
+    })
     @Import(SimpleMeterRegistry.class)
     static class WithoutHttp {}
 
