@@ -20,7 +20,7 @@ public final class ApprovalLedger {
 
     private static final int FORMAT = 1;
 
-    /** Only the operator's changes add a lineage. Beyond this number, the one that was used longest ago is forgotten. */
+    /** The ledger gains a lineage only when the operator changes the follow. Above this limit, the least recently used lineage is evicted. */
     private static final int MAX_LINEAGES = 16;
 
     private final List<Lineage> lineages;

@@ -46,7 +46,7 @@ final class Publisher {
         this.random = random;
     }
 
-    /** From now on, the maintainers approve each move to a proved release. */
+    /** Creates the maintainers, who then approve each move of the label to a proved release. */
     Maintainers appointMaintainers() {
         maintainers = Optional.of(new Maintainers(machine, random));
         return maintainers.get();

@@ -26,7 +26,7 @@ public final class TestKeys {
                 : RealmKeys.parse(file(numbers).getBytes(UTF_8)).asOptional().orElseThrow();
     }
 
-    /** Without numbers the gate is open. */
+    /** Returns a gate with the test keys of these numbers, or the gate of an open mesh if no number is given. */
     public static RealmGate gate(int... numbers) {
         return gate(new Realm("test"), numbers);
     }

@@ -23,7 +23,7 @@ public final class ReportApi {
                 .timeout(TIMEOUT);
     }
 
-    /** With {@code peek}, a complete rollout does not become the release that the label keeps for going back. */
+    /** Reads a rollout's status. The node normally retains a release that it has seen complete, so that an undo is possible; {@code peek} prevents that. */
     public static Call<RolloutStatusJson> status(String name, int expect, boolean peek) {
         return status(name, expect).query("peek", peek, false);
     }

@@ -135,7 +135,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         context.pipeline().addBefore(context.name(), null, proofs);
     }
 
-    /** Only from here on can the peer be penalised, so a stranger to a closed mesh takes no room in that table. */
+    /** Continues with a peer that has proved any required realm key. Only such a peer can be penalised, so strangers take no room in the table of penalties. */
     private void admitted(ChannelHandlerContext context, NodeId proven, Bytes32 session) {
         if (stage == Stage.CLOSED) {
             return;

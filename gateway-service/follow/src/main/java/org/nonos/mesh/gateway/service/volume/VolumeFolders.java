@@ -30,7 +30,7 @@ public final class VolumeFolders {
 
     private final CapsuleClient capsules;
 
-    /** Only the settings name folders, so each entry and its lock last as long as the process. */
+    /** The settings cannot change while the node runs, so no folder leaves this map, and each keeps its file lock until the process ends. */
     private final Map<String, VolumeFolder> byPath = new ConcurrentHashMap<>();
 
     public VolumeFolders(CapsuleClient capsules) {

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Answers the requests of one connection from the {@link ResponseCache}, before Reactor Netty sees them. Its machinery would cost more
- * than the rest of a small answer. While it owes an answer, all requests go to it, so that pipelined answers keep their order.
+ * Answers the requests of one connection from the {@link ResponseCache}, before Reactor Netty sees them. Reactor Netty would cost more
+ * than the rest of a small answer. While Reactor Netty owes an answer, it gets all requests, so that pipelined answers keep their order.
  */
 final class CachedAnswers extends ChannelDuplexHandler {
 

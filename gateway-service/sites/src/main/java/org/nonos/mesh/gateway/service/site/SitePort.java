@@ -116,7 +116,7 @@ public final class SitePort implements AutoCloseable {
         return listener.port();
     }
 
-    /** Refuses new connections, lets the requests under way finish , and then closes the port. */
+    /** Refuses new connections, lets the requests under way finish, and then closes the port. */
     public void drain() {
         drain(MAX_DRAIN);
     }

@@ -77,7 +77,7 @@ public record ReleaseCopy(ReleaseContent content, SortedMap<String, String> file
         return bytes <= MAX_LISTING_BYTES ? files : new TreeMap<>();
     }
 
-    /** Only the root decides. The request's list of files is the requester's claim, and merely explains a refusal. */
+    /** Refuses a copy whose computed content differs from the request's statement. The request's list of files is not trusted, and only explains the refusal. */
     public void requireMatch(ApprovalRequest request, Path path) {
         ReleaseContent asked = request.unsigned().statement().content();
         if (content.equals(asked)) {
