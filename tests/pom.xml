@@ -108,6 +108,44 @@
 
   <build>
     <plugins>
+      <!-- SkippedTests runs inside Maven, which may use an older JDK. -->
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <release>17</release>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>prepare-beans</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>skipped-tests</id>
+            <phase>post-integration-test</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <mainClass>org.nonos.mesh.tests.summary.SkippedTests</mainClass>
+              <cleanupDaemonThreads>false</cleanupDaemonThreads>
+              <arguments>
+                <argument>${project.basedir}/..</argument>
+                <argument>${mesh.test.excluded-tags}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Tests named *IT start whole nodes, in their own JVM or from the jars that the package phase has made. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -22,7 +22,7 @@ class RealProofsTest {
     @BeforeEach
     void findFolder() {
         String named = System.getProperty("published.vectors", System.getenv().getOrDefault("PUBLISHED_VECTORS", ""));
-        Assumptions.assumeFalse(named.isEmpty(), "no folder of published vectors is named");
+        Assumptions.assumeFalse(named.isEmpty(), "Set PUBLISHED_VECTORS to the folder that CONTRIBUTING.md describes.");
         folder = Path.of("../..").resolve(named).resolve("proofs-bn254");
     }
 
