@@ -25,6 +25,7 @@ import org.springframework.web.server.ServerWebInputException;
 import org.springframework.web.server.UnsupportedMediaTypeStatusException;
 import org.springframework.web.server.WebExceptionHandler;
 import reactor.core.publisher.Mono;
+import reactor.netty.channel.AbortedException;
 import tools.jackson.databind.ObjectMapper;
 
 /** Turns every failure into problem+json with a code; what is our own fault shows no inside. */
@@ -39,7 +40,11 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
             // The bytes are on their way: all that is left is to break off.
             return Mono.error(failure);
         }
-        if (failure instanceof MethodNotAllowedException method) {
+        if (failure instanceof AbortedException) {
+// The caller has hung up, for example with Ctrl-C during an upload, so the log must not report an internal error.
+return write(exchange, Problem.of(CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "The connection was closed before the request was complete.")));
+}
+if (failure instanceof MethodNotAllowedException method) {
             exchange.getResponse().getHeaders().setAllow(Set.copyOf(method.getSupportedMethods()));
         }
         return write(
