@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.zone;
 
+import org.nonos.mesh.zone.follow.ArchiveNames;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import java.util.Collections;
@@ -139,7 +140,7 @@ final class StateReleases implements ReleaseStore {
         // No follower can unpack a folder whose archive is damaged, for example because its upload was cut short.
         if (read instanceof Decoded.Refused<ZipIndex> refused
                 && !refused.code().equals(ZipIndex.TOO_LARGE)
-                && capsule.name().endsWith(".folder.zip")) {
+                && capsule.name().endsWith(ArchiveNames.FOLDER_ENDING)) {
             return 0;
         }
         return read.asOptional()

@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.publish;
 
+import org.nonos.mesh.zone.follow.ArchiveNames;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
@@ -22,7 +23,7 @@ import org.nonos.mesh.platform.file.UnixModes;
 /** A folder as one capsule: an {@link Archive}, known by the ending of the capsule's name. It is packed as it is read. */
 public final class FolderCapsule extends BlockInputStream {
 
-    public static final String ENDING = ".folder.zip";
+    public static final String ENDING = ArchiveNames.FOLDER_ENDING;
 
     /** From this length on, entries get ZIP64 fields that {@link #length} does not count. */
     static final long ZIP64_BYTES = 0xffff_ffffL;
