@@ -116,7 +116,8 @@
     <mesh.it.timeout.seconds>4200</mesh.it.timeout.seconds>
     <!-- For the JVMs of tests. GHASH is inside the JDK; the runnable jars open it in their manifests. -->
     <mesh.jvm.flags>"@${maven.multiModuleProjectDirectory}/docker/access-options" --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED ${mesh.jvm.pages}</mesh.jvm.flags>
-    <mesh.jvm.pages/>
+    <!-- In a virtual machine, huge pages save about a tenth of the CPU time. Only Linux has this flag, and a kernel may lack them. -->
+    <mesh.jvm.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</mesh.jvm.pages>
     <argLine/>
     <!-- The tiers of CONTRIBUTING.md: the tags that unit tests leave out, and a JUnit tag expression for acceptance tests. -->
     <mesh.test.excluded-tags>slow</mesh.test.excluded-tags>
@@ -869,8 +870,6 @@
         <mesh.test.excluded-tags>nothing</mesh.test.excluded-tags>
         <mesh.test.jit>${mesh.node.jit}</mesh.test.jit>
         <mesh.it.tags>any() | none()</mesh.it.tags>
-        <!-- In a virtual machine, huge pages save about a tenth of the CPU time. Only Linux has this flag. -->
-        <mesh.jvm.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</mesh.jvm.pages>
         <it.prepare>true</it.prepare>
         <mesh.prepare-beans.skip>false</mesh.prepare-beans.skip>
       </properties>

@@ -146,6 +146,7 @@ class VanguardsTest {
     }
 
     @Test
+    @Tag("slow")
     void theyOutlastARestartAndExpireWithinTwelveDays() {
         Set<NodeId> kept = secondHops("blog");
         host.time.passMillis(DAY / 2);

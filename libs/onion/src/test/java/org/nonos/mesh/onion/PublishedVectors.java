@@ -15,7 +15,8 @@ public final class PublishedVectors {
     private PublishedVectors() {}
 
     public static JsonNode read(String name) {
-        Assumptions.assumeFalse(FOLDER.isEmpty(), "Set PUBLISHED_VECTORS to the folder that CONTRIBUTING.md describes.");
+        Assumptions.assumeFalse(
+                FOLDER.isEmpty(), "Set PUBLISHED_VECTORS to the folder that CONTRIBUTING.md describes.");
         // A relative name starts at the top of the repository, not in this module.
         return new JsonMapper().readTree(Path.of("../..").resolve(FOLDER).resolve(name));
     }

@@ -400,6 +400,7 @@ class PathChooserTest {
     }
 
     @Test
+    @Tag("slow")
     void belowTheFareWhatARelayAsksDoesNotMatterAndAboveItExcludes() {
         pricedMesh(relay -> relay <= 8 ? 3 : 1);
         Map<NodeId, Integer> cheap = middles(2);

@@ -33,7 +33,8 @@ public final class SkippedTests {
             The linters and the tests with containers or network namespaces did not run. They need Debian and micromamba;
             "sudo .ci/run" installs everything else and runs them.
             """;
-    private static final String LONG = "The tests that are tagged \"long\" did not run. \"sudo .ci/run --all\" runs them.\n";
+    private static final String LONG =
+            "The tests that are tagged \"long\" did not run. \"sudo .ci/run --all\" runs them.\n";
 
     private SkippedTests() {}
 
@@ -68,8 +69,10 @@ public final class SkippedTests {
                         .add(report.getName().replaceAll(".*[.-]([^.]+)\\.xml", "$1"));
             }
         }
-        StringBuilder text = new StringBuilder(classesByReason.isEmpty() ? "" : "These classes skipped tests on this machine:\n");
-        classesByReason.forEach((reason, classes) -> text.append("  %s\n    %s\n".formatted(String.join(", ", classes), reason)));
+        StringBuilder text =
+                new StringBuilder(classesByReason.isEmpty() ? "" : "These classes skipped tests on this machine:\n");
+        classesByReason.forEach(
+                (reason, classes) -> text.append("  %s\n    %s\n".formatted(String.join(", ", classes), reason)));
         return text.toString();
     }
 
@@ -102,8 +105,13 @@ public final class SkippedTests {
 
     private static List<Element> elements(File file, String name) throws IOException {
         try {
-            NodeList found = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder().parse(file).getElementsByTagName(name);
-            return IntStream.range(0, found.getLength()).mapToObj(i -> (Element) found.item(i)).toList();
+            NodeList found = DocumentBuilderFactory.newDefaultInstance()
+                    .newDocumentBuilder()
+                    .parse(file)
+                    .getElementsByTagName(name);
+            return IntStream.range(0, found.getLength())
+                    .mapToObj(i -> (Element) found.item(i))
+                    .toList();
         } catch (IOException | ParserConfigurationException | SAXException e) {
             throw new IOException(file + " cannot be read", e);
         }

@@ -11,6 +11,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Only {@code libs/platform} knows the operating system. It reads the sources, since much of that knowledge lies in strings. */
@@ -72,6 +73,7 @@ class PlatformTest {
     }
 
     @Test
+    @Tag("slow")
     void theRulesCatchOffenders() {
         assertThat(SourceTree.mainSources())
                 .filteredOn(source ->

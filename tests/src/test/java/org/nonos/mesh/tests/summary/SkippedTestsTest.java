@@ -18,13 +18,17 @@ class SkippedTestsTest {
 
     @BeforeEach
     void listModules() throws IOException {
-        Files.writeString(root.resolve("pom.xml"), "<modules><module>tested</module><module>unbuilt</module></modules>");
+        Files.writeString(
+                root.resolve("pom.xml"), "<modules><module>tested</module><module>unbuilt</module></modules>");
     }
 
     @Test
     void theSkipsOfThisRunAreGroupedByReason() throws IOException {
         report("PageTest", START_MILLIS, "<skipped message='Install Chromium.'/>");
-        report("SiteTest", START_MILLIS, "<skipped>org.opentest4j.TestAbortedException: Assumption failed: Install Chromium.\n at Site</skipped>");
+        report(
+                "SiteTest",
+                START_MILLIS,
+                "<skipped>org.opentest4j.TestAbortedException: Assumption failed: Install Chromium.\n at Site</skipped>");
         report("PassedTest", START_MILLIS, "");
         report("EarlierTest", 0, "<skipped message='Install npm.'/>");
 
@@ -44,13 +48,16 @@ class SkippedTestsTest {
 
     @Test
     void ciInstallsEveryPackageThatTheSummaryRecommends() throws IOException {
-        String packages = SkippedTests.summary(root, "slow", START_MILLIS).replace("\\\n", "").replaceAll("(?s).*apt install ([^\n]*).*", "$1");
+        String packages = SkippedTests.summary(root, "slow", START_MILLIS)
+                .replace("\\\n", "")
+                .replaceAll("(?s).*apt install ([^\n]*).*", "$1");
 
         assertThat(Files.readString(Path.of("../.ci/run")).split("[\\s()]+")).contains(packages.split(" +"));
     }
 
     private void report(String test, long atMillis, String content) throws IOException {
-        Path file = Files.createDirectories(root.resolve("tested/target/surefire-reports")).resolve("TEST-org.example." + test + ".xml");
+        Path file = Files.createDirectories(root.resolve("tested/target/surefire-reports"))
+                .resolve("TEST-org.example." + test + ".xml");
         Files.writeString(file, "<testsuite><testcase>" + content + "</testcase></testsuite>");
         Files.setLastModifiedTime(file, FileTime.fromMillis(atMillis));
     }

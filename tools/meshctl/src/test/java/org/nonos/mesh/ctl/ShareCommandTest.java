@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import javax.imageio.ImageIO;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.ctl.file.QrSheet;
 import org.nonos.mesh.ctl.view.QrText;
@@ -90,6 +91,7 @@ class ShareCommandTest extends WithFakeZone {
     }
 
     @Test
+    @Tag("slow")
     void theRootKeyIsForgottenOnlyOnceItIsInAPrivateFileAndIsReadBackInThreeForms() throws IOException {
         byte[] key = RootKey.generate(new Random(1)).encodeSecret();
         String json = "{\"key\":\"" + Base64.getEncoder().encodeToString(key) + "\"}";

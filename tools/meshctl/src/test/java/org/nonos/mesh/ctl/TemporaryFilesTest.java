@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ class TemporaryFilesTest {
     Path temporary;
 
     @Test
+    @Tag("slow")
     void aFolderIsPublishedWithoutACopy() throws Exception {
         Files.writeString(folder.resolve("a"), "x");
         try (FakeNode node = new FakeNode()) {
@@ -41,6 +43,7 @@ class TemporaryFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void theNextBackupRemovesWhatAKilledOneLeftAndSparesOneThatRuns() throws Exception {
         Files.writeString(Files.createDirectory(data.resolve("gateway")).resolve("identity.key"), "key");
         Files.createFile(data.resolve("state.db"));

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.event.OperatorEventTable.KeptEvent;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
@@ -77,6 +78,7 @@ class OperatorEventTableTest {
     }
 
     @Test
+    @Tag("slow")
     void neitherStrangersNorYoungerKeysDisplaceAnEstablishedIssuer() {
         table.reserveFor(new EstablishedNodes(
                 IntStream.range(1, 2_000).mapToObj(OperatorEventTableTest::node).toList()));

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.onion.cell.ControlBody;
@@ -28,6 +29,7 @@ class HalfOpenFloodTest {
     private final List<LinkCircuits<Integer>> theirs = new ArrayList<>();
 
     @Test
+    @Tag("slow")
     void aHundredThousandHalfOpenCircuitsAreBoundedGoAwayAndSpareAnHonestOne() {
         Bystander bystander = new Bystander(mesh, 1, 2, 3);
         linkHostilePeers();

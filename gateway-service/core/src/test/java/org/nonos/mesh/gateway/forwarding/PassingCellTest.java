@@ -51,6 +51,7 @@ class PassingCellTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
+    @Tag("slow")
     void aCellThatPassesAllocatesNothingInEitherDirection(int fare) {
         mesh.takeFares(1 << 24);
         mesh.build(0, 1, FareOrder.USUAL.at(fare), 1, 2, 3);

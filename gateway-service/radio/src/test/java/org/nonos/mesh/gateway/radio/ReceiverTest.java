@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.air.AirBeacon;
 import org.nonos.mesh.protocol.air.AirFrame;
@@ -146,6 +147,7 @@ class ReceiverTest {
     }
 
     @Test
+    @Tag("slow")
     void aFloodOfBeginningsAndStationsStaysWithinBoundsAndEndsNoLongReception() {
         Carousel carousel = carousel(cargo);
         hear(beacon(honest));

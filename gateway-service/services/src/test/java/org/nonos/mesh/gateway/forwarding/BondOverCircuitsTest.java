@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.stream.BondEffect;
 import org.nonos.mesh.gateway.stream.BondInput;
@@ -168,6 +169,7 @@ class BondOverCircuitsTest {
     }
 
     @Test
+    @Tag("slow")
     void aStreamOfElevenMinutesOutlivesItsCircuitWithoutAGap() {
         long seed = 21;
         Random random = new Random(seed);

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ class PathTrialsTest {
 
     @ParameterizedTest
     @CsvSource({"0.3, 3, 2, 2", "0.3, 0.1, 3, 1", "3, 0.3, 1, 1"})
+    @Tag("slow")
     void aSlowPathIsComparedWithAtMostTwoOthersAndTheFasterStays(double first, double others, int opened, int kept) {
         bond.legDelayMicros = DELAY_MICROS;
         bond.bytesPerMicro = others;

@@ -71,7 +71,8 @@ class EthereumVectorsTest {
     }
 
     private static void check(String name, int rows, Function<byte[], Optional<byte[]>> operation) throws IOException {
-        Assumptions.assumeFalse(FOLDER.isEmpty(), "Set PUBLISHED_VECTORS to the folder that CONTRIBUTING.md describes.");
+        Assumptions.assumeFalse(
+                FOLDER.isEmpty(), "Set PUBLISHED_VECTORS to the folder that CONTRIBUTING.md describes.");
         List<String> lines = Files.readAllLines(
                 Path.of("../..").resolve(FOLDER).resolve("proofs-bn254/eip-196-197/eip196_" + name + ".csv"));
         assertThat(lines.subList(1, lines.size())).hasSize(rows).allSatisfy(line -> {

@@ -4,8 +4,8 @@ import java.util.regex.Pattern;
 
 /** Recognises kinds of archives by their names. */
 public final class ArchiveNames {
-/** A capsule whose name has this ending is a folder, which followers unpack. */
-public static final String FOLDER_ENDING = ".folder.zip";
+    /** A capsule whose name has this ending is a folder, which followers unpack. */
+    public static final String FOLDER_ENDING = ".folder.zip";
 
     private static final Pattern OPAQUE = Pattern.compile("(?is).*\\.(tar(\\.\\w{1,4})?|tgz|tbz2?|txz|tzst|7z|rar)");
 

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -160,6 +161,7 @@ class RolloutCoreTest {
     }
 
     @Test
+    @Tag("slow")
     void moreReleasesThanTheBacklogHoldsLengthenTheLagOnlySlightly() {
         int delayHours = 30 * 24;
         start(delayHours * HOUR);

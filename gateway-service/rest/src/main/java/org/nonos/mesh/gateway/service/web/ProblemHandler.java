@@ -41,10 +41,14 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
             return Mono.error(failure);
         }
         if (failure instanceof AbortedException) {
-// The caller has hung up, for example with Ctrl-C during an upload, so the log must not report an internal error.
-return write(exchange, Problem.of(CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "The connection was closed before the request was complete.")));
-}
-if (failure instanceof MethodNotAllowedException method) {
+            // The caller has hung up, for example with Ctrl-C during an upload, so the log must not report an internal
+            // error.
+            return write(
+                    exchange,
+                    Problem.of(CallFailure.badRequest(
+                            ErrorCodes.BAD_REQUEST, "The connection was closed before the request was complete.")));
+        }
+        if (failure instanceof MethodNotAllowedException method) {
             exchange.getResponse().getHeaders().setAllow(Set.copyOf(method.getSupportedMethods()));
         }
         return write(

@@ -45,6 +45,7 @@ class CapsuleSiteTest {
     }
 
     @Test
+    @Tag("slow")
     void eachOfAHundredThousandFilesIsFound() throws IOException {
         Map<String, String> files = new HashMap<>(Map.of("index.html", "", "größe/", ""));
         IntStream.range(0, 100_000).forEach(i -> files.put("größe/" + i, "file " + i));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.capsule.CapsuleKind;
@@ -41,6 +42,7 @@ class SandboxPoolTest extends WithFakeRunners {
     }
 
     @Test
+    @Tag("slow")
     void aRunnerThatDoesNotStartIsAFindingUntilOneDoes() {
         runnersStart = false;
         assertRefused(ErrorCodes.LAYER_UNAVAILABLE, () -> use(0));

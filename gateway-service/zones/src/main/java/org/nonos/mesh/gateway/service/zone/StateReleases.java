@@ -1,6 +1,5 @@
 package org.nonos.mesh.gateway.service.zone;
 
-import org.nonos.mesh.zone.follow.ArchiveNames;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import java.util.Collections;
@@ -38,6 +37,7 @@ import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.zone.follow.ArchiveNames;
 import reactor.core.publisher.Mono;
 
 /** Asks the state layer about the capsules that labels have named, and deletes them. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -206,6 +207,7 @@ class CommitPointTest extends WithMesh {
     }
 
     @Test
+    @Tag("slow")
     void aNodeThatIsKilledDuringAnUploadFinishesTheShareWithAllItsOptions() {
         beforeFirst(ZoneRequest.PutChunk.class, () -> {
             assertThat(owner.owned("y").written().bytes()).isEqualTo(LARGE_BYTES);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,6 +64,7 @@ class ConsentTest extends WithMesh {
     }
 
     @Test
+    @Tag("slow")
     void aFloodOfStrangersGetsATenthADayAndNeverMoreThanTheQuota() {
         long each = ZoneHead.BYTES + PackChunk.BYTES;
         List<String> links = IntStream.range(0, 12)

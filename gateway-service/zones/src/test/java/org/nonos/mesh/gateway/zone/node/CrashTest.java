@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.zone.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -13,6 +14,7 @@ class CrashTest extends WithMesh {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void aKillAtAnyWriteLosesNothingAcknowledged(boolean killOwner) {
         mirror.invite(owner, 100 * MB);
         byte[] before = mesh.bytes(100_000);

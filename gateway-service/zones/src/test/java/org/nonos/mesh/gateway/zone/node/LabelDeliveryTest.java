@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -156,6 +157,7 @@ class LabelDeliveryTest extends WithMesh {
     }
 
     @Test
+    @Tag("slow")
     void renewalsThatArriveAreNeverReported() {
         owner.setLabel("shop", "stable", OLD);
         for (int day = 0; day < 100; day++) {

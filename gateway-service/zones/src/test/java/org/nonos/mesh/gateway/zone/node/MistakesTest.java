@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
@@ -375,6 +376,7 @@ class MistakesTest extends WithMesh {
     }
 
     @Test
+    @Tag("slow")
     void damageThatNobodyReadsIsFoundAndRepairedWithinAMonth() throws IOException {
         link = owner.share("large", mesh.bytes(2 * MB));
         File pack = Stream.of(owner.folder().resolve("zones/own-packs").toFile().listFiles())

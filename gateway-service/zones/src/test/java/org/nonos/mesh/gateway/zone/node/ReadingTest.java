@@ -223,6 +223,7 @@ class ReadingTest extends WithMesh {
     }
 
     @Test
+    @Tag("slow")
     void uploadsAndDownloadsOutliveTheirCircuits() {
         mirror.invite(owner, 100 * MB);
         AtomicInteger replies = new AtomicInteger();

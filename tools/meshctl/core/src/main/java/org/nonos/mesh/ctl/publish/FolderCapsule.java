@@ -1,6 +1,5 @@
 package org.nonos.mesh.ctl.publish;
 
-import org.nonos.mesh.zone.follow.ArchiveNames;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
@@ -19,6 +18,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.file.Archive;
 import org.nonos.mesh.platform.file.UnixModes;
+import org.nonos.mesh.zone.follow.ArchiveNames;
 
 /** A folder as one capsule: an {@link Archive}, known by the ending of the capsule's name. It is packed as it is read. */
 public final class FolderCapsule extends BlockInputStream {

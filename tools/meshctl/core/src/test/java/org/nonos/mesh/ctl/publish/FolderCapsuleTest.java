@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ class FolderCapsuleTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 65_534, 65_535})
+    @Tag("slow")
     void theLengthIsKnownBeforehandAlsoWhereZip64Begins(int entries) throws IOException {
         TreeSet<String> folders = new TreeSet<>();
         IntStream.range(0, entries).forEach(i -> folders.add("ö" + i));

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.zone.FileAttributes;
 import org.nonos.mesh.zone.ZoneEntry;
@@ -31,6 +32,7 @@ class ZipSinkTest {
     }
 
     @Test
+    @Tag("slow")
     void aFullZoneFitsUnlessItsPathsWouldFillTheMemory() throws IOException {
         write(100_000, 100, 0);
         assertThatThrownBy(() -> write(10_000, 4_000, 0)).hasMessageContaining("use mesh get");
