@@ -46,8 +46,8 @@ public final class FollowOptions {
 
     @Option(
             names = "--live",
-            description = "With --follow, learn of every change to the label immediately. This uses about 150 MB"
-                    + " of traffic a day.")
+            description =
+                    "With --follow, learn of every change to the label immediately. This causes constant traffic.")
     boolean live;
 
     @Mixin

@@ -93,7 +93,7 @@ public final class FollowCommand implements Callable<Integer> {
     @Option(
             names = "--live",
             description =
-                    "Stay connected to a mirror, so that every version arrives at once. This uses about 150 MB a day.")
+                    "Stay connected to a mirror, so that every version arrives at once. This causes constant traffic.")
     boolean live;
 
     @Mixin
