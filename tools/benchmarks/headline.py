@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Measures the table under "Speed" in README.md and writes it there, in about 40 minutes.
+"""Measures and rewrites the tables "Speed" in README.md and "Further comparisons" in performance.md, which can take an hour.
 
-It needs an idle machine, "./mesh build", and what each benchmark needs: restic, croc, Syncthing, Tor, python3-libtorrent, npm
+It needs an idle machine, "./mesh build", and what each benchmark needs: rsync, zstd, restic, croc, Syncthing, Tor, python3-libtorrent, npm
 and tools/benchmarks/target/benchmarks.jar. It prints their whole tables too. Rows that are not measured keep their figures.
 """
 
@@ -18,14 +18,12 @@ from statistics import median
 
 HERE = Path(__file__).resolve().parent
 README = HERE.parents[1] / "README.md"
+PAGES = [README, README.parent / "docs/internals/performance.md"]
 JAR = HERE / "target/benchmarks.jar"
-TABLE = re.compile(
-    r"^## Speed\n(?:[^|#\n].*\n|\n)*\|.*\n\|.*\n((?:\|.*\n)+)", re.MULTILINE
-)
 MAX_LOAD = 0.5
-NEED_ROOT = {"crowd", "patches", "visits"}
+NEED_ROOT = {"crowd", "patches", "rollout", "visits"}
 
-# This maps the label of a row in the README to its name in a benchmark's own table.
+# This maps the label of a row on a page to its name in a benchmark's own table.
 Rows = dict[str, str]
 
 
@@ -81,6 +79,23 @@ def patches(wanted: Rows) -> list[str]:
         f"| {work} | | {rows[name][0]} × {name.split(' ÷ ')[1]}, at worst {rows[name][1]} |"
         for work, name in wanted.items()
     ]
+
+
+def rollout(wanted: Rows) -> list[str]:
+    with tempfile.TemporaryDirectory() as folder:
+        table = table_of(
+            HERE / "wanlab/rollout.py", f"{folder}/results", "--modes", *wanted.values()
+        )
+    rows = {row[0]: row for row in table}
+    return [rollout_row(work, rows[name]) for work, name in wanted.items()]
+
+
+def rollout_row(work: str, cells: list[str]) -> str:
+    figures = re.findall(r"\d+\.\d+", " ".join(cells[3:]))
+    if len(figures) != 3:
+        raise BenchmarkError("some followers did not get an update")
+    seconds, worst, ratio = figures
+    return f"| {work} | {seconds} s, at worst {worst} | {ratio} × rsync |"
 
 
 def visits(wanted: Rows) -> list[str]:
@@ -154,6 +169,10 @@ GROUPS: dict[str, tuple[Callable[[Rows], list[str]], Rows]] = {
             "bytes of a first download": "first download ÷ tar.zst",
         },
     ),
+    "rollout": (
+        rollout,
+        {"a change of 50 kB reaches the folders of eight servers": "folder"},
+    ),
     "visits": (
         visits,
         {
@@ -175,17 +194,23 @@ def label(row: str) -> str:
     return row.split("|")[1].strip().split(", which holds")[0]
 
 
-def write(measured: list[str]) -> None:
-    """Replaces these rows of the README, and keeps all others."""
-    text = README.read_text("utf-8")
-    table = TABLE.search(text)
-    if not table:
-        sys.exit('error: README.md has no table under "## Speed"')
-    rows = {work: "" for _, wanted in GROUPS.values() for work in wanted}
-    rows |= {label(row): row + "\n" for row in table[1].splitlines() + measured}
-    README.write_text(
-        text[: table.start(1)] + "".join(rows.values()) + text[table.end() :], "utf-8"
-    )
+def row_named(work: str) -> re.Pattern[str]:
+    return re.compile(rf"^\| {re.escape(work)}(?: \||, which holds).*", re.MULTILINE)
+
+
+def page_with(work: str) -> Path:
+    """Each row stands on exactly one page, so the pages decide which rows the README shows."""
+    pattern = row_named(work)
+    found = [page for page in PAGES for _ in pattern.findall(page.read_text("utf-8"))]
+    if len(found) != 1:
+        sys.exit(
+            f'error: README.md and performance.md must have exactly one row "{work}" between them'
+        )
+    return found[0]
+
+
+def write(page: Path, row: str) -> None:
+    page.write_text(row_named(label(row)).sub(row, page.read_text("utf-8")), "utf-8")
 
 
 def main() -> None:
@@ -206,12 +231,14 @@ def main() -> None:
         )
     if (load := os.getloadavg()[0]) > MAX_LOAD:
         parser.error(f"the load is {load:.1f}; stop other work and wait a minute")
+    pages = {work: page_with(work) for name in chosen for work in GROUPS[name][1]}
     failed = []
     for name in chosen:
         measure, wanted = GROUPS[name]
         print(f"measuring {name}", file=sys.stderr)
         try:
-            write(measure(wanted))
+            for row in measure(wanted):
+                write(pages[label(row)], row)
         except (BenchmarkError, OSError) as failure:
             print(f"error: {failure}", file=sys.stderr)
             failed.append(name)

@@ -32,8 +32,10 @@ class DocumentedCommandsTest {
 
     @Test
     void everyCommandAndOptionInTheManualExists() {
-        List<Path> pages = SourceTree.files(path ->
-                SourceTree.ROOT.relativize(path).toString().matches("(README|SECURITY|docs/(guides/)?[^/]+)\\.md"));
+        List<Path> pages = SourceTree.files(path -> SourceTree.ROOT
+                .relativize(path)
+                .toString()
+                .matches("(README|SECURITY|docs/(guides/|reference/(?!cli))?[^/]+)\\.md"));
         assertThat(pages)
                 .isNotEmpty()
                 .allSatisfy(
