@@ -12,6 +12,11 @@ fail() {
   exit 1
 }
 
+halt() {
+  kill "${processes[$1 - 1]}"
+  wait "${processes[$1 - 1]}" || true
+}
+
 # release NUMBER BYTES publishes a site with that many random bytes under the label stable.shop, and sets $capsule to its id.
 release() {
   mkdir -p "$folder/shop"
