@@ -1,6 +1,7 @@
 """Adapts an unpacked package, in place, to JDK 24: class versions, JVM flags, and Deflater.close.
 
 JDK 24 lacks BodyHandlers.limiting, so the copy can use neither UPnP nor a wallet, nor check a web mirror's address.
+Deflater.close is replaced only for zones, so the copy can neither make nor apply patches.
 """
 
 import re
