@@ -2,10 +2,13 @@
 """Runs eight nodes of two releases under mixed work, while nodes are killed and cut off.
 
 The run passes if nothing acknowledged is lost, all roots agree, no node is distrusted, and
-the nodes' resources level off. It needs root, npm, and JAVA_HOME with a JDK.
+the nodes' resources and stored bytes level off. Each follower must have applied a patch, and
+those that require approvals must have refused a release without them.
+It needs root, npm, and JAVA_HOME with a JDK.
 """
 
 import argparse
+import io
 import random
 import shutil
 import signal
@@ -14,13 +17,13 @@ import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor
 from http.client import HTTPException
 from pathlib import Path
 from statistics import median
 
 from lines import USUAL, Lines, until
-from soak_nodes import HOSTS, SAMPLED, SoakNodes
+from soak_nodes import CURRENT, HOSTS, SAMPLED, SoakNodes
 from soak_work import Work
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -33,7 +36,8 @@ RECOVERY_SECONDS = 300
 
 
 def repeat(work: Work, kind: str, seed: int, over: threading.Event) -> list[bool]:
-    draw, outcomes = random.Random(f"{seed} {kind}"), []
+    draw = random.Random(f"{seed} {kind}")
+    outcomes: list[bool] = []
     while not over.wait(draw.uniform(0.5, 1.5) * MEAN_PAUSE_SECONDS[kind]):
         try:
             getattr(work, kind)(random.Random(draw.random()), len(outcomes) + 1)
@@ -42,6 +46,18 @@ def repeat(work: Work, kind: str, seed: int, over: threading.Event) -> list[bool
             outcomes.append(False)
             print(f"At {time.strftime('%T')}, {kind} {len(outcomes)} failed: {failure}")
     return outcomes
+
+
+def take_sample(work: Work) -> dict[str, float]:
+    resources = {
+        f"{name} of node {host}": value
+        for host in SAMPLED
+        for name, value in work.nodes.resources(host).items()
+    }
+    return resources | {
+        f"stored MB of node {host}": work.nodes.stored_megabytes(host, work.kept_ids)
+        for host in CURRENT
+    }
 
 
 def run(work: Work, minutes: float, seed: int) -> list[dict[str, float]]:
@@ -54,20 +70,15 @@ def run(work: Work, minutes: float, seed: int) -> list[dict[str, float]]:
             kind: threads.submit(repeat, work, kind, seed, over)
             for kind in MEAN_PAUSE_SECONDS
         }
+        tasks: list[Future] = [faults, *users.values()]
         try:
             for number in range(1, SAMPLES + 1):
                 minute = number * minutes / SAMPLES
                 time.sleep(max(0, began + 60 * minute - time.monotonic()))
-                for task in (faults, *users.values()):
+                for task in tasks:
                     if task.done():
                         task.result()
-                samples.append(
-                    {
-                        f"{name} of node {host}": value
-                        for host in SAMPLED
-                        for name, value in nodes.resources(host).items()
-                    }
-                )
+                samples.append(take_sample(work))
                 print(f"Minute {minute:.1f}:", *map(round, samples[-1].values()))
         finally:
             over.set()
@@ -132,14 +143,15 @@ def main() -> None:
     parser.add_argument("--minutes", type=float, default=60)
     parser.add_argument("--seed", type=int, default=1)
     options = parser.parse_args()
-    sys.stdout.reconfigure(line_buffering=True)
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        sys.stdout.reconfigure(line_buffering=True)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     launchers = options.mesh.resolve(), options.earlier.resolve()
     for launcher in launchers:
         subprocess.run([launcher, "prepare"], check=True)
     if not (RESULTS / "proved").exists():
         subprocess.run(
-            [ROOT / "tests/kubernetes/sites", RESULTS / "proved"], check=True
+            [ROOT / "tests/kubernetes/sites", RESULTS / "proved", "1000"], check=True
         )
     print("The nodes are starting, which takes about three minutes.")
     with Lines() as lines:
@@ -147,15 +159,17 @@ def main() -> None:
         lines.callback(keep_logs, lines.folder)
         nodes = SoakNodes(lines, *launchers)
         work = Work(nodes, RESULTS / "proved")
-        print(
-            "Each sample shows, for two nodes:", ", ".join(nodes.resources(SAMPLED[0]))
-        )
+        print("Each sample shows:", ", ".join(take_sample(work)))
         samples = run(work, options.minutes, options.seed)
         checks = {
             "no node may be distrusted": lambda: nobody_is_distrusted(nodes),
             "the roots must agree": lambda: roots_agree(nodes),
         }
-        failed = [*growing(samples), *unmet(checks | work.acknowledged)]
+        failed = [
+            *growing(samples),
+            *work.rollouts.unused(),
+            *unmet(checks | work.acknowledged),
+        ]
     if failed:
         sys.exit("\n".join([f"These checks failed; {RESULTS} has the logs:", *failed]))
     print(

@@ -9,14 +9,22 @@ import threading
 from functools import partial
 from pathlib import Path
 
+import web
 from lines import USUAL, Lines, stop, until
 from nodes import ADMIN_PORT, Nodes
+from soak_storage import files, surplus_bytes
 
 CURRENT, EARLIER = [1, 2, 3, 4, 5], [6, 7, 8]
 HOSTS = CURRENT + EARLIER
 # These nodes are cut off but never killed, because a restart would hide a leak.
 SAMPLED = [1, 2]
 DEAD_LINE = "50:50:15:1"
+# These caches are full within the first quarter of an hour. The first has room for two releases.
+CACHES = [
+    "--set=mesh.state.storage.cache-bytes=5MB",
+    "--set=mesh.gateway.zones.cache-bytes=2MB",
+]
+APPLIED_PATCHES = re.compile(r'(?m)^mesh_state_events_total.*"patch-applied".* (\S+)$')
 TEMPORARY = re.compile(r"\b(tmp|temp|part|partial|new|staging|drafts?|incoming)\b")
 
 
@@ -40,6 +48,7 @@ class SoakNodes(Nodes):
             f"node{host}-{len(self.faults)}",
             *("env", f"JAVA_TOOL_OPTIONS={options}", self.launchers[host], "up"),
             *("--data", self.home(host), "--realm=soak", self.advertisement(host)),
+            *(CACHES if host in CURRENT else []),
         )
 
     def cli(self, host: int, *words: object) -> str:
@@ -84,10 +93,16 @@ class SoakNodes(Nodes):
             "temporary files": len(files(self.temporary(host)) + unfinished),
         }
 
+    def stored_megabytes(self, host: int, kept_ids: set[str]) -> float:
+        """Also lists the counted files in a log, where a failed run shows what has grown."""
+        sizes = surplus_bytes(self.home(host), kept_ids)
+        listing = "".join(f"{sizes[name]} {name}\n" for name in sorted(sizes))
+        (self.lines.folder / f"stored{host}.log").write_text(listing)
+        return sum(sizes.values()) / 1e6
 
-def files(folder: Path) -> list[str]:
-    return [
-        os.path.relpath(f"{parent}/{name}", folder)
-        for parent, _, names in os.walk(folder)
-        for name in names
-    ]
+    def applied_patches(self, host: int) -> float:
+        admin = web.Visitor("127.0.0.1", partial(self.lines.connect, host, ADMIN_PORT))
+        with admin.connect() as connection:
+            connection.request("GET", "/actuator/prometheus")
+            metrics = connection.getresponse().read().decode()
+        return sum(map(float, APPLIED_PATCHES.findall(metrics)))

@@ -11,12 +11,9 @@ import web
 from lines import until
 from mesh_network import SOCKS_PORT
 from soak_nodes import CURRENT, HOSTS, SoakNodes
+from soak_rollouts import SITES, TIMEOUT_SECONDS, UNAPPROVED, UNGUARDED, Rollouts
 
 MIRRORS, OWNERS = [2, 3, 6], [1, 4, 5, 7, 8]
-SITE_PUBLISHER = 4
-FOLLOWERS = {1: {"atNode": True}, 2: {}, 5: {"atNode": True}}
-FOLLOW = "follows/stable.shop"
-TIMEOUT_SECONDS = 180
 
 
 class Work:
@@ -25,18 +22,12 @@ class Work:
     def __init__(self, nodes: SoakNodes, proved: Path) -> None:
         self.nodes, self.proved, self.folder = nodes, proved, nodes.lines.folder
         self.acknowledged: dict[str, Callable[[], bool]] = {}
+        # Users have asked the nodes to keep these capsules and zones.
+        self.kept_ids: set[str] = set()
         for owner in OWNERS:
             for mirror in MIRRORS:
                 until("a ticket", partial(self.invite, owner, mirror))
-        self.site = self.folder / "site"
-        self.site.mkdir()
-        (self.site / "unchanged.bin").write_bytes(random.Random(0).randbytes(600_000))
-        link = self.publish_site(0)
-        for host, options in FOLLOWERS.items():
-            nodes.call(host, "PUT", FOLLOW, {"action": "start", "link": link} | options)
-        for host in FOLLOWERS:
-            until("the first version", partial(self.runs_at_least, host, 0))
-        self.addresses = {h: nodes.api(h, FOLLOW)["address"] for h in FOLLOWERS}
+        self.rollouts = Rollouts(nodes, self.acknowledged)
 
     def invite(self, owner: int, mirror: int) -> bool:
         self.nodes.use_mirror(owner, mirror)
@@ -86,6 +77,7 @@ class Work:
         fetchers: list[int],
         query: str = "",
     ) -> None:
+        self.kept_ids.add(published["capsule"]["capsuleId"])
         capsule = f"capsules/{published['capsule']['capsuleId']}"
         holds = partial(self.holds, capsule, sha256(content).digest())
         self.acknowledged[f"{capsule} on node {publisher}"] = partial(holds, publisher)
@@ -121,36 +113,13 @@ class Work:
             == digest
         )
 
-    def publish_site(self, number: int) -> str:
-        (self.site / "index.html").write_text(f"version {number}")
-        words = "capsule", "publish", self.site, "--as=stable.shop", "--json"
-        return json.loads(
-            self.nodes.cli(SITE_PUBLISHER, *words, "--version-label", number)
-        )["link"]
-
-    def rollout(self, _: random.Random, number: int) -> None:
-        until("the publisher", lambda: self.nodes.victim != SITE_PUBLISHER)
-        # A publisher that has just come back would end with status 75 without a link.
-        until("a link", lambda: self.nodes.api(SITE_PUBLISHER, "status").get("links"))
-        self.publish_site(number)
-        checks = {
-            f"version {number} on node {host}": partial(
-                self.runs_at_least, host, number
-            )
-            for host in FOLLOWERS
-        }
-        self.acknowledged |= checks
-        for name, check in checks.items():
-            until(name, check, TIMEOUT_SECONDS)
-
-    def runs_at_least(self, host: int, number: int) -> bool:
-        running = self.nodes.api(host, FOLLOW).get("running")
-        return bool(running) and int(running["version"]) >= number
+    def rollout(self, draw: random.Random, number: int) -> None:
+        self.rollouts.roll_out(draw, number)
 
     def visit(self, draw: random.Random, _: int) -> None:
-        (site,) = self.online(draw, list(FOLLOWERS), 1)
+        (site,) = self.online(draw, list(SITES), 1)
         (host,) = self.online(draw, [h for h in HOSTS if h != site], 1)
-        address = self.addresses[site]
+        address = self.rollouts.addresses[site]
         try:
             with web.over_socks(
                 self.nodes.lines, SOCKS_PORT, address, client=host
@@ -161,19 +130,25 @@ class Work:
             raise OSError(
                 f"node {host} did not reach node {site}: {failure}"
             ) from failure
-        assert page.startswith(b"version "), f"node {site} served {page[:200]!r}"
+        excused = site == UNGUARDED and page == UNAPPROVED.encode()
+        assert excused or page.startswith(b"version "), (
+            f"node {site} served {page[:200]!r}"
+        )
 
     def share(self, draw: random.Random, number: int) -> None:
         owner, reader = self.online(draw, OWNERS, 2)
         file = self.folder / f"shared-{number}"
         file.write_bytes(draw.randbytes(draw.randint(1_000, 1_000_000)))
-        link = self.nodes.cli(owner, "share", file)
+        shared = json.loads(self.nodes.cli(owner, "share", file, "--json"))
+        link, zone = shared["link"], shared["zoneId"].removeprefix("zone:")
+        self.kept_ids.add(zone)
         name = f"share {number} of node {owner}"
         self.acknowledged[name] = partial(self.reads, draw.choice(OWNERS), link, file)
         assert self.reads(reader, link, file), f"{name} came back wrong"
         if draw.random() < 1 / 4:
             del self.acknowledged[name]
             self.nodes.cli(owner, "withdraw", link)
+            self.kept_ids.remove(zone)
             self.acknowledged[f"the withdrawal of {name}"] = partial(
                 self.is_withdrawn, reader, link
             )
