@@ -54,22 +54,22 @@ record CommandGroup(String heading, List<Class<?>> commands) {
     /** Every command, in the order of the help. */
     static final List<CommandGroup> ALL = List.of(
             of(
-                    "Everyday",
+                    "Shipping a folder to servers",
+                    CapsuleCommand.class,
+                    FollowCommand.class,
+                    RolloutCommand.class,
+                    ApprovalCommand.class,
+                    SeedCommand.class),
+            of(
+                    "Running a node and sharing files",
                     UpCommand.class,
                     ShareCommand.class,
                     GetCommand.class,
                     OpenCommand.class,
-                    FollowCommand.class,
                     WithdrawCommand.class,
                     StatusCommand.class,
                     PageCommand.class),
-            of(
-                    "Names and mirrors",
-                    NameCommand.class,
-                    ZoneCommand.class,
-                    MirrorCommand.class,
-                    SeedCommand.class,
-                    DenyCommand.class),
+            of("Names and mirrors", NameCommand.class, ZoneCommand.class, MirrorCommand.class, DenyCommand.class),
             of(
                     "Other nodes",
                     InviteCommand.class,
@@ -95,15 +95,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                     AutoComplete.GenerateCompletion.class,
                     ManualCommand.class,
                     TrainCommand.class),
-            of(
-                    "Capsules and proofs",
-                    CapsuleCommand.class,
-                    RolloutCommand.class,
-                    ApprovalCommand.class,
-                    ReceiptsCommand.class,
-                    ReceiptCommand.class,
-                    ProofCommand.class,
-                    CeremonyCommand.class),
+            of("Proofs", ReceiptsCommand.class, ReceiptCommand.class, ProofCommand.class, CeremonyCommand.class),
             of("Fees", FeesCommand.class, MarketCommand.class),
             of("Radio and paper", RadioCommand.class, BroadcastCommand.class, ReceiveCommand.class));
 

@@ -22,15 +22,34 @@ import picocli.CommandLine.Model.UsageMessageSpec;
         name = "mesh",
         mixinStandardHelpOptions = true,
         versionProvider = MeshCtl.Version.class,
-        description = "Runs and controls a node of a network that has no central authority.",
+        description = {
+            "Ships a folder to your servers, over a network without a central authority.",
+            "Each machine runs a node (mesh up). You publish, and each server follows:",
+            "",
+            "    you$    mesh capsule publish app/ --as stable.app",
+            "    server$ mesh name add app LINK",
+            "    server$ mesh follow stable.app -o app --keep",
+            "",
+            "The first command prints LINK. Run mesh demo to see this on one machine.",
+            ""
+        },
         commandListHeading = "",
         footer = {
             "",
             "Run mesh help COMMAND to see the options of a command.",
             "",
-            "Exit status: 0 success, 1 the operation failed, 64 invalid command line,",
-            "66 not found, 69 no node answers, 75 link unreachable, 77 token refused,",
-            "78 a data folder or setting is wrong."
+            "Exit status:",
+            "  0    The command succeeded.",
+            "  1    The operation failed.",
+            "  64   The command line is invalid.",
+            "  65   A required proof or approval is missing or does not fit.",
+            "  66   The capsule, name, link or file was not found.",
+            "  69   No node answers.",
+            "  70   The build failed, or an internal error stopped the node.",
+            "  75   The link is unreachable, or the result is not known yet. Try again.",
+            "  77   The token or the realm key was refused.",
+            "  78   The data folder or a setting is wrong.",
+            "  125  The node stopped the program of mesh capsule run."
         })
 public final class MeshCtl {
 

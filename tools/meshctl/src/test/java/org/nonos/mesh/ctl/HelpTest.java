@@ -2,9 +2,12 @@ package org.nonos.mesh.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Field;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.command.share.NameCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -17,7 +20,7 @@ class HelpTest {
             .toList();
 
     @Test
-    void everyVisibleCommandIsListedOnceAndEverydayOnesComeFirst() {
+    void everyVisibleCommandIsListedOnceAndShippingComesFirst() {
         String help = Ran.of("--help").out();
 
         assertThat(help.lines()
@@ -25,7 +28,37 @@ class HelpTest {
                         .map(line -> line.strip().split(" ", 2)[0]))
                 .doesNotHaveDuplicates()
                 .containsExactlyElementsOf(VISIBLE);
-        assertThat(help).containsSubsequence("\nEveryday:\n  up ", "\n  share ", "\nOther nodes:\n", "\n  peers ");
+        assertThat(help)
+                .containsSubsequence(
+                        "\nShips a folder to your servers",
+                        "\nShipping a folder to servers:\n  capsule ",
+                        "\n  follow ",
+                        "\n  rollout ",
+                        "\n  seed ",
+                        "\n  up ",
+                        "\n  share ",
+                        "\nOther nodes:\n",
+                        "\n  peers ");
+    }
+
+    @Test
+    void everyExitStatusIsListed() throws IllegalAccessException {
+        String help = Ran.of("--help").out();
+
+        for (Field status : ExitCode.class.getFields()) {
+            assertThat(help).as(status.getName()).contains("\n  " + status.getInt(null) + " ");
+        }
+    }
+
+    @Test
+    void theOpeningExampleParses() {
+        CommandLine mesh = new CommandLine(CommandLine.Model.CommandSpec.create());
+        CommandGroup.ALL.getFirst().commands().forEach(mesh::addSubcommand);
+        mesh.addSubcommand(NameCommand.class);
+
+        assertThat(Ran.of("--help").out().lines().filter(line -> line.contains("$ ")))
+                .hasSize(3)
+                .allSatisfy(line -> mesh.parseArgs(line.split(" mesh ", 2)[1].split(" ")));
     }
 
     @Test
@@ -41,8 +74,7 @@ class HelpTest {
 
     @Test
     void everydayCommandsShowAnExample() {
-        for (Class<?> command : CommandGroup.ALL.getFirst().commands()) {
-            String name = command.getAnnotation(Command.class).name();
+        for (String name : List.of("up", "share", "get", "open", "follow", "withdraw", "status", "page")) {
             assertThat(Ran.of(name, "--help").out()).containsSubsequence("\nExample", "\n  mesh " + name);
         }
     }
