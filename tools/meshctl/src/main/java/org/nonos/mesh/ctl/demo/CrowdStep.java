@@ -46,9 +46,9 @@ final class CrowdStep {
     }
 
     void run(PrintStream out, Waiting waiting) throws IOException {
-        out.println("\nA crowd: node " + publisher.number() + " now sends at most "
+        out.println("\nNode " + publisher.number() + " now sends at most "
                 + Sizes.bytes(NarrowLink.BYTES_PER_SECOND) + "/s, and all others fetch "
-                + Sizes.bytes(CAPSULE_BYTES) + " from it at once");
+                + Sizes.bytes(CAPSULE_BYTES) + " from it at once.");
         waiting.until("manifest", fetchers.size(), "nodes", () -> (int) fetchers.stream()
                 .filter(node -> NarrowLink.knows(node, List.of(capsuleId)))
                 .count());
@@ -64,7 +64,11 @@ final class CrowdStep {
             out.println("  " + verifyAndDescribe(fetch));
         }
         out.printf(
-                Locale.ROOT, "  node %d sent %.1f copies for %d fetches%n", publisher.number(), copies, fetches.size());
+                Locale.ROOT,
+                "  Node %d sent %.1f copies for %d fetches.%n",
+                publisher.number(),
+                copies,
+                fetches.size());
     }
 
     private Fetch start(DemoNode node) {
@@ -82,7 +86,8 @@ final class CrowdStep {
             Demo.require(Arrays.equals(content, fetched.readAllBytes()), name + " fetched the wrong bytes");
         }
         int sources = transfer.holders().size();
-        return name + " got the published bytes from " + sources + (sources == 1 ? " source" : " sources")
-                + ", and served " + Sizes.bytes(transfer.servedBytes()) + " while it fetched";
+        return "Node " + fetch.node().number() + " got the published bytes from " + sources
+                + (sources == 1 ? " source" : " sources") + ", and served " + Sizes.bytes(transfer.servedBytes())
+                + " while it fetched.";
     }
 }

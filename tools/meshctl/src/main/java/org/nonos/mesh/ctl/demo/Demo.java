@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -63,32 +64,28 @@ public final class Demo {
      */
     public boolean run(Path file, boolean isProgram) throws IOException, InterruptedException {
         try {
-            start();
-            discover();
-            new ShareSteps(mesh, out, waiting).run();
-            awaitLinks();
+            startAndShip();
             PublishedJson published = publish(mesh.node(1), file);
             String capsuleId = published.capsule().capsuleId();
             gossip(capsuleId, published.receipt().receiptId());
             fetch(capsuleId, file);
             agree();
             title("Node 5 runs " + (isProgram ? "what it fetched" : "a program of node 1")
-                    + " in a sandbox and attests it; node 2 checks the receipt by running it again");
+                    + " in a sandbox and attests the run. Node 2 checks that by running it again.");
             RunSteps steps = new RunSteps(out, waiting);
             attest(steps.runAndCheck(
                     isProgram ? capsuleId : steps.publishProgram(mesh.node(1), mesh.node(5)),
                     mesh.node(5),
                     mesh.node(2)));
-            title("Node 1 publishes a report with a user's proof that one of a group's three members approves it");
-            new ApprovalSteps(mesh, out, waiting).run();
+            title("Node 1 publishes a report with a user's proof that one of a group's three members approves it.");
+            new AttachedProofSteps(mesh, out, waiting).run();
             killAndReturn();
             CrowdStep crowd = new CrowdStep(mesh, mesh.node(3));
             FeeSteps fees = new FeeSteps(mesh, out, waiting);
             NarrowLink race = fees.prepare();
             agreeAgain();
             crowd.run(out, waiting);
-            title("Fees: node 3, back with a cap of " + Sizes.bytes(NarrowLink.BYTES_PER_SECOND)
-                    + "/s, keeps one link only; five fetches share it, and then one of them pays for priority");
+            title("Node 3 keeps only one link. Five fetches share it, and then one of them pays for priority.");
             fees.run(race);
             return true;
         } catch (CtlFailure e) {
@@ -97,11 +94,24 @@ public final class Demo {
         }
     }
 
-    private void start() throws IOException, InterruptedException {
-        title("Starting five nodes, each with its own identity, data folder, ports and six layers");
+    private void startAndShip() throws IOException, InterruptedException {
+        out.println("This demo ships a folder to two servers, and then shows how the mesh carries and verifies data.");
+        Path folder = mesh.home().resolve("releases");
+        require(Files.notExists(folder), folder + " exists already; give --keep a new folder");
         for (DemoNode node : mesh.nodes()) {
             node.start();
         }
+        try (DemoShell shell = new DemoShell(Files.createDirectories(folder), out)) {
+            ReleaseSteps releases = new ReleaseSteps(mesh, shell, out, waiting);
+            releases.makePolicy();
+            awaitNodes();
+            discover();
+            releases.run();
+        }
+    }
+
+    private void awaitNodes() throws InterruptedException {
+        title("Five nodes start on this machine, each with its own identity, data folder and ports.");
         await("ready", mesh.nodes().size(), "nodes", ready ->
                 (int) mesh.nodes().stream().filter(DemoNode::isReady).count());
         for (DemoNode node : mesh.nodes()) {
@@ -113,13 +123,13 @@ public final class Demo {
     }
 
     private void discover() throws InterruptedException {
-        title("Discovery: signed beacons by multicast on loopback; no node knows an address of another");
+        title("No node knows the address of another. They discover each other by signed multicast beacons.");
         awaitLinks();
         PeerJson peer =
                 mesh.node(1).client().send(PeerApi.list().page(1, "")).items().getFirst();
-        out.println("  each link: mutually authenticated TLS 1.3"
+        out.println("  Each link uses mutually authenticated TLS 1.3"
                 + (Boolean.TRUE.equals(peer.postQuantum()) ? " with X25519MLKEM768" : "")
-                + ", bound to both identity keys");
+                + ", bound to both identity keys.");
     }
 
     private void awaitLinks() throws InterruptedException {
@@ -134,7 +144,7 @@ public final class Demo {
     }
 
     private PublishedJson publish(DemoNode node, Path file) throws IOException {
-        title("Node " + node.number() + " publishes " + file.getFileName() + " as a capsule, with a proof receipt");
+        title("Node " + node.number() + " publishes " + file.getFileName() + " as a capsule, with a proof receipt.");
         long begun = System.nanoTime();
         PublishedJson answer = node.publish(file);
         long millis = (System.nanoTime() - begun) / 1_000_000;
@@ -153,7 +163,7 @@ public final class Demo {
     }
 
     private void gossip(String capsuleId, String receiptId) throws InterruptedException {
-        title("Gossip: the manifest and the receipt reach every node, each verified before it is passed on");
+        title("Gossip spreads the manifest and the receipt. Each node verifies them before it passes them on.");
         int size = mesh.nodes().size();
         await(
                 "manifest",
@@ -167,7 +177,7 @@ public final class Demo {
 
     private void attest(String capsuleId) throws InterruptedException {
         int size = mesh.nodes().size();
-        title("Zero knowledge: node 2 attests the same run, as one of the mesh's operators");
+        title("Node 2 attests the same run in zero knowledge, as one of the mesh's operators.");
         await("ring    ", 1, "node in a ring", ignored -> ReceiptSteps.chosenRing(mesh.node(2)) == null ? 0 : 1);
         ReceiptSteps steps = new ReceiptSteps(mesh, out);
         ReceiptJson receipt = steps.prove(mesh.node(2), capsuleId);
@@ -179,8 +189,8 @@ public final class Demo {
 
     private void fetch(String capsuleId, Path file) throws IOException, InterruptedException {
         DemoNode fetcher = mesh.node(mesh.nodes().size());
-        title("Node " + fetcher.number() + ", which does not hold it, fetches it over several onion circuits at once;"
-                + " a relay of one is killed meanwhile");
+        title("Node " + fetcher.number()
+                + " fetches the capsule over several onion circuits, while a relay is killed.");
         CapsuleJson before = fetcher.client().send(CapsuleApi.show(capsuleId));
         require(!before.held(), "node " + fetcher.number() + " holds the capsule already");
         RelayKiller killer = new RelayKiller();
@@ -197,18 +207,19 @@ public final class Demo {
             legs += leg.shards() > 0 ? 1 : 0;
         }
         long cycles = cycle(fetcher) - firstCycle + 1;
-        out.println("  came over " + legs + " legs, in " + (cycles == 1 ? "one proof cycle" : cycles + " proof cycles")
-                + " (number " + firstCycle + (cycles == 1 ? ")" : " and on)"));
-        out.println("  verified " + done.verifiedChunks() + " chunks against the signed manifest, "
-                + done.rebuiltChunks() + " of them rebuilt from parities, refused "
-                + done.refusedShards() + " shards");
+        out.println("  The capsule came over " + legs + (legs == 1 ? " leg" : " legs") + ", in "
+                + (cycles == 1 ? "one proof cycle" : cycles + " proof cycles") + " (number " + firstCycle
+                + (cycles == 1 ? ")." : " and on)."));
+        out.println("  The node verified " + Sizes.chunks(done.verifiedChunks())
+                + " against the signed manifest (rebuilt from parities: " + done.rebuiltChunks() + ", refused shards: "
+                + done.refusedShards() + ").");
         out.println("  circuits " + done.anonymity());
         killer.report();
         try (InputStream ours = new BufferedInputStream(Files.newInputStream(file));
                 InputStream theirs = new BufferedInputStream(fetcher.client().content(capsuleId))) {
             require(sameBytes(ours, theirs), "the fetched bytes differ from the file");
         }
-        out.println("  the fetched bytes equal the file's");
+        out.println("  The fetched bytes equal the file's.");
         killer.revive();
     }
 
@@ -223,7 +234,7 @@ public final class Demo {
             return;
         }
         out.println("  leg " + leg.number() + "    node " + fetcher.number() + " > "
-                + String.join(" > ", path) + ": " + leg.shards() + " shards"
+                + String.join(" > ", path) + ": " + leg.shards() + (leg.shards() == 1 ? " shard" : " shards")
                 + (leg.knownState() == LegJson.State.LOST ? ", lost" : ""));
         require(path.size() == 3, "the circuit had " + path.size() + " hops instead of 3");
         require(new HashSet<>(path).size() == 3, "a relay appears twice on the circuit");
@@ -272,9 +283,9 @@ public final class Demo {
         void report() {
             out.println(
                     victim == null
-                            ? "  the fetch was over before a relay could be killed"
-                            : "  node " + victim.number() + ", first relay of leg " + leg
-                                    + ", was killed with kill -9 on the way; the transfer went on");
+                            ? "  The fetch was over before a relay could be killed."
+                            : "  Node " + victim.number() + ", the first relay of leg " + leg
+                                    + ", was killed on the way, and the transfer went on.");
         }
 
         void revive() throws IOException, InterruptedException {
@@ -287,7 +298,7 @@ public final class Demo {
     }
 
     private void agree() throws InterruptedException {
-        title("State: five Merkle roots over running capsules, manifests and receipts");
+        title("All nodes reach the same Merkle root over their running capsules, manifests and receipts.");
         await("agreement", mesh.nodes().size(), "nodes", ignored -> agreeing());
         for (DemoNode node : mesh.nodes()) {
             RootsJson state = node.client().send(NodeApi.roots());
@@ -299,14 +310,14 @@ public final class Demo {
 
     private void killAndReturn() throws IOException, InterruptedException {
         DemoNode victim = mesh.node(3);
-        title("Node 3 (pid " + victim.pid() + ") is stopped with kill -9; the others go on; it comes back");
+        title("Node 3 (pid " + victim.pid() + ") is killed. The others go on, and it catches up when it comes back.");
         Set<String> before = capsuleIds(victim);
         victim.kill();
         byte[] note = "node 3 was away when this was published\n".getBytes(StandardCharsets.UTF_8);
         PublishedJson published = mesh.node(2)
                 .client()
                 .send(CapsuleApi.publish(note, "while-node-3-was-away", "1").repeatable());
-        out.println("  node 2 published " + Sizes.brief(published.capsule().capsuleId()) + " meanwhile");
+        out.println("  Node 2 published " + Sizes.brief(published.capsule().capsuleId()) + " meanwhile.");
 
         victim.start(NarrowLink.CAP);
         await("ready", 1, "node", ignored -> victim.isReady() ? 1 : 0);
@@ -344,7 +355,7 @@ public final class Demo {
                 .toList();
     }
 
-    private int count(java.util.function.Predicate<DemoNode> test) {
+    private int count(Predicate<DemoNode> test) {
         return (int) mesh.nodes().stream().filter(test).count();
     }
 

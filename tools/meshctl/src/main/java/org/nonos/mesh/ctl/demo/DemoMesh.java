@@ -53,6 +53,10 @@ public final class DemoMesh implements AutoCloseable {
         }
     }
 
+    Path home() {
+        return home;
+    }
+
     public List<DemoNode> nodes() {
         return nodes;
     }

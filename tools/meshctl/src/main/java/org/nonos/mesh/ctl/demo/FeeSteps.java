@@ -43,12 +43,12 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
         compare(tell("free  ", link.race(0)), tell("fare 1", link.race(1)));
         // A cheque that was still due when its link was cut can only arrive once that link is back.
         others.forEach(other -> holder.client().send(PeerApi.unban(address(other))));
-        out.println("  node 3 takes links again, and keeps its cap");
+        out.println("  Node 3 takes links again, and keeps its cap.");
         addUp();
     }
 
     private Race tell(String how, Race race) {
-        out.println("  " + how + "   node 5 gets " + Sizes.bytes(NarrowLink.CAPSULE_BYTES) + " in "
+        out.println("  " + how + "   node 5 gets " + Sizes.bytes(race.transfer().totalBytes()) + " in "
                 + Sizes.seconds(race.millis()) + "; four free fetches of nodes 1 and 4 have "
                 + Math.round(100 * race.freeShare()) + " % of the link meanwhile");
         return race;
@@ -57,14 +57,15 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
     private void compare(Race free, Race paid) {
         String fare = paid.transfer().fare();
         require(paid.transfer().paidFare() == 1, "the circuit did not pay: " + fare);
+        double speedup = paid.bytesPerMilli() / free.bytesPerMilli();
         require(
-                2 * paid.millis() <= free.millis(),
-                "paying did not halve the time; on a machine too busy to fill the link, priority buys nothing");
+                speedup >= 2,
+                "paying did not double the speed; on a machine too busy to fill the link, priority buys nothing");
         require(paid.freeShare() >= LEAST_FREE_SHARE, "free traffic did not keep its quarter of the link");
         out.println(String.format(
                 Locale.ROOT,
-                "  paying made it %.1f times as fast, and free traffic kept its quarter",
-                (double) free.millis() / (double) paid.millis()));
+                "  Paying made the fetch %.1f times as fast, and free traffic kept its quarter.",
+                speedup));
     }
 
     private void addUp() throws InterruptedException {

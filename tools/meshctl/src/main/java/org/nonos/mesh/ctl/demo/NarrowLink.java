@@ -28,6 +28,9 @@ public final class NarrowLink {
     /** So much larger than the payer's that no rival is done before it. */
     private static final int RIVAL_BYTES = 2 * CAPSULE_BYTES;
 
+    /** The fetch without a fare is slow, so it gets a smaller capsule to keep the demo short. */
+    private static final int UNPAID_BYTES = CAPSULE_BYTES / 2;
+
     /** Until then circuits are still being built, the cap lets its burst through, and no circuit pays yet. */
     private static final int SETTLED_BYTES = CAPSULE_BYTES / 4;
 
@@ -37,6 +40,7 @@ public final class NarrowLink {
     private final DemoNode holder;
     private final DemoNode payer;
     private final List<DemoNode> rivals;
+    private final String unpaidCapsule;
     private final String payersCapsule;
     private final List<String> rivalsCapsules;
 
@@ -44,9 +48,13 @@ public final class NarrowLink {
      * How the payer's fetch went.
      *
      * @param transfer as it ended
-     * @param freeShare of all bytes on the link during the last three quarters of it, those that were not its content
+     * @param freeShare is the part of the link's bytes that were not its content, counted after the fetch has settled
      */
     public record Race(TransferJson transfer, double freeShare) {
+
+        double bytesPerMilli() {
+            return (double) transfer.totalBytes() / (double) millis();
+        }
 
         public long millis() {
             return Objects.requireNonNull(transfer.endedAtMillis()) - transfer.startedAtMillis();
@@ -97,6 +105,7 @@ public final class NarrowLink {
         this.holder = holder;
         this.payer = payer;
         this.rivals = rivals;
+        this.unpaidCapsule = publish(holder, "race-0", UNPAID_BYTES);
         this.payersCapsule = publish(holder, "race-1", CAPSULE_BYTES);
         this.rivalsCapsules = List.of(publish(holder, "race-2", RIVAL_BYTES), publish(holder, "race-3", RIVAL_BYTES));
     }
@@ -112,7 +121,8 @@ public final class NarrowLink {
 
     /** Whether all who are to fetch have heard of their capsules. */
     public boolean isKnown() {
-        return knows(payer, List.of(payersCapsule)) && rivals.stream().allMatch(rival -> knows(rival, rivalsCapsules));
+        return knows(payer, List.of(unpaidCapsule, payersCapsule))
+                && rivals.stream().allMatch(rival -> knows(rival, rivalsCapsules));
     }
 
     static boolean knows(DemoNode node, List<String> capsules) {
@@ -128,7 +138,7 @@ public final class NarrowLink {
     public Race race(int fare) throws InterruptedException {
         List<Fetch> free = new ArrayList<>();
         rivals.forEach(rival -> rivalsCapsules.forEach(capsule -> free.add(Fetch.start(rival, capsule, 0))));
-        Fetch paid = Fetch.start(payer, payersCapsule, fare);
+        Fetch paid = Fetch.start(payer, fare == 0 ? unpaidCapsule : payersCapsule, fare);
         Race race = watch(paid);
         free.forEach(Fetch::cancel);
         for (Fetch fetch : free) {

@@ -21,12 +21,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The main job, shown: five nodes on this machine. */
+/** Shows the main job with five nodes on this machine. */
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
-        description = "Demonstrates sharing, publishing, recovery from crashes and paid priority with five"
-                + " nodes on this machine.")
+        description =
+                "Starts five nodes on this machine, ships approved releases to two of them, and shows onion routing, proofs and fees.")
 public final class DemoCommand implements Callable<Integer> {
 
     private static final int NODES = 5;
@@ -35,7 +35,8 @@ public final class DemoCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description = "The file to publish (default: a program, packed with 40 MB of data).")
+            description =
+                    "The file to publish and fetch after the releases (default: a program, packed with 40 MB of data).")
     @Nullable
     Path file;
 

@@ -22,7 +22,7 @@ import org.nonos.mesh.protocol.wire.Hashes;
  * Shows a user's own proof travelling with her capsule, and a forged one being refused. The files in the resource folder
  * {@code approval} were made with the commands of examples/proof, so the demo needs no prover.
  */
-record ApprovalSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
+record AttachedProofSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
 
     private static final String FORGED_REPORT = "The bridge is closed.";
 
@@ -83,7 +83,8 @@ record ApprovalSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
     }
 
     private static UserFile resource(String name) throws IOException {
-        try (InputStream in = Objects.requireNonNull(ApprovalSteps.class.getResourceAsStream("approval/" + name))) {
+        try (InputStream in =
+                Objects.requireNonNull(AttachedProofSteps.class.getResourceAsStream("approval/" + name))) {
             return new UserFile(name, in.readAllBytes());
         }
     }
