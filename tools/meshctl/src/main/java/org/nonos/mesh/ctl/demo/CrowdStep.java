@@ -12,6 +12,7 @@ import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.FetchOptions;
 import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** Shows a crowd: all other nodes fetch a capsule of a slow publisher at once, and pass its parts on to each other. */
 final class CrowdStep {
@@ -86,8 +87,7 @@ final class CrowdStep {
             Demo.require(Arrays.equals(content, fetched.readAllBytes()), name + " fetched the wrong bytes");
         }
         int sources = transfer.holders().size();
-        return "Node " + fetch.node().number() + " got the published bytes from " + sources
-                + (sources == 1 ? " source" : " sources") + ", and served " + Sizes.bytes(transfer.servedBytes())
-                + " while it fetched.";
+        return "Node " + fetch.node().number() + " got the published bytes from " + Plurals.count(sources, "source")
+                + ", and served " + Sizes.bytes(transfer.servedBytes()) + " while it fetched.";
     }
 }

@@ -36,6 +36,7 @@ import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.ctl.view.TransferProgress;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** The steps of the demo. Each checks what it says; the first that does not hold ends the demo. */
 public final class Demo {
@@ -152,8 +153,8 @@ public final class Demo {
         ReceiptJson receipt = answer.receipt();
         long length = capsule.length();
         out.println("  capsule " + capsule.capsuleId());
-        out.println("  " + Sizes.bytes(length) + " in " + capsule.chunks() + " chunks, on the disk after "
-                + Sizes.seconds(millis) + " (" + Sizes.rate(length, millis) + ")");
+        out.println("  " + Sizes.bytes(length) + " in " + Plurals.count(capsule.chunks(), "chunk")
+                + ", on the disk after " + Sizes.seconds(millis) + " (" + Sizes.rate(length, millis) + ")");
         out.println("  receipt " + Sizes.brief(receipt.receiptId()) + ", kind "
                 + receipt.kind() + ", cycle "
                 + receipt.cycle() + ", proof system "
@@ -207,10 +208,10 @@ public final class Demo {
             legs += leg.shards() > 0 ? 1 : 0;
         }
         long cycles = cycle(fetcher) - firstCycle + 1;
-        out.println("  The capsule came over " + legs + (legs == 1 ? " leg" : " legs") + ", in "
-                + (cycles == 1 ? "one proof cycle" : cycles + " proof cycles") + " (number " + firstCycle
+        out.println("  The capsule came over " + Plurals.count(legs, "leg") + ", in "
+                + Plurals.count(cycles, "proof cycle") + " (number " + firstCycle
                 + (cycles == 1 ? ")." : " and on)."));
-        out.println("  The node verified " + Sizes.chunks(done.verifiedChunks())
+        out.println("  The node verified " + Plurals.count(done.verifiedChunks(), "chunk")
                 + " against the signed manifest (rebuilt from parities: " + done.rebuiltChunks() + ", refused shards: "
                 + done.refusedShards() + ").");
         out.println("  circuits " + done.anonymity());
@@ -234,9 +235,9 @@ public final class Demo {
             return;
         }
         out.println("  leg " + leg.number() + "    node " + fetcher.number() + " > "
-                + String.join(" > ", path) + ": " + leg.shards() + (leg.shards() == 1 ? " shard" : " shards")
+                + String.join(" > ", path) + ": " + Plurals.count(leg.shards(), "shard")
                 + (leg.knownState() == LegJson.State.LOST ? ", lost" : ""));
-        require(path.size() == 3, "the circuit had " + path.size() + " hops instead of 3");
+        require(path.size() == 3, "the circuit had " + Plurals.count(path.size(), "hop") + " instead of 3");
         require(new HashSet<>(path).size() == 3, "a relay appears twice on the circuit");
     }
 
@@ -303,8 +304,8 @@ public final class Demo {
         for (DemoNode node : mesh.nodes()) {
             RootsJson state = node.client().send(NodeApi.roots());
             out.println("  node " + node.number() + "  " + state.root() + "  "
-                    + state.manifests() + " manifests, "
-                    + state.receipts() + " receipts");
+                    + Plurals.count(state.manifests(), "manifest") + ", "
+                    + Plurals.count(state.receipts(), "receipt"));
         }
     }
 
