@@ -23,10 +23,12 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.platform.process.LibraryFolder;
+import org.nonos.mesh.platform.process.SqliteLoader;
+import org.sqlite.SQLiteJDBCLoader;
+import org.sqlite.util.LibraryLoaderUtil;
 
 /** A data folder as one {@link Archive}, taken while its node runs or not. */
 public final class Backup {
-    private static final String SQLITE_FOLDER = "org.sqlite.tmpdir";
     private static final String KEY = "gateway/identity.key";
 
     private Backup() {}
@@ -76,25 +78,14 @@ public final class Backup {
         }
     }
 
-    /** The driver unpacks its native library into the temporary folder, where a killed process would leave it for ever. */
-    private static void loadSqlite() throws IOException {
-        String usual = System.getProperty(SQLITE_FOLDER, System.getProperty("java.io.tmpdir"));
-        try (ScratchFolder scratch = ScratchFolder.in(Path.of(usual))) {
-            System.setProperty(SQLITE_FOLDER, scratch.path().toString());
-            DriverManager.getConnection("jdbc:sqlite::memory:").close();
-        } catch (SQLException e) {
+    private static void addDatabases(SortedMap<String, Path> databases, Archive archive, Path copy) throws IOException {
+        if (!databases.isEmpty()
+                && !SqliteLoader.load(LibraryLoaderUtil::getNativeLibResourcePath, SQLiteJDBCLoader::initialize)) {
             throw new CtlFailure(
                     ExitCode.FAILED,
-                    "SQLite cannot be loaded from " + usual + " (" + e.getMessage()
-                            + "); that folder needs free space and must allow programs to run");
-        } finally {
-            System.setProperty(SQLITE_FOLDER, usual);
-        }
-    }
-
-    private static void addDatabases(SortedMap<String, Path> databases, Archive archive, Path copy) throws IOException {
-        if (!databases.isEmpty() && LibraryFolder.canDeleteLoaded()) {
-            loadSqlite();
+                    "SQLite cannot be loaded from " + LibraryFolder.current()
+                            + "; that folder needs free space and must allow programs to run. Name another one with"
+                            + " JDK_JAVA_OPTIONS=-Dmesh.native-dir=FOLDER");
         }
         for (Map.Entry<String, Path> each : databases.entrySet()) {
             try (Connection database = DriverManager.getConnection(
