@@ -193,7 +193,7 @@ public class GatewayWebConfiguration {
 
     @Bean
     HealthMetrics gatewayHealthMetrics(HealthService health, MeterRegistry registry) {
-        return new HealthMetrics(health, registry);
+        return new HealthMetrics(health.recent(), registry);
     }
 
     /** Returns whether a bean of this type is a REST endpoint, which does no work before its first request. */

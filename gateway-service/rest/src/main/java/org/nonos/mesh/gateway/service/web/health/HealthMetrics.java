@@ -19,7 +19,7 @@ import reactor.core.publisher.Mono;
 
 /** Exports the node's health and findings. It updates them before each scrape, so a node that nobody scrapes does no work for them. */
 public final class HealthMetrics implements WebFilter {
-    private final HealthService health;
+    private final Mono<HealthReport> reports;
     private final MeterRegistry registry;
     private final MultiGauge standing;
 
@@ -28,8 +28,8 @@ public final class HealthMetrics implements WebFilter {
 
     private record Series(String name, Tags tags) {}
 
-    public HealthMetrics(HealthService health, MeterRegistry registry) {
-        this.health = health;
+    public HealthMetrics(Mono<HealthReport> reports, MeterRegistry registry) {
+        this.reports = reports;
         this.registry = registry;
         this.standing = MultiGauge.builder("mesh.finding")
                 .description("1 for each current finding")
@@ -39,11 +39,11 @@ public final class HealthMetrics implements WebFilter {
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         return exchange.getRequest().getPath().value().equals("/actuator/prometheus")
-                ? health.recent().doOnNext(this::update).then(Mono.defer(() -> chain.filter(exchange)))
+                ? reports.doOnNext(this::update).then(Mono.defer(() -> chain.filter(exchange)))
                 : chain.filter(exchange);
     }
 
-    private synchronized void update(HealthReport report) {
+    synchronized void update(HealthReport report) {
         HealthJson verdict = HealthJson.of(report.layers());
         set("mesh.node.healthy", "1 if the node can do all of its work", Tags.empty(), verdict.healthy() ? 1 : 0);
         Stream.concat(
@@ -65,10 +65,12 @@ public final class HealthMetrics implements WebFilter {
         standing.register(report.layers().stream().flatMap(HealthMetrics::rows).toList());
     }
 
+    /** A layer may have several findings with one code, but their gauge must be registered only once. */
     private static Stream<MultiGauge.Row<?>> rows(LayerJson layer) {
         return layer.findings().stream()
-                .map(finding -> MultiGauge.Row.of(
-                        severityTag(finding.severity()).and("layer", layer.name(), "code", finding.code()), 1));
+                .map(finding -> severityTag(finding.severity()).and("layer", layer.name(), "code", finding.code()))
+                .distinct()
+                .map(tags -> MultiGauge.Row.of(tags, 1));
     }
 
     private static Tags severityTag(String severity) {
