@@ -8,9 +8,9 @@ import { Heading } from './heading';
 import { Icon } from './icon';
 import { inNaturalOrder } from './order';
 import { Preview } from './preview';
+import type { ViewProps } from './props';
 import { useTask } from './task';
 import { isVisual } from './types';
-import type { ViewProps } from './visit';
 
 export const Opening = () => <p class="notice" role="status">Opening the link…</p>;
 

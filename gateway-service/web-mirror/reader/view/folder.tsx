@@ -8,10 +8,11 @@ import { Heading, showHeading } from './heading';
 import { Icon } from './icon';
 import { Jump, Listing, summaryOf } from './listing';
 import { inNaturalOrder } from './order';
+import type { ViewProps } from './props';
 import { useTask } from './task';
 import { isVisual } from './types';
 import { Viewer } from './viewer';
-import type { Place, ViewProps } from './visit';
+import type { Place } from './visit';
 
 /** A folder that is too large to be listed whole is shown in pages of this many entries. */
 const PAGE_ENTRIES = 120;

@@ -6,8 +6,8 @@ import { parentOf } from '../zone/paths';
 import { FOR_LARGE_FILES } from './advice';
 import { day, size } from './format';
 import { Icon } from './icon';
+import type { ViewProps } from './props';
 import { useTask } from './task';
-import type { ViewProps } from './visit';
 
 /** Keyboards and screen readers go on from the heading of each new view. */
 export function showHeading() {

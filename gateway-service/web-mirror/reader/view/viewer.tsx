@@ -7,8 +7,8 @@ import type { Entry } from '../zone/pages';
 import { parentOf } from '../zone/paths';
 import { size, title } from './format';
 import { Icon } from './icon';
+import type { ViewProps } from './props';
 import { type Slide, SlideContent } from './slide';
-import type { ViewProps } from './visit';
 
 /** PhotoSwipe handles swiping, zooming and keys. The slides' content and the controls are ours. */
 const OPTIONS: PhotoSwipeOptions = {

@@ -1,8 +1,6 @@
 import type { Share } from '../mirror/share';
 import { Thumbnails } from '../pictures/thumbnails';
 import { Cache } from '../zone/cache';
-import type { Link } from '../zone/link';
-import type { Download } from './download';
 import { title } from './format';
 
 const REMEMBERED_FOLDERS = 100;
@@ -28,5 +26,3 @@ export function visitOf(share: Share) {
 }
 
 export type Visit = ReturnType<typeof visitOf>;
-
-export interface ViewProps { visit: Visit; link: Link; download: Download }
