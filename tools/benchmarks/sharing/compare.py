@@ -68,7 +68,7 @@ def transfers(
 ) -> None:
     file = mesh.home / "sent"
     file.write_bytes(os.urandom(size))
-    times = {croc: [], mesh: []}
+    times: dict[Croc | Mesh | MeshWithoutNodes, list[float]] = {croc: [], mesh: []}
     for _ in range(runs):
         for program, taken in times.items():
             with tempfile.TemporaryDirectory(dir=mesh.home) as received:

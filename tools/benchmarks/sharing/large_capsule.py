@@ -11,6 +11,7 @@ import argparse
 import contextlib
 import filecmp
 import hashlib
+import io
 import json
 import os
 import re
@@ -157,6 +158,7 @@ class ResumedFetch:
         pool = memoryview(os.urandom(2 * MEGABYTE))
         pipe = subprocess.PIPE
         with subprocess.Popen(words, stdin=pipe, stdout=pipe) as command:
+            assert command.stdin is not None
             for number in range(self.megabytes):
                 block = pool[number % MEGABYTE :][:MEGABYTE]
                 digest.update(block)
@@ -195,6 +197,7 @@ class ResumedFetch:
     def read_digest(self, capsule: str) -> bytes:
         words = self.nodes.words(self.fetcher, "get", capsule, "-o", "-")
         with subprocess.Popen(words, stdout=subprocess.PIPE) as command:
+            assert isinstance(command.stdout, io.BufferedReader)
             digest = hashlib.file_digest(command.stdout, "sha256").digest()
         if command.returncode:
             raise SystemExit("the capsule could not be read")

@@ -95,8 +95,8 @@ class MeshWithoutNodes:
         }
         log = self.home / "mirror.log"
         ports = [f"--set=mesh.gateway.{it}-port=0" for it in ("link", "socks", "admin")]
-        up = [self.launcher, "up", f"--data={self.home}/mirror", *ports]
-        stack.enter_context(background(log, *up, **self.variables))
+        up = ["up", f"--data={self.home}/mirror", *ports]
+        stack.enter_context(background(log, self.launcher, *up, **self.variables))
         until("the mirror is ready", lambda: b"\npage" in log.read_bytes(), 0.1)
         ticket = self.mesh("mirror", "mirror", "invite", "--quota=1G")
         self.mesh("alice", "mirror", "use", ticket)

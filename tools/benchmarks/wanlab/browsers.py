@@ -3,6 +3,7 @@
 
 import argparse
 import hashlib
+import io
 import shutil
 import statistics
 import subprocess
@@ -50,6 +51,7 @@ def large_shares(mirror: WebMirror) -> tuple[str, str]:
 @cache
 def digest(file: Path | zipfile.Path) -> bytes:
     with file.open("rb") as stream:
+        assert isinstance(stream, io.BufferedIOBase)
         return hashlib.file_digest(stream, "sha256").digest()
 
 

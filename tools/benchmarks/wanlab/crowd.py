@@ -169,6 +169,7 @@ def figures_of(runs: list[dict], torrents: list[dict]) -> list[str]:
 
 
 def print_table(file: Path) -> None:
+    cases: dict[tuple[str, str], dict[str, list[dict]]]
     cases = defaultdict(lambda: defaultdict(list))
     for run in map(json.loads, file.read_text().splitlines()):
         work = f"{run['work']}, {run['size'] // 1_000_000} MB"

@@ -34,11 +34,15 @@ class TorrentCrowd:
     def file(self, host: int) -> Path:
         return self.lines.folder / f"torrent{host}" / self.name
 
+    def remove(self, host: int) -> None:
+        torrent = self.torrents[host]
+        self.sessions[host].remove_torrent(torrent)
+        until("a torrent's removal", lambda: not torrent.is_valid())
+
     def publish(self, name: str, content: bytes, fetchers: Sequence[int]) -> None:
         """A fetcher keeps the matching pieces of an earlier file of the same name."""
-        for host, torrent in self.torrents.items():
-            self.sessions[host].remove_torrent(torrent)
-            until("a torrent's removal", lambda old=torrent: not old.is_valid())
+        for host in self.torrents:
+            self.remove(host)
         self.name = name
         file = self.file(PUBLISHER)
         file.parent.mkdir(exist_ok=True)

@@ -1,7 +1,6 @@
 """The mesh's workloads."""
 
 import os
-import re
 import time
 from functools import partial
 from pathlib import Path
@@ -9,7 +8,7 @@ from urllib.parse import urlsplit
 
 import web
 from lines import CLIENT, SERVER, Lines, until
-from nodes import Nodes
+from nodes import Nodes, find
 
 SOCKS_PORT = 40513
 OWNER, GET_BYTES = 1, 10_000_000
@@ -62,14 +61,14 @@ class MeshNetwork(Nodes):
         return chosen
 
     def service(self, *words: object) -> partial:
-        name = re.search(r"[a-z2-7]{56}\.mesh", self.cli(SERVER, *words))[0]
+        name = find(r"[a-z2-7]{56}\.mesh", self.cli(SERVER, *words))[0]
         visitor = partial(web.over_socks, self.lines, SOCKS_PORT, name)
         until("a service", lambda: visitor().visit())
         return visitor
 
     def publish(self, path: Path) -> str:
         printed = self.cli(SERVER, "capsule", "publish", path)
-        return re.search(r"(?m)^capsule\s+(\w+)", printed)[1]
+        return find(r"(?m)^capsule\s+(\w+)", printed)[1]
 
     def zone(self) -> web.Figures:
         """A new zone, served by its owner's hidden service."""

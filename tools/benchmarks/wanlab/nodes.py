@@ -16,6 +16,13 @@ ADMIN_PORT, LINK_PORT = 8640, 40511
 SETTLE_SECONDS = 100
 
 
+def find(pattern: str, printed: str) -> re.Match[str]:
+    match = re.search(pattern, printed)
+    if match is None:
+        raise ValueError(f"the command printed nothing that matches {pattern}")
+    return match
+
+
 class Nodes:
     def __init__(self, lines: Lines, launcher: Path) -> None:
         self.lines, self.launcher = lines, launcher
@@ -23,7 +30,7 @@ class Nodes:
             self.up(host)
         for host in lines.hosts:
             until(f"node {host}", partial(self.api, host, "capsules"))
-        invitation = re.search(
+        invitation = find(
             r"(?m)^[a-z-]*:1:\S+",
             until("an invitation", partial(self.cli, 1, "invite")),
         )[0]

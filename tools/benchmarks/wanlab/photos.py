@@ -7,7 +7,7 @@ from pathlib import Path
 
 from lines import CLIENT
 from web_mirror import URL, WebMirror
-from webdriver import Browser
+from webdriver import Browser, json_object
 
 PHOTOS = 500
 SCREENS = {
@@ -41,7 +41,8 @@ def first_screen(browser: Browser, screen: str, url: str) -> dict[str, float]:
     time.sleep(2)
     before = received_mb(browser)
     browser.call("POST", "/url", {"url": url})
-    return {**browser.holds("window.first"), "MB": received_mb(browser) - before}
+    first = json_object(browser.holds("window.first"))
+    return {**first, "MB": received_mb(browser) - before}
 
 
 def scroll_through(browser: Browser) -> None:
@@ -82,7 +83,8 @@ def photos(mirror: WebMirror, kind: str) -> None:
                     scroll_through(browser)
         report(f"mesh, {screen}", runs)
         if screen == "phone":
-            report("nginx, phone", [originals(mirror, kind, folder, runs[0]["tiles"])])
+            tiles = int(runs[0]["tiles"])
+            report("nginx, phone", [originals(mirror, kind, folder, tiles)])
 
 
 def originals(

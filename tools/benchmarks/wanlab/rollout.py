@@ -11,6 +11,7 @@ import os
 import signal
 import sys
 import time
+from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 from statistics import median
@@ -28,7 +29,7 @@ from rollout_fleets import (
 )
 
 PAGES, PAGE_BYTES = 400, 50_000
-MODES = {
+MODES: dict[str, Callable[[RelayingNodes], FolderFleet | SiteFleet]] = {
     "hidden": partial(SiteFleet, public=False),
     "folder": FolderFleet,
     "public": partial(SiteFleet, public=True),

@@ -17,6 +17,12 @@ PORTS = itertools.count(4400, 2)
 KINDS = ["chromium", "firefox", "webkit", "firefox-private"]
 
 
+def json_object(value: object) -> dict:
+    if not isinstance(value, dict):
+        raise TypeError(f"the browser answered {value!r} instead of an object")
+    return value
+
+
 def driver_of(kind: str, downloads: Path, port: int) -> tuple[list[str], dict]:
     if kind == "chromium":
         flags = (
@@ -64,7 +70,7 @@ class Browser(contextlib.AbstractContextManager):
         until("the driver", lambda: self.call("GET", "/status"), 60)
         wanted = {"alwaysMatch": {"acceptInsecureCerts": True, **options}}
         started = self.call("POST", "/session", {"capabilities": wanted})
-        self.session = f"/session/{started['sessionId']}"
+        self.session = f"/session/{json_object(started)['sessionId']}"
 
     def __exit__(self, *_: object) -> None:
         # Xvfb removes its lock only after this signal.
@@ -115,7 +121,7 @@ class Browser(contextlib.AbstractContextManager):
 
     def element(self, selector: str) -> str:
         found = self.holds(f"document.querySelector({json.dumps(selector)})")
-        return f"/element/{next(iter(found.values()))}"
+        return f"/element/{next(iter(json_object(found).values()))}"
 
     def click(self, selector: str) -> None:
         self.call("POST", f"{self.element(selector)}/click", {})

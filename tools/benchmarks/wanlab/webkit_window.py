@@ -4,20 +4,24 @@
 import sys
 from importlib import import_module
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import gi
+
+if TYPE_CHECKING:
+    from gi.repository.WebKit2 import AutomationSession, Download
 
 gi.require_versions({"Gtk": "3.0", "WebKit2": "4.1"})
 Gtk = import_module("gi.repository.Gtk")
 WebKit = import_module("gi.repository.WebKit2")
 
 
-def automate(_context: object, session: WebKit.AutomationSession) -> None:
+def automate(_context: object, session: "AutomationSession") -> None:
     session.set_application_info(WebKit.ApplicationInfo.new())
     session.connect("create-web-view", lambda _: view)
 
 
-def save(download: WebKit.Download, name: str) -> bool:
+def save(download: "Download", name: str) -> bool:
     download.set_destination((Path(sys.argv[1]) / name).as_uri())
     return True
 
