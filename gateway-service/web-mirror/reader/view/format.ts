@@ -8,6 +8,8 @@ export function size(bytes: number) {
   return `${Number(bytes.toPrecision(3))} ${UNITS[unit]}`;
 }
 
+export const plural = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
 /** Not by Intl, whose first use delays the listing. */
 export function day(millis: number) {
   const date = new Date(millis);

@@ -1,7 +1,7 @@
 import { useRef } from 'preact/hooks';
 import type { Link } from '../zone/link';
 import type { Entry } from '../zone/pages';
-import { size, title } from './format';
+import { plural, size, title } from './format';
 import { Grid } from './grid';
 import { Icon } from './icon';
 import { isVisual, typeOf } from './types';
@@ -30,7 +30,7 @@ export function summaryOf(entries: Entry[], visual: Entry[]) {
   const folder = entries.filter(it => it.kind === 'folder').length;
   const picture = visual.filter(isPicture).length;
   const counts = { folder, picture, video: visual.length - picture, [visual.length ? 'other file' : 'file']: entries.length - folder - visual.length };
-  return Object.entries(counts).filter(([, count]) => count).map(([noun, count]) => `${count} ${noun}${count === 1 ? '' : 's'}`).join(', ');
+  return Object.entries(counts).filter(([, count]) => count).map(([noun, count]) => plural(count, noun)).join(', ');
 }
 
 const Row = ({ entry, link }: { entry: Entry; link: Link }) => (

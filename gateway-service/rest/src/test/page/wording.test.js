@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { sentence } from '../../main/resources/static/format.js';
+import { plural, sentence } from '../../main/resources/static/format.js';
 import { eventSentence, GOSSIP_ITEMS, SENTENCES } from '../../main/resources/static/operator/event-sentences.js';
 import { FACTS, factsOf } from '../../main/resources/static/operator/layer-facts.js';
 
@@ -64,4 +64,8 @@ test('the events and facts of a later release are still readable', () => {
 
 test('a message becomes a sentence, but a name keeps its spelling', () => {
   assert.deepEqual(['the hook failed', 'stable.shop has expired.'].map(sentence), ['The hook failed.', 'stable.shop has expired.']);
+});
+
+test('a noun agrees with its number, also in a negative balance', () => {
+  assert.deepEqual([-1, 0, 1, 1001].map(it => plural(it, 'unit')), ['-1 unit', '0 units', '1 unit', '1,001 units']);
 });

@@ -18,7 +18,7 @@ export const count = number => (number || 0).toLocaleString('en');
  * @param {number} number
  * @param {string} one
  */
-export const plural = (number, one, many = `${one}s`) => `${count(number)} ${number === 1 ? one : many}`;
+export const plural = (number, one, many = `${one}s`) => `${count(number)} ${Math.abs(number) === 1 ? one : many}`;
 
 /** @param {{entries: number, bytes: number}} zone */
 export const contentSize = ({ entries, bytes }) => size(bytes) + (entries > 1 ? ` in ${count(entries)} files and folders` : '');

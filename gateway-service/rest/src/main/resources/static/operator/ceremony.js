@@ -1,5 +1,5 @@
 import { get } from '../api.js';
-import { brief } from '../format.js';
+import { brief, plural } from '../format.js';
 import { html } from '../libraries.js';
 import { usePoll } from '../polling.js';
 import { Facts } from '../ui/facts.js';
@@ -39,7 +39,7 @@ export function Ceremony({ listed }) {
       'started by': ceremony.starter,
       circuit: `${ceremony.circuit || `unknown here (${ceremony.circuitId})`}, 2^${ceremony.logSize} rows`,
       state: ceremony.state,
-      'a turn lasts': `${ceremony.cyclesPerTurn} cycles`,
+      'a turn lasts': plural(ceremony.cyclesPerTurn, 'cycle'),
       'whose turn': turn ? `${turn.participant}${turn.own ? ' (this node)' : ''}, until cycle ${turn.lastCycle}` : 'nobody’s',
       'this node': `${verifies ? 'verifies it' : 'does not verify it'}, ${contributes ? 'contributes' : 'does not contribute'}`,
       'accepted key': ceremony.keyId ?? 'none yet',

@@ -1,4 +1,4 @@
-import { count } from '../format.js';
+import { count, plural } from '../format.js';
 import { html } from '../libraries.js';
 import { useAnswer } from '../polling.js';
 import { Panel } from '../ui/panel.js';
@@ -21,7 +21,7 @@ function fareTable({ relays, fares, price }) {
   const row = fare => html`
     <tr key=${fare.fare}>
       <td>${fare.fare}</td>
-      <td>${count(fare.gigabyteUnits)} units${price && `, ${count(fare.gigabyteAmount)} ${price.currency}`}</td>
+      <td>${plural(fare.gigabyteUnits, 'unit')}${price && `, ${count(fare.gigabyteAmount)} ${price.currency}`}</td>
       <td>${fare.obstacle ? `goes free: ${fare.obstacle}` : `${fare.relays} of ${relays}`}</td>
     </tr>`;
   return html`
@@ -34,7 +34,7 @@ export function Fees() {
   return html`
     <${Panel} id="fees" title="Fees">
       ${fees && html`
-        <p>Balance ${count(fees.balance)} units. ${policy(fees)}</p>
+        <p>Balance ${plural(fees.balance, 'unit')}. ${policy(fees)}</p>
         <${Earnings} hours=${fees.hours} total=${fees.total} />
         <${Accounts} accounts=${fees.accounts} hasPrice=${Boolean(fees.price)} />
         <${Bills} bills=${fees.bills} wallet=${fees.wallet} />`}

@@ -1,3 +1,4 @@
+import { plural } from '../format.js';
 import { html } from '../libraries.js';
 import { Facts } from '../ui/facts.js';
 import { Panel } from '../ui/panel.js';
@@ -13,7 +14,7 @@ export const NodeState = ({ status: { onionAddress, anonymity, realm, cycle, lin
       receipts: state?.receipts,
       running: state?.running,
       cycle,
-      links: `${links} of ${peers} known nodes`,
-      agreeing: state && `${state.peers.filter(peer => peer.agrees).length} of ${state.peers.length} peers`,
+      links: `${links} of ${plural(peers, 'known node')}`,
+      agreeing: state && `${state.peers.filter(peer => peer.agrees).length} of ${plural(state.peers.length, 'peer')}`,
     }} />
   <//>`;

@@ -1,4 +1,4 @@
-import { brief, size } from '../format.js';
+import { brief, plural, size } from '../format.js';
 import { html } from '../libraries.js';
 import { useAnswer } from '../polling.js';
 import { Panel } from '../ui/panel.js';
@@ -27,13 +27,13 @@ const objectRow = ({ kind, length, symbols, symbolsNeeded, state, sentence }) =>
   <tr>
     <td>${kind}, ${size(length)}</td>
     <td>${state === 'receiving'
-      ? html`<label><progress max=${symbolsNeeded} value=${symbols} /> ${symbols} of ${symbolsNeeded} symbols</label>`
+      ? html`<label><progress max=${symbolsNeeded} value=${symbols} /> ${symbols} of ${plural(symbolsNeeded, 'symbol')}</label>`
       : `${state}: ${sentence}`}</td>
   </tr>`;
 
 /** @param {Api.Broadcast} broadcast */
 const broadcastRow = ({ what, port, symbolsSent, leftMillis }) => html`
-  <tr><td><code>${brief(what)}</code></td><td>sending on ${port} for another ${span(leftMillis)}; ${symbolsSent} symbols so far</td></tr>`;
+  <tr><td><code>${brief(what)}</code></td><td>sending on ${port} for another ${span(leftMillis)}; ${plural(symbolsSent, 'symbol')} so far</td></tr>`;
 
 /** Absent on a node without a radio. */
 export function Radio() {

@@ -1,5 +1,5 @@
 import { get, send } from '../api.js';
-import { brief, time } from '../format.js';
+import { brief, plural, time } from '../format.js';
 import { html } from '../libraries.js';
 import { useList } from '../polling.js';
 import { Action } from '../ui/action.js';
@@ -10,7 +10,7 @@ import { Table } from '../ui/table.js';
 
 /** @param {Api.Verification} verification */
 const describe = ({ verifiedAtMillis, batchMillis, batchItems }) =>
-  `${time(verifiedAtMillis)}, in ${batchMillis.toFixed(1)} ms${batchItems > 1 ? ` together with ${batchItems - 1} others` : ''}`;
+  `${time(verifiedAtMillis)}, in ${batchMillis.toFixed(1)} ms${batchItems > 1 ? ` together with ${plural(batchItems - 1, 'other')}` : ''}`;
 
 /** @param {string} id */
 async function rerun(id) {

@@ -1,5 +1,5 @@
 import { send } from '../api.js';
-import { brief, size, sum, time } from '../format.js';
+import { brief, plural, size, sum, time } from '../format.js';
 import { html } from '../libraries.js';
 import { useAnswer } from '../polling.js';
 import { Action } from '../ui/action.js';
@@ -43,7 +43,7 @@ function chart(samples) {
 /** @param {Api.Transfer} transfer */
 function exchange({ holders, reusedBytes, patchBytes, servedBytes }) {
   return [
-    holders.length > 0 && `${holders.length} ${holders.length === 1 ? 'source' : 'sources'}`,
+    holders.length > 0 && plural(holders.length, 'source'),
     patchBytes > 0 ? `from a patch of ${size(patchBytes)}` : reusedBytes > 0 && `${size(reusedBytes)} reused`,
     servedBytes > 0 && `${size(servedBytes)} served to others`,
   ].filter(Boolean).join(', ');

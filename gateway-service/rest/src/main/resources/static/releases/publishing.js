@@ -3,7 +3,7 @@
 import { send } from '../api.js';
 import { uploadUnchanged } from '../files/changes.js';
 import { zip, zipLength } from '../files/zip.js';
-import { count } from '../format.js';
+import { count, plural } from '../format.js';
 
 /** @import { Selection } from '../files/selection.js' */
 /** @import { Work } from './dialog-form.js' */
@@ -53,7 +53,7 @@ async function begin(selection, release, bytes, signal) {
   }
   const approved = await send('POST', `rollouts/${label}/approvals`, { approvals }, signal);
   if (approved.bytes !== bytes) {
-    throw new Error(`The maintainers approved ${count(approved.bytes)} bytes, but this release has ${count(bytes)}. Choose exactly the files that they approved.`);
+    throw new Error(`The maintainers approved ${plural(approved.bytes, 'byte')}, but this release has ${count(bytes)}. Choose exactly the files that they approved.`);
   }
   return { ticket, capsuleName: approved.capsuleName, version: approved.version, dataShards: approved.dataShards };
 }

@@ -1,5 +1,5 @@
 import { get, send } from '../api.js';
-import { contentSize, day, size } from '../format.js';
+import { contentSize, day, plural, size } from '../format.js';
 import { html } from '../libraries.js';
 import { usePoll } from '../polling.js';
 import { ConfirmedAction } from '../ui/confirmed-action.js';
@@ -27,5 +27,5 @@ export function History({ zoneId }) {
   return html`
     ${zone && html`<${Availability} zone=${zone} />`}
     <${List} items=${history?.versions} row=${row} empty="This node has no version on its disk." />
-    ${history && html`<p class="quiet">Replaced versions stay on this node for ${history.keptDays} days, within ${size(history.budgetBytes)}. Readers cannot get them.</p>`}`;
+    ${history && html`<p class="quiet">Replaced versions stay on this node for ${plural(history.keptDays, 'day')}, within ${size(history.budgetBytes)}. Readers cannot get them.</p>`}`;
 }

@@ -3,6 +3,7 @@ package org.nonos.mesh.routing;
 import java.util.Optional;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.topology.Nodes;
@@ -42,13 +43,16 @@ final class CircuitRefusals {
     }
 
     static Decoded<LentCircuit> busy(int waiting) {
-        return Decoded.refused("busy", waiting + " requests for circuits are waiting already");
+        return Decoded.refused(
+                "busy",
+                Plurals.count(waiting, "request for a circuit is", "requests for circuits are") + " waiting already");
     }
 
     static Decoded<LentCircuit> outOfAttempts(CircuitRequest request) {
         return Decoded.refused(
                 "build-failed",
-                request.attempts + " circuits could not be built; the last failed with " + request.lastFailure());
+                Plurals.count(request.attempts, "circuit") + " could not be built; the last failed with "
+                        + request.lastFailure());
     }
 
     static Decoded<LentCircuit> outOfTime(CircuitRequest request, boolean lineUp) {

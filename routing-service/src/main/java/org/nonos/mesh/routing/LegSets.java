@@ -7,6 +7,7 @@ import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.TransferPaths;
 
@@ -31,7 +32,9 @@ final class LegSets {
 
     void acquire(RoutingInput.AcquireSet request, Clocks clocks, Effects<RoutingEffect> out) {
         if (byAsk.size() >= limit) {
-            String sentence = byAsk.size() + " requests for sets of circuits are waiting already";
+            String sentence =
+                    Plurals.count(byAsk.size(), "request for a set of circuits is", "requests for sets of circuits are")
+                            + " waiting already";
             out.add(new RoutingEffect.AcquiredSet(request.ask(), Decoded.refused("busy", sentence)));
             return;
         }

@@ -1,6 +1,7 @@
 package org.nonos.mesh.trust;
 
 import java.util.Arrays;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.EvidenceKey;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -88,7 +89,7 @@ public sealed interface EvidenceSlot {
             return Decoded.refused("unknown-slot", "an evidence slot is held or contradicted");
         }
         if (bytes.length != encodedBytes(bytes[0])) {
-            return Decoded.refused("bad-length", "evidence slot of " + bytes.length + " bytes");
+            return Decoded.refused("bad-length", "evidence slot of " + Plurals.count(bytes.length, "byte"));
         }
         int end = 1 + Evidence.ENCODED_BYTES;
         Decoded<Evidence> first = codec.apply(Arrays.copyOfRange(bytes, 1, end));

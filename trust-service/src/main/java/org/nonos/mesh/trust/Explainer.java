@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.PrivateScore;
 
@@ -42,8 +43,9 @@ final class Explainer {
             }
         });
         if (issuers > 0) {
-            reasons.add((issuers == 1 ? "1 other node" : issuers + " other nodes")
-                    + " observed it too; weighted by how much trusted nodes vouch for them, that adds "
+            reasons.add(Plurals.count(issuers, "other node")
+                    + " observed it too; weighted by how much trusted nodes vouch for "
+                    + Plurals.form(issuers, "that node", "them") + ", that adds "
                     + number(added, 3) + ".");
         }
         return new Explanation(score.plus(added), List.copyOf(parts), List.copyOf(reasons), issuers);
@@ -85,13 +87,17 @@ final class Explainer {
 
     private static String work(EvidenceClass evidenceClass, Aggregate aggregate, Reputation reputation) {
         ClassPolicy policy = ClassPolicy.of(evidenceClass);
+        Aggregate.Tally tally = aggregate.tally();
         String what = switch (evidenceClass) {
             case PROOF -> "proofs verified: %d good, %d invalid";
-            case UPTIME -> "link uptime: %d probes succeeded, %d unexpected losses";
-            case RELAY -> "relayed: %d MiB or legs that held, %d failed";
+            case UPTIME ->
+                "link uptime: %d " + Plurals.form(tally.positives(), "probe", "probes") + " succeeded, %d unexpected "
+                        + Plurals.form(tally.negatives(), "loss", "losses");
+            case RELAY ->
+                "relayed: %d MiB or " + Plurals.form(tally.positives(), "leg", "legs") + " that held, %d failed";
             case GOSSIP -> "items and chunks: %d good first, %d invalid";
         };
-        Aggregate.Tally tally = aggregate.tally();
+
         return evidenceClass
                 + " "
                 + String.format(Locale.ROOT, what, tally.positives(), tally.negatives())

@@ -24,6 +24,7 @@ import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -119,7 +120,8 @@ final class GossipRuntime implements AutoCloseable {
             return CompletableFuture.completedFuture(Decoded.refused("unknown-kind", "kind " + kindNumber));
         }
         if (payload.length == 0 || payload.length > GossipItem.MAX_PAYLOAD_BYTES) {
-            return CompletableFuture.completedFuture(Decoded.refused("bad-item-size", payload.length + " bytes"));
+            return CompletableFuture.completedFuture(
+                    Decoded.refused("bad-item-size", Plurals.count(payload.length, "byte")));
         }
         GossipItem item = new GossipItem(kind.get(), payload);
         return loop.<Decoded<Bytes32>>ask(ask -> new GossipInput.Publish(item, ask), publishPatienceMillis)

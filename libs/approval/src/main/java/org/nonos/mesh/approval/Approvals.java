@@ -56,7 +56,7 @@ public record Approvals(PolicyChain chain, ReleaseStatement statement, List<Publ
     /** Verifies everything that follows the trusted policy with this index, and drops the signatures beyond the threshold. */
     Approvals verifiedAfter(int trusted) {
         chain.verifyAfter(trusted);
-        return new Approvals(chain, statement, chain.newest().quorum(message(), signatures, "members"));
+        return new Approvals(chain, statement, chain.newest().quorum(message(), signatures, "member"));
     }
 
     /**

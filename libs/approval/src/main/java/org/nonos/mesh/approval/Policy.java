@@ -11,6 +11,7 @@ import org.nonos.mesh.proof.PublicBytes;
 import org.nonos.mesh.proof.bls.G1Point;
 import org.nonos.mesh.proof.triptych.Ring;
 import org.nonos.mesh.proof.triptych.RingSignatures;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -85,7 +86,7 @@ public record Policy(Bytes32 previous, int threshold, List<PublicBytes> members)
      * Returns exactly as many signatures as the threshold, in the order of their tags. The result shows neither the order in which they
      * arrived nor how many more members have signed.
      *
-     * @param who names the members in a refusal
+     * @param who names one member in a refusal
      * @throws ApprovalRefusal if a signature is invalid, or too few members have signed
      */
     List<PublicBytes> quorum(Bytes32 message, List<PublicBytes> signatures, String who) {
@@ -94,13 +95,14 @@ public record Policy(Bytes32 previous, int threshold, List<PublicBytes> members)
         for (PublicBytes signature : signatures) {
             byTag.put(
                     verifier.verify(signature)
-                            .orElseThrow(() -> new ApprovalRefusal("a signature is not that of one of the " + who)),
+                            .orElseThrow(
+                                    () -> new ApprovalRefusal("a signature is not that of one of the " + who + "s")),
                     signature);
         }
         ApprovalRefusal.require(
                 byTag.size() >= threshold,
-                threshold + " of the " + members.size() + " " + who + " must approve, but " + byTag.size() + " did"
-                        + (byTag.size() < signatures.size() ? "; a member who signs twice counts once" : ""));
+                threshold + " of the " + Plurals.count(members.size(), who) + " must approve, but " + byTag.size()
+                        + " did" + (byTag.size() < signatures.size() ? "; a member who signs twice counts once" : ""));
         return byTag.values().stream().limit(threshold).toList();
     }
 

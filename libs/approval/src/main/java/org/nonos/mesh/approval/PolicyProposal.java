@@ -32,7 +32,7 @@ public record PolicyProposal(PolicyChain chain, Policy next) {
         }
 
         List<PublicBytes> quorum(Policy before, Policy after, List<PublicBytes> signatures) {
-            return policy(before, after).quorum(message(after), signatures, word() + " members");
+            return policy(before, after).quorum(message(after), signatures, word() + " member");
         }
     }
 

@@ -11,6 +11,7 @@ import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.capsule.ShardTree;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -56,9 +57,9 @@ public record ReleaseContent(long length, int dataShards, Bytes32 shardRoot, Str
             parts.add("the version \"" + actual.version + "\"");
         }
         if (length != actual.length) {
-            parts.add(actual.length + " bytes instead of " + length);
+            parts.add(Plurals.count(actual.length, "byte") + " instead of " + length);
         } else if (dataShards != actual.dataShards) {
-            parts.add(actual.dataShards + " data shards instead of " + dataShards);
+            parts.add(Plurals.count(actual.dataShards, "data shard") + " instead of " + dataShards);
         } else if (!shardRoot.equals(actual.shardRoot)) {
             parts.add("other content");
         }

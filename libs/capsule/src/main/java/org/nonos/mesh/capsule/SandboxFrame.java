@@ -3,6 +3,7 @@ package org.nonos.mesh.capsule;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /**
  * A message on the pipe to or from a runner: {@code number u32 | length u32 | message}.
@@ -25,7 +26,7 @@ public record SandboxFrame(int number, SandboxMessage message) {
         int number = in.readInt();
         int length = in.readInt();
         if (length < 0 || length > SandboxMessage.MOST_BYTES) {
-            throw new IOException("a frame of " + length + " bytes");
+            throw new IOException("a frame of " + Plurals.count(length, "byte"));
         }
         return new SandboxFrame(
                 number,

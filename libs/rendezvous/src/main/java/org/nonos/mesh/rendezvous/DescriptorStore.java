@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.onionservice.ServiceDescriptor;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
@@ -62,7 +63,7 @@ public final class DescriptorStore {
                         descriptor.blindedKey(),
                         descriptor,
                         BinaryOperator.maxBy(Comparator.comparingLong(ServiceDescriptor::revision)));
-                return Decoded.refused(FULL, capacity + " descriptors are kept");
+                return Decoded.refused(FULL, Plurals.count(capacity, "descriptor is", "descriptors are") + " kept");
             }
         }
         kept.put(descriptor.blindedKey(), descriptor);

@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Locale;
 import org.nonos.mesh.protocol.identity.Base32;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -37,7 +38,8 @@ public final class ZoneAddress {
         if (digits.length() != CHARS) {
             return Decoded.refused(
                     digits.length() < CHARS ? ZoneRefusal.CUT_OFF.code() : ZoneRefusal.MISTYPED.code(),
-                    "the address has " + digits.length() + " characters instead of " + CHARS + "; copy it again");
+                    "the address has " + Plurals.count(digits.length(), "character") + " instead of " + CHARS
+                            + "; copy it again");
         }
         // One more digit, of value zero, completes the last byte.
         return switch (Base32.decode(digits + "a")) {

@@ -3,6 +3,7 @@ package org.nonos.mesh.routing.path;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import org.nonos.mesh.protocol.fee.Fares;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.routing.topology.Branches;
 import org.nonos.mesh.routing.topology.Relay;
 
@@ -51,7 +52,6 @@ public record FareOffer(
     public String obstacle() {
         return relays == allRelays || weightShare >= 0.5 && branches >= Branches.LEAST
                 ? ""
-                : "fare " + fare + " would leave you " + relays + (relays == 1 ? " relay of " : " relays of ")
-                        + allRelays;
+                : "fare " + fare + " would leave you " + Plurals.count(relays, "relay") + " of " + allRelays;
     }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /**
  * The paths of one transfer's circuits, its legs. A leg shares no relay with the others where that is possible; else it
@@ -185,8 +186,7 @@ public final class LegPaths {
 
     /** In words, how far the paths that came of it are apart. */
     public static String disjointness(List<Path> paths, int asked) {
-        String count =
-                (paths.size() == asked ? "" + asked : paths.size() + " of " + asked) + (asked == 1 ? " leg" : " legs");
+        String count = (paths.size() == asked ? "" : paths.size() + " of ") + Plurals.count(asked, "leg");
         if (paths.size() < 2) {
             return count;
         }

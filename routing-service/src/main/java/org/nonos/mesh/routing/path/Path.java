@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /**
  * The hops of a circuit, first hop first; the last is the destination. A full path has three; four, where the guard has
@@ -50,7 +51,7 @@ public record Path(List<NodeId> hops, boolean reduced, String anonymity) {
     /** A full path, with more hops. */
     public Path followedBy(List<NodeId> tail) {
         List<NodeId> all = Stream.concat(hops.stream(), tail.stream()).toList();
-        return new Path(all, reduced, reduced ? anonymity : all.size() + " hops");
+        return new Path(all, reduced, reduced ? anonymity : Plurals.count(all.size(), "hop"));
     }
 
     /** With the hops of a stem, which hides at least as much, as its relays. */

@@ -12,6 +12,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.nonos.mesh.protocol.fee.Fares;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
@@ -125,7 +126,7 @@ public final class PathChooser {
             return new Path(hops, true, "reduced anonymity: " + known(nodesKnown()));
         }
         return lacks.isEmpty()
-                ? new Path(hops, false, hops.size() + " hops")
+                ? new Path(hops, false, Plurals.count(hops.size(), "hop"))
                 : new Path(hops, true, "reduced anonymity: " + lacks);
     }
 
@@ -136,7 +137,7 @@ public final class PathChooser {
 
     /** As the reason for reduced anonymity. */
     public static String known(int nodes) {
-        return nodes + (nodes == 1 ? " node known" : " nodes known");
+        return Plurals.count(nodes, "node") + " known";
     }
 
     private Path shortened(List<NodeId> hops) {

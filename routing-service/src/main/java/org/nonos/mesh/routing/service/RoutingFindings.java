@@ -2,6 +2,7 @@ package org.nonos.mesh.routing.service;
 
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.routing.RoutingFacts;
 import org.nonos.mesh.routing.path.PathChooser;
 
@@ -45,7 +46,7 @@ final class RoutingFindings {
                         "No peer is connected, so this node cannot build circuits.",
                         "Start another node on this network, or join one with an invitation (mesh join)."));
         boolean small = facts.nodesKnown() <= PathChooser.FEW_NODES;
-        String known = facts.nodesKnown() == 1 ? "1 node is known" : facts.nodesKnown() + " nodes are known";
+        String known = Plurals.count(facts.nodesKnown(), "node is known", "nodes are known");
         findings.when(
                 facts.links() > 0 && (small || facts.reduced()),
                 Finding.warning(
@@ -59,7 +60,8 @@ final class RoutingFindings {
                 worst < GUARD_NOTICE_PERCENT,
                 Finding.warning(
                         "ROUTING-GUARD-FAILS",
-                        "Only " + worst + " of 100 circuits succeed through one of this node's entry relays (guards).",
+                        "Only " + worst + " of 100 circuits " + Plurals.form(worst, "succeeds", "succeed")
+                                + " through one of this node's entry relays (guards).",
                         "The relay may be overloaded, or it may be trying to influence which circuits you use."
                                 + " When fewer than half of its circuits succeed, the node automatically prefers its other"
                                 + " entry relays."));
@@ -67,7 +69,8 @@ final class RoutingFindings {
                 facts.recentBuilds() >= BUILDS_TO_JUDGE && 2 * facts.recentFailures() >= facts.recentBuilds(),
                 Finding.warning(
                         "ROUTING-BUILDS-FAIL",
-                        facts.recentFailures() + " of the last " + facts.recentBuilds() + " circuits failed.",
+                        facts.recentFailures() + " of the last " + Plurals.count(facts.recentBuilds(), "circuit")
+                                + " failed.",
                         "Peers may be overloaded or offline. The metric mesh_routing_build_failures_total counts"
                                 + " the failures by reason."));
     }

@@ -2,6 +2,7 @@ package org.nonos.mesh.trust.service;
 
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.trust.TrustState;
 import org.nonos.mesh.trust.fee.Bill;
 import org.nonos.mesh.trust.fee.FeeStatement;
@@ -91,15 +92,15 @@ final class TrustFindings {
     private static Finding cold(int members) {
         return Finding.info(
                 "TRUST-RING-COLD",
-                "The ring (the group that hides who made an anonymous receipt) has " + members
-                        + " members, but this node does not trust enough of them yet.",
+                "The ring (the group that hides who made an anonymous receipt) has " + Plurals.count(members, "member")
+                        + ", but this node does not trust enough of them yet.",
                 "No action is needed. This finding clears once this node trusts 16 members of the ring.");
     }
 
     private static Finding distrusted(int nodes) {
         return Finding.info(
                 "TRUST-DISTRUSTED",
-                nodes + (nodes == 1 ? " node is" : " nodes are")
+                Plurals.count(nodes, "node is", "nodes are")
                         + " distrusted because of behaviour that this node has observed.",
                 "No action is needed. Distrusted nodes are not used as relays, and their gossip has the"
                         + " lowest priority. Run mesh trust NODE to see the reasons.");

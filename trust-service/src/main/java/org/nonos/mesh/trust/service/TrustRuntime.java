@@ -34,6 +34,7 @@ import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.TrustLevel;
@@ -277,9 +278,9 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustLayerEffec
 
     private static String ring(RingFigures rings) {
         if (rings.members() == 0) {
-            return "none yet, " + rings.keys() + " proof keys known";
+            return "none yet, " + Plurals.count(rings.keys(), "proof key") + " known";
         }
-        return rings.members() + " members" + (rings.cold() ? ", cold: not yet backed by trust" : "");
+        return Plurals.count(rings.members(), "member") + (rings.cold() ? ", cold: not yet backed by trust" : "");
     }
 
     ViewWatchers<RingsView> ringWatchers() {

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.traffic;
 
 import java.time.LocalDate;
 import java.time.YearMonth;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /**
  * Describes the traffic that the operator's provider includes in a month.
@@ -24,8 +25,8 @@ public record TrafficPlan(long limitBytes, int resetDay, Direction direction) {
     public static void check(long limitBytes, int resetDay) {
         if (limitBytes != 0 && limitBytes < MIN_LIMIT_BYTES) {
             throw new IllegalArgumentException(
-                    "mesh.gateway.monthly-traffic-bytes must be 0 or at least 1 MB, but it is " + limitBytes
-                            + " bytes; write the size with its unit, such as 500 GB");
+                    "mesh.gateway.monthly-traffic-bytes must be 0 or at least 1 MB, but it is "
+                            + Plurals.count(limitBytes, "byte") + "; write the size with its unit, such as 500 GB");
         }
         if (resetDay < 1 || resetDay > 31) {
             throw new IllegalArgumentException(

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.ZipEntry;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
@@ -105,7 +106,7 @@ record ZipDirectory(
                 return damaged();
             }
             if (++count > maxMembers) {
-                return Decoded.refused(ZipIndex.TOO_LARGE, "it has more than " + maxMembers + " files");
+                return Decoded.refused(ZipIndex.TOO_LARGE, "it has more than " + Plurals.count(maxMembers, "file"));
             }
             visitor.accept(listing.get());
             at = listing.get().member().nextAt();

@@ -8,6 +8,7 @@ import org.nonos.mesh.capsule.RunProfile;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.wasi.GuestMemory;
 import org.nonos.mesh.capsule.wasi.Wasi;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -38,7 +39,7 @@ final class Execution {
     SandboxMessage.Ended end(String thrown, long stepsLeft, int memoryBytes, Engine engine) {
         String trap = "";
         if (!thrown.isEmpty() && wasi.exitCode().isEmpty()) {
-            trap = stepsLeft < 0 ? "it took more than " + maxSteps + " steps" : thrown;
+            trap = stepsLeft < 0 ? "it took more than " + Plurals.count(maxSteps, "step") : thrown;
         }
         // No request gets a receipt, and hashing would double its cost.
         boolean program = kind == CapsuleKind.PROGRAM;

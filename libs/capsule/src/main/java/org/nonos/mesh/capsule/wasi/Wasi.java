@@ -12,6 +12,7 @@ import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.RunFiles;
 import org.nonos.mesh.capsule.SandboxMessage;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -115,7 +116,7 @@ public final class Wasi {
 
     private void write(ByteArrayOutputStream stream, int at, int length) {
         if (Integer.toUnsignedLong(length) + output.size() + errors.size() > invocation.mostOutputBytes()) {
-            throw new Stop("it wrote more than " + invocation.mostOutputBytes() + " bytes");
+            throw new Stop("it wrote more than " + Plurals.count(invocation.mostOutputBytes(), "byte"));
         }
         stream.writeBytes(memory.read(at, length));
     }

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.nonos.mesh.onion.handshake.NtorFunctions.Stream;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -99,7 +100,7 @@ public final class CircuitHandshake {
             Function<byte[], Decoded<byte[]>> respond,
             int keyBytes) {
         if (request.length < REQUEST_BYTES || request.length > REQUEST_BYTES + MAX_EXTRA_BYTES) {
-            return Decoded.refused("handshake-length", "a request of " + request.length + " bytes");
+            return Decoded.refused("handshake-length", "a request of " + Plurals.count(request.length, "byte"));
         }
         ByteReader reader = new ByteReader(request);
         byte[] head = reader.bytes(REQUEST_BYTES - KEY_BYTES);
@@ -190,7 +191,7 @@ public final class CircuitHandshake {
          */
         public Decoded<Finished> finish(byte[] reply, int keyBytes) {
             if (reply.length < REPLY_BYTES || reply.length > REPLY_BYTES + MAX_EXTRA_BYTES) {
-                return Decoded.refused("handshake-length", "a reply of " + reply.length + " bytes");
+                return Decoded.refused("handshake-length", "a reply of " + Plurals.count(reply.length, "byte"));
             }
             ByteReader reader = new ByteReader(reply);
             byte[] head = reader.bytes(KEY_BYTES + MlKem.CIPHERTEXT_BYTES);

@@ -7,6 +7,7 @@ import static org.nonos.mesh.onion.handshake.NtorFunctions.join;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -61,7 +62,7 @@ public final class HopRenewal {
     public Decoded<Answer> answer(byte[] request, byte[] ratchetSecret, byte[] context, int keyBytes) {
         requireSecret(ratchetSecret);
         if (request.length != REQUEST_BYTES) {
-            return Decoded.refused("renewal-length", "a request of " + request.length + " bytes");
+            return Decoded.refused("renewal-length", "a request of " + Plurals.count(request.length, "byte"));
         }
         ByteReader reader = new ByteReader(request);
         byte[] originPoint = reader.bytes(KEY_BYTES);
@@ -108,7 +109,7 @@ public final class HopRenewal {
          */
         public Decoded<FreshKeys> finish(byte[] reply, int keyBytes) {
             if (reply.length != REPLY_BYTES) {
-                return Decoded.refused("renewal-length", "a reply of " + reply.length + " bytes");
+                return Decoded.refused("renewal-length", "a reply of " + Plurals.count(reply.length, "byte"));
             }
             ByteReader reader = new ByteReader(reply);
             byte[] point = reader.bytes(KEY_BYTES);

@@ -11,6 +11,7 @@ import org.nonos.mesh.onion.handshake.CircuitHandshake.Answer;
 import org.nonos.mesh.onion.handshake.CircuitHandshake.Finished;
 import org.nonos.mesh.onion.handshake.NtorFunctions.Stream;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -68,7 +69,7 @@ public final class NtorV3 {
             Function<byte[], Decoded<byte[]>> respond,
             int keyBytes) {
         if (request.length < 4 * KEY || request.length > 4 * KEY + MAX_EXTRA_BYTES) {
-            return Decoded.refused("handshake-truncated", "a request of " + request.length + " bytes");
+            return Decoded.refused("handshake-truncated", "a request of " + Plurals.count(request.length, "byte"));
         }
         ByteReader reader = new ByteReader(request);
         byte[] id = reader.bytes(KEY);
@@ -147,7 +148,7 @@ public final class NtorV3 {
 
         public Decoded<Finished> finish(byte[] reply, int keyBytes) {
             if (reply.length < 2 * KEY || reply.length > 2 * KEY + MAX_EXTRA_BYTES) {
-                return Decoded.refused("handshake-truncated", "a reply of " + reply.length + " bytes");
+                return Decoded.refused("handshake-truncated", "a reply of " + Plurals.count(reply.length, "byte"));
             }
             byte[] relayKey = Arrays.copyOf(reply, KEY);
             byte[] auth = Arrays.copyOfRange(reply, KEY, 2 * KEY);

@@ -3,6 +3,7 @@ package org.nonos.mesh.proof.attached;
 import java.math.BigInteger;
 import java.util.List;
 import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
@@ -25,8 +26,7 @@ public record CircuitProof(CircuitKey key, PublicBytes points, List<BigInteger> 
         if (inputs.size() != wanted) {
             return Decoded.refused(
                     "bad-inputs",
-                    "the key takes " + wanted + (wanted == 1 ? " input" : " inputs") + ", the file has "
-                            + inputs.size());
+                    "the key takes " + Plurals.count(wanted, "input") + ", the file has " + inputs.size());
         }
         return inputs.stream()
                         .allMatch(input -> input.signum() >= 0

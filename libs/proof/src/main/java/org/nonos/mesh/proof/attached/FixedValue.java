@@ -3,6 +3,7 @@ package org.nonos.mesh.proof.attached;
 import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** A reader demands this value at one place of a proof's statement. It is written {@code POSITION=VALUE}. */
 public sealed interface FixedValue {
@@ -55,7 +56,7 @@ public sealed interface FixedValue {
         public Optional<String> mismatch(AttachedProof proof) {
             byte[] journal = proof.journal();
             if (position + length() > journal.length) {
-                return Optional.of("has a journal of only " + journal.length + " bytes");
+                return Optional.of("has a journal of only " + Plurals.count(journal.length, "byte"));
             }
             String found = HexFormat.of().formatHex(journal, position, position + length());
             return found.equals(hex)

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** Tells a user which parts of a statement a name leaves to the prover, and how she can fix them. */
 public final class OpenValues {
@@ -23,12 +24,11 @@ public final class OpenValues {
         List<Integer> open = inputs(name, key);
         return open.stream()
                 .findFirst()
-                .map(first -> "this name accepts any value in the public input"
-                        + open.stream()
-                                .map(String::valueOf)
-                                .collect(Collectors.joining(", ", open.size() == 1 ? " " : "s ", "."))
-                        + " If an input holds a verdict or names a group, fix it by appending its value to the name, as in +"
-                        + first + "=VALUE");
+                .map(first ->
+                        "this name accepts any value in the public " + Plurals.form(open.size(), "input", "inputs")
+                                + open.stream().map(String::valueOf).collect(Collectors.joining(", ", " ", "."))
+                                + " If an input holds a verdict or names a group, fix it by appending its value to the name, as in +"
+                                + first + "=VALUE");
     }
 
     /** Returns the warning for the name of a circuit's or a program's proof. */

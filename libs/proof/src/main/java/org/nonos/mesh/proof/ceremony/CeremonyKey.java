@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.nonos.mesh.proof.bls.G1Point;
 import org.nonos.mesh.proof.bls.G2Point;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -98,7 +99,8 @@ public record CeremonyKey(
                 && variables <= MAX_VARIABLES
                 && publicInputs < variables;
         if (!sized || bytes.length != bytes(logSize, (int) variables)) {
-            return Decoded.refused("wrong-length", bytes.length + " bytes do not fit the head");
+            return Decoded.refused(
+                    "wrong-length", Plurals.count(bytes.length, "byte does", "bytes do") + " not fit the head");
         }
         Head head = new Head(id, circuitId, logSize, (int) publicInputs, (int) variables);
         return Points.readG1OrIdentity(reader, 3 + 3 * head.variables + (1 << logSize), workers, progress)

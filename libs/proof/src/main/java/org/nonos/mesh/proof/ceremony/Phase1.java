@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.bls.Scalar;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -104,7 +105,8 @@ public final class Phase1 {
      */
     public static Decoded<Phase1> reread(byte[] accepted, int logSize, Workers workers, Progress progress) {
         if (accepted.length != contributionBytes(logSize)) {
-            return Decoded.refused("wrong-length", accepted.length + " bytes, not " + contributionBytes(logSize));
+            return Decoded.refused(
+                    "wrong-length", Plurals.count(accepted.length, "byte") + ", not " + contributionBytes(logSize));
         }
         int head = Seat.BYTES + FACTORS * FactorProof.BYTES;
         ByteReader reader = new ByteReader(accepted, head, accepted.length - head);

@@ -2,6 +2,7 @@ package org.nonos.mesh.proof.ceremony;
 
 import org.nonos.mesh.proof.bls.Scalar;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -108,7 +109,8 @@ public final class Phase2 {
     /** As {@link Phase1#reread}: on any earlier state of this phase, for bytes that {@link #accept} has accepted before. */
     public Decoded<Phase2> reread(byte[] accepted, Workers workers, Progress progress) {
         if (accepted.length != contributionBytes(circuit)) {
-            return Decoded.refused("wrong-length", accepted.length + " bytes, not " + contributionBytes(circuit));
+            return Decoded.refused(
+                    "wrong-length", Plurals.count(accepted.length, "byte") + ", not " + contributionBytes(circuit));
         }
         int head = Seat.BYTES + FactorProof.BYTES;
         ByteReader reader = new ByteReader(accepted, head, accepted.length - head);

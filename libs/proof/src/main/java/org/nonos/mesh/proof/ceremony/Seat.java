@@ -2,6 +2,7 @@ package org.nonos.mesh.proof.ceremony;
 
 import java.util.Arrays;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -76,7 +77,7 @@ public record Seat(int phase, int logSize, Bytes32 predecessor, NodeId contribut
             }
             return contribution.length == bytes
                     ? Decoded.ok(new ByteReader(contribution, BYTES, bytes - BYTES))
-                    : Decoded.refused("wrong-length", contribution.length + " bytes, not " + bytes);
+                    : Decoded.refused("wrong-length", Plurals.count(contribution.length, "byte") + ", not " + bytes);
         });
     }
 

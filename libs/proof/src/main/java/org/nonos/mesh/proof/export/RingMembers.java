@@ -27,6 +27,7 @@ import org.nonos.mesh.proof.triptych.TriptychLimits;
 import org.nonos.mesh.proof.triptych.UnnamedProver;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -127,7 +128,8 @@ public record RingMembers(List<Member> members) {
         ByteReader in = new ByteReader(bytes);
         int count = in.u16();
         if (bytes.length > MAX_BYTES || in.remaining() != count * MEMBER_BYTES) {
-            return Decoded.refused("bad-length", count + " ring members in " + bytes.length + " bytes");
+            return Decoded.refused(
+                    "bad-length", Plurals.count(count, "ring member") + " in " + Plurals.count(bytes.length, "byte"));
         }
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < count; i++) {

@@ -11,6 +11,7 @@ import org.nonos.mesh.proof.attached.ZkvmRelease;
 import org.nonos.mesh.proof.attached.ZkvmReleases;
 import org.nonos.mesh.proof.attached.ZkvmSeal;
 import org.nonos.mesh.proof.groth16.ProofFiles;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.text.SavedBytes;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -101,7 +102,8 @@ record ProgramRun(ProofName.OfProgram name, ZkvmSeal seal, Optional<byte[]> jour
         if (offset + Bytes32.LENGTH > bytes.length) {
             throw new Refusal(
                     AttachedProof.OTHER_CONTENT,
-                    "the journal has " + bytes.length + " bytes, so it holds no hash at offset " + offset);
+                    "the journal has " + Plurals.count(bytes.length, "byte") + ", so it holds no hash at offset "
+                            + offset);
         }
         return Bytes32.of(Arrays.copyOfRange(bytes, offset, offset + Bytes32.LENGTH));
     }

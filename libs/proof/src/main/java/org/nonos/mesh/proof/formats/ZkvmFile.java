@@ -10,6 +10,7 @@ import org.nonos.mesh.proof.attached.Zkvm;
 import org.nonos.mesh.proof.attached.ZkvmRelease;
 import org.nonos.mesh.proof.attached.ZkvmReleases;
 import org.nonos.mesh.proof.attached.ZkvmSeal;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.text.SavedBytes;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -110,7 +111,8 @@ final class ZkvmFile {
         }
         return new Refusal(
                 "wrong-length",
-                "it has " + length + " bytes, but a zkVM's Groth16 proof has " + SHORT_SEAL_BYTES + " or "
+                "it has " + Plurals.count(length, "byte") + ", but a zkVM's Groth16 proof has " + SHORT_SEAL_BYTES
+                        + " or "
                         + LONG_SEAL_BYTES
                         + ". Save encode_seal(&receipt) or the receipt as JSON in RISC Zero, or proof.bytes() in SP1");
     }

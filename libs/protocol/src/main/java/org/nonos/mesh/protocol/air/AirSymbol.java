@@ -5,6 +5,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signatures;
 import org.nonos.mesh.protocol.identity.Signer;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 
@@ -68,7 +69,7 @@ public record AirSymbol(ObjectHead head, int number, int stationStart, byte[] da
         if (kind.isEmpty()) {
             in.fail("unknown-kind", "an object of a kind that this node does not know");
         } else if (!ObjectHead.fits(length, data.length)) {
-            in.fail("bad-length", length + " bytes in symbols of " + data.length);
+            in.fail("bad-length", Plurals.count(length, "byte") + " in symbols of " + data.length);
         }
         ObjectHead head = new ObjectHead(id, kind.orElse(ObjectKind.CAPSULE), (int) length, data.length);
         return new AirSymbol(head, number, stationStart, data, in.bytes(Signatures.SIGNATURE_BYTES));

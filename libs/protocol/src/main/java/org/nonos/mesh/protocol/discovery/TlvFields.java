@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -57,7 +58,7 @@ final class TlvFields {
     byte @Nullable [] may(int type, int bytes) {
         byte[] value = frame.value(type);
         if (value != null && value.length != bytes) {
-            fail("bad-tlv-length", "TLV " + type + " has " + value.length + " bytes, needs " + bytes);
+            fail("bad-tlv-length", "TLV " + type + " has " + Plurals.count(value.length, "byte") + ", needs " + bytes);
             return null;
         }
         return value;

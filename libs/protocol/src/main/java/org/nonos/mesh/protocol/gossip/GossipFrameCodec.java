@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -114,7 +115,7 @@ public final class GossipFrameCodec {
             Optional<GossipKind> kind = GossipKind.ofWireNumber(reader.u8());
             long length = reader.u32();
             if (!reader.failed() && (length == 0 || length > GossipItem.MAX_PAYLOAD_BYTES)) {
-                reader.fail("bad-item-size", "item of " + length + " bytes");
+                reader.fail("bad-item-size", "item of " + Plurals.count(length, "byte"));
             }
             byte[] payload = reader.bytes((int) Math.min(length, GossipItem.MAX_PAYLOAD_BYTES));
             if (reader.failed()) {
@@ -145,7 +146,7 @@ public final class GossipFrameCodec {
     private static List<Long> decodeIds(ByteReader reader) {
         int bytes = reader.remaining();
         if (bytes == 0 || bytes % SaltedIds.BYTES != 0 || bytes > MAX_IDS * SaltedIds.BYTES) {
-            reader.fail("bad-id-list", bytes + " bytes of ids");
+            reader.fail("bad-id-list", Plurals.count(bytes, "byte") + " of ids");
             return List.of();
         }
         List<Long> ids = new ArrayList<>(bytes / SaltedIds.BYTES);

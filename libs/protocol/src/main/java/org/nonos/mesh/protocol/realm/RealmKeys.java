@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -67,8 +68,9 @@ public final class RealmKeys {
             if (!looksLikeKey(text)) {
                 return Decoded.refused(
                         "bad-key",
-                        "has " + text.length() + " characters in line " + number
-                                + " that are not a key of 64 hexadecimal digits");
+                        "has " + Plurals.count(text.length(), "character") + " in line " + number
+                                + Plurals.form(text.length(), " that is", " that are")
+                                + " not a key of 64 hexadecimal digits");
             }
             byte[] secret = secretOf(text);
             if (isWeak(secret)) {

@@ -35,7 +35,7 @@ public final class ByteSizes {
 
     /** For sentences: "12 bytes", "1.2 MB", "45 MB". */
     public static String formatRounded(long bytes) {
-        return bytes < 1_000 ? bytes + " bytes" : scaled(bytes, 1);
+        return bytes < 1_000 ? Plurals.count(bytes, "byte") : scaled(bytes, 1);
     }
 
     private static String scaled(long bytes, int maxDecimals) {

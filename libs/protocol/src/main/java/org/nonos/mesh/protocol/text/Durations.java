@@ -65,6 +65,6 @@ public final class Durations {
             }
         }
         long seconds = Math.ceilDiv(millis, 1_000);
-        return seconds + (seconds == 1 ? " second" : " seconds");
+        return Plurals.count(seconds, "second");
     }
 }

@@ -7,6 +7,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signatures;
 import org.nonos.mesh.protocol.identity.Signer;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -104,7 +105,8 @@ public record LinkState(
     private static List<Edge> edges(ByteReader reader, NodeId issuer) {
         int count = reader.u8();
         if (count > MAX_EDGES || count * EDGE_BYTES > reader.remaining()) {
-            reader.fail("link-state-edges", count + " edges, at most " + MAX_EDGES + " that are there");
+            reader.fail(
+                    "link-state-edges", Plurals.count(count, "edge") + ", at most " + MAX_EDGES + " that are there");
             return List.of();
         }
         List<Edge> edges = new ArrayList<>(count);

@@ -7,6 +7,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signatures;
 import org.nonos.mesh.protocol.identity.Signer;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -185,7 +186,8 @@ public record RollLine(
         long issued = reader.u32();
         int holds = reader.u16();
         if (holds < LEAST_MINUTES || holds > MOST_MINUTES) {
-            reader.fail("roll-line-time", "a line holds for 15 minutes to two days, not " + holds + " minutes");
+            reader.fail(
+                    "roll-line-time", "a line holds for 15 minutes to two days, not " + Plurals.count(holds, "minute"));
         }
         int flags = reader.u8();
         int speed = reader.u8();

@@ -3,6 +3,7 @@ package org.nonos.mesh.protocol.trust;
 import java.util.List;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signatures;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -92,7 +93,10 @@ public record RingStatement(
     private static List<NodeId> readMembers(ByteReader reader) {
         int count = reader.u16();
         if (reader.remaining() != count * Bytes32.LENGTH + Signatures.SIGNATURE_BYTES) {
-            reader.fail("bad-length", "a ring of " + count + " members and " + reader.remaining() + " bytes for them");
+            reader.fail(
+                    "bad-length",
+                    "a ring of " + Plurals.count(count, "member") + " and " + Plurals.count(reader.remaining(), "byte")
+                            + " for them");
             return List.of();
         }
         return java.util.stream.Stream.generate(() -> new NodeId(reader.bytes32()))

@@ -6,6 +6,7 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Supplier;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /**
  * Reads big-endian fields from bytes of unknown origin. Never throws and never allocates more than the input holds.
@@ -153,7 +154,7 @@ public final class ByteReader {
     /** The value, if every read was good and no byte is left over. */
     public <T> Decoded<T> finish(Supplier<T> value) {
         if (!failed() && remaining() > 0) {
-            fail("trailing-bytes", remaining() + " bytes after the end at " + at);
+            fail("trailing-bytes", Plurals.count(remaining(), "byte") + " after the end at " + at);
         }
         return failed() ? Decoded.refused(failureCode, failureDetail) : Decoded.ok(value.get());
     }
@@ -174,7 +175,7 @@ public final class ByteReader {
             return false;
         }
         if (count < 0 || count > remaining()) {
-            fail("truncated", "needs " + count + " bytes at " + at + ", has " + remaining());
+            fail("truncated", "needs " + Plurals.count(count, "byte") + " at " + at + ", has " + remaining());
             return false;
         }
         return true;

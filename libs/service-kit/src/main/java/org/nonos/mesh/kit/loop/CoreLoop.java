@@ -23,6 +23,7 @@ import org.nonos.mesh.protocol.core.Core;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -185,7 +186,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException e) {
-                LOG.error("{}: the results of {} inputs were discarded", name, inputs.size(), e);
+                LOG.error("{}: the results of {} were discarded", name, Plurals.count(inputs.size(), "input"), e);
                 findings.raise(Finding.critical(
                         code("CORE-FAILED"),
                         "The " + name

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.store.Store.Damage;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -114,7 +115,11 @@ final class Mending {
                 sqlite.intoOneFile();
             }
             DurableFiles.rename(fresh, beside(".mended"));
-            LOG.warn("{} is damaged: {} entries can be read and are kept; it is set aside as {}", file, rows, aside);
+            LOG.warn(
+                    "{} is damaged: the node keeps the {} that it can read, and sets the file aside as {}",
+                    file,
+                    Plurals.count(rows, "entry", "entries"),
+                    aside);
         } catch (IOException e) {
             throw cannotReplace(e);
         }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.state.reconcile.Neighbourhood;
 
 /**
@@ -103,6 +104,6 @@ final class DirectLegs {
                 .distinct()
                 .count();
         return "no anonymity: direct by choice"
-                + (relayed == 0 ? "" : ", " + relayed + (relayed == 1 ? " source" : " sources") + " through relays");
+                + (relayed == 0 ? "" : ", " + Plurals.count(relayed, "source") + " through relays");
     }
 }

@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.LegInfo;
 import org.nonos.mesh.state.api.LegState;
@@ -431,7 +432,7 @@ final class TransferLegs {
                 : 0;
         long standing = known.size() + unneeded;
         if (standing < wanted) {
-            words.add(standing + " of " + wanted + " legs");
+            words.add(standing + " of " + Plurals.count(wanted, "leg"));
         }
         List<String> told = known.stream().map(leg -> leg.way().anonymity()).toList();
         words.add(told.stream()

@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.fee.FareOrder;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -99,7 +100,9 @@ public final class Transfers {
         }
         if (live.size() >= parts.limits().maxTransfers() + parts.limits().maxQueuedTransfers()) {
             return Reply.refused(
-                    Why.TOO_MANY, live.size() + " fetches are already running or waiting; try again later.");
+                    Why.TOO_MANY,
+                    Plurals.count(live.size(), "fetch is", "fetches are")
+                            + " already running or waiting; try again later.");
         }
         return Reply.given(begin(manifest, options, nowMillis, out));
     }

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.capsule.ShardTree;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -366,7 +367,7 @@ public final class StreamCodec {
         List<Bytes32> path = readShortList(reader, ShardTree.MAX_PATH);
         int length = smallNumber(reader);
         if (!reader.failed() && (length < 1 || length > ShardLayout.CHUNK_BYTES)) {
-            reader.fail("bad-shard-length", "a shard of " + length + " bytes");
+            reader.fail("bad-shard-length", "a shard of " + Plurals.count(length, "byte"));
         }
         byte[] content = reader.bytes(length);
         readZeros(reader);

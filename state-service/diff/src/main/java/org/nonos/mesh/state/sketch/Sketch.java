@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.sketch;
 
 import java.util.function.LongConsumer;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 
@@ -78,7 +79,7 @@ public final class Sketch {
             reader.fail("bad-count", cells + " cells, allowed are 1 to " + most);
         }
         if (!reader.failed() && reader.remaining() < CELL_BYTES * cells) {
-            reader.fail("truncated", "fewer bytes than " + cells + " cells take");
+            reader.fail("truncated", "fewer bytes than " + Plurals.count(cells, "cell takes", "cells take"));
         }
         Sketch sketch = new Sketch((int) first, reader.failed() ? 0 : cells);
         for (int i = 0; i < sketch.cells() && !reader.failed(); i++) {

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.store.DiskRoom;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.state.api.StateEffect.Trouble;
 import org.nonos.mesh.state.service.storage.ContentRoom;
 
@@ -84,7 +85,8 @@ public final class StateFindings {
                 count > 0,
                 Finding.warning(
                         "STATE-RECORDS-DAMAGED",
-                        count + " records in the state layer's store could not be read and were left out.",
+                        Plurals.count(count, "record") + " in the state layer's store could not be read and "
+                                + Plurals.form(count, "was", "were") + " left out.",
                         "Check the disk. The node fetches missing manifests and receipts from its peers automatically."));
     }
 
@@ -94,7 +96,7 @@ public final class StateFindings {
                 Finding.warning(
                         "STATE-RECORDS-LOST",
                         "The state layer's records were lost. The content of "
-                                + (capsules == 1 ? "one capsule" : capsules + " capsules")
+                                + Plurals.count(capsules, "capsule")
                                 + " is still on disk, but it cannot be used yet.",
                         "Keep the node running and connected. Each capsule becomes available again once its"
                                 + " manifest has arrived and its content has been verified. If files in state/content are"

@@ -17,6 +17,7 @@ import java.util.concurrent.Semaphore;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.service.health.StateMetrics;
@@ -97,8 +98,8 @@ public final class Publication implements AutoCloseable {
     }
 
     static String tooLong(long maxBytes) {
-        return "The capsule has more than " + maxBytes
-                + " bytes, the most that this node publishes (mesh.state.limits.max-capsule-bytes).";
+        return "The capsule has more than " + Plurals.count(maxBytes, "byte")
+                + ", the most that this node publishes (mesh.state.limits.max-capsule-bytes).";
     }
 
     private int generationBytes() {

@@ -12,6 +12,7 @@ import org.nonos.mesh.local.state.PublishPart;
 import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.protocol.capsule.Coding;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.state.service.call.StateViews;
 import org.nonos.mesh.state.service.health.StateMetrics;
 import org.nonos.mesh.state.service.publish.Publication;
@@ -83,8 +84,9 @@ final class PublishCall implements StreamObserver<PublishPart> {
             }
             if (announcedBytes != 0 && running.length() != announcedBytes) {
                 throw Status.INVALID_ARGUMENT
-                        .withDescription("The upload has " + running.length() + " bytes where " + announcedBytes
-                                + " were announced, so nothing was published. Send it again.")
+                        .withDescription("The upload has " + Plurals.count(running.length(), "byte") + " where "
+                                + Plurals.count(announcedBytes, "was", "were")
+                                + " announced, so nothing was published. Send it again.")
                         .asRuntimeException();
             }
             Publisher.Published published = publisher.finish(name, version, running);

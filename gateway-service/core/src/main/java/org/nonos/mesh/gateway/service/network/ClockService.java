@@ -10,6 +10,7 @@ import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.local.NodeClock;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** Holds this machine's clock against those of its peers, tells the operator, and corrects the node's time by {@link ClockVote}. */
 public final class ClockService {
@@ -91,7 +92,7 @@ public final class ClockService {
                 return Math.round(count) + " " + unit.name().toLowerCase(Locale.ROOT);
             }
         }
-        return millis / 1_000 + " seconds";
+        return Plurals.count(millis / 1_000, "second");
     }
 
     /** Empty while nothing speaks against this clock. */

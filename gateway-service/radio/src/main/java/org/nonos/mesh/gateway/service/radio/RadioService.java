@@ -50,6 +50,7 @@ import org.nonos.mesh.protocol.air.ObjectHead;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -147,7 +148,8 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         }
         if (ports.size() >= RadioSettings.MAX_PORTS) {
             throw CallFailure.conflict(
-                    ErrorCodes.TOO_MANY_PORTS, "The node has reached its limit of " + ports.size() + " radio ports.");
+                    ErrorCodes.TOO_MANY_PORTS,
+                    "The node has reached its limit of " + Plurals.count(ports.size(), "radio port") + ".");
         }
         try {
             Device.open(address, serialSpeed).close();
@@ -431,7 +433,9 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
                 Finding.warning(
                         "GATEWAY-RADIO-CLOCK",
                         "Compared with the stations that it hears, this node's clock is "
-                                + (minutes > 2_880 ? minutes / 1_440 + " days " : minutes + " minutes ")
+                                + (minutes > 2_880
+                                        ? minutes / 1_440 + " days "
+                                        : Plurals.count(minutes, "minute") + " ")
                                 + (aheadMinutes > 0 ? "behind." : "ahead."),
                         "Correct this machine's clock, because the node never sets it from radio signals. Until"
                                 + " then, it can receive capsules but not node records."));

@@ -4,6 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRange;
 import org.springframework.http.HttpStatus;
@@ -35,7 +36,8 @@ public record ByteRange(long offset, long length) {
             throw new CallFailure(
                     CallFailure.Kind.OUT_OF_RANGE,
                     ErrorCodes.BAD_RANGE,
-                    "The requested range starts beyond the end of the content, which has " + totalBytes + " bytes.");
+                    "The requested range starts beyond the end of the content, which has "
+                            + Plurals.count(totalBytes, "byte") + ".");
         }
         response.setStatusCode(HttpStatus.PARTIAL_CONTENT);
         headers.set(HttpHeaders.CONTENT_RANGE, "bytes " + first + "-" + last + "/" + totalBytes);

@@ -23,6 +23,7 @@ import org.nonos.mesh.local.state.MakeReceiptRequest;
 import org.nonos.mesh.local.state.ReceiptRequest;
 import org.nonos.mesh.local.state.ReceiptView;
 import org.nonos.mesh.protocol.bound.NewestMap;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Publishes the records of this node's runs, and checks those of others by running them again. Calls block. */
@@ -169,7 +170,7 @@ public final class RecordService implements ReceiptCheck {
             return new RerunJson(
                     "same",
                     "Program " + record.program().hex() + " reproduced the recorded output, exit code " + own.exitCode()
-                            + " and memory in " + own.steps() + " steps.",
+                            + " and memory in " + Plurals.count(own.steps(), "step") + ".",
                     id.hex());
         }
         Engine other = run.ended().orElseThrow().engine() == Engine.INTERPRETER ? Engine.BYTECODE : Engine.INTERPRETER;

@@ -14,6 +14,7 @@ import org.nonos.mesh.approval.ReleaseStatement;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** Shows people what they are asked to sign. */
 public final class ApprovalText {
@@ -58,7 +59,8 @@ public final class ApprovalText {
     }
 
     public static String summary(ApprovalJson approval) {
-        return approval.threshold() + " of " + approval.members() + " members have approved version "
+        return approval.threshold() + " of " + Plurals.count(approval.members(), "member")
+                + Plurals.form(approval.threshold(), " has", " have") + " approved version "
                 + PeerText.plain(approval.version()) + " until " + ReleaseStatement.date(approval.expiresAtMillis())
                 + "; followers check that with --require " + approval.policy();
     }

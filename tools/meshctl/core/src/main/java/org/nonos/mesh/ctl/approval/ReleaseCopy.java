@@ -26,6 +26,7 @@ import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.protocol.capsule.Coding;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Describes one person's copy of a release. Times, owners and all permissions but the executable bit play no part. */
@@ -118,6 +119,7 @@ public record ReleaseCopy(ReleaseContent content, SortedMap<String, String> file
     }
 
     private static String brief(ReleaseContent content) {
-        return content.length() + " bytes with the root " + content.shardRoot().hex();
+        return Plurals.count(content.length(), "byte") + " with the root "
+                + content.shardRoot().hex();
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** Bytes on their way from a node. They end when they are whole; a node that falls silent ends them with a sentence. */
 public final class Download implements AutoCloseable {
@@ -83,7 +84,8 @@ public final class Download implements AutoCloseable {
                 ExitCode.UNREACHABLE,
                 "the node at " + node
                         + (silent ? " has sent nothing for " + patience.toSeconds() + " s" : " stopped answering")
-                        + ", after " + done + (length < 0 ? "" : " of " + length) + " bytes");
+                        + ", after " + done + (length < 0 ? "" : " of " + length)
+                        + Plurals.form(length < 0 ? done : length, " byte", " bytes"));
     }
 
     private void watch() {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.text.SavedText;
 
 /** Finds the scripts, styles, fonts and media that a site loads from the internet, which its content policy will block. */
@@ -53,7 +54,7 @@ final class OutsideResources {
                     .forEach(it -> out.println("  " + it.getKey() + " in " + PeerText.plain(it.getValue())));
         }
         if (found.hosts.size() > MAX_LISTED) {
-            out.println("  and " + (found.hosts.size() - MAX_LISTED) + " more hosts");
+            out.println("  and " + Plurals.count(found.hosts.size() - MAX_LISTED, "more host"));
         }
     }
 

@@ -9,6 +9,7 @@ import org.nonos.mesh.capsule.zip.ZipIndex;
 import org.nonos.mesh.capsule.zip.ZipLinks;
 import org.nonos.mesh.capsule.zip.ZipMember;
 import org.nonos.mesh.platform.file.UnixModes;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** Describes all that a packed folder records of each path, so that people can see why two copies give different capsules. */
 public final class PackedEntries {
@@ -46,7 +47,7 @@ public final class PackedEntries {
     }
 
     private static String file(long bytes, int crc, boolean executable) {
-        return (executable ? "an executable file" : "a file") + " of " + bytes + " bytes (CRC "
+        return (executable ? "an executable file" : "a file") + " of " + Plurals.count(bytes, "byte") + " (CRC "
                 + HexFormat.of().toHexDigits(crc) + ")";
     }
 

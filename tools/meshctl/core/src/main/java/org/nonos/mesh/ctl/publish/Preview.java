@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.protocol.text.Plurals;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -37,8 +38,8 @@ public record Preview(
 
     public void print(PrintStream out) {
         printFiles(out);
-        out.println("would publish " + Sizes.count(files.size()) + (files.size() == 1 ? " file" : " files") + " as \""
-                + name + "\", " + Sizes.bytes(length) + "; nothing was published");
+        out.println("would publish " + Sizes.count(files.size(), "file") + " as \"" + name + "\", "
+                + Sizes.bytes(length) + "; nothing was published");
     }
 
     /** For a real publication: lists what the user did not ask to leave out, and counts the rest. */
@@ -54,7 +55,7 @@ public record Preview(
         for (Omission why : List.of(Omission.EXCLUDE_OPTION, Omission.IGNORE_FILE)) {
             int count = Collections.frequency(omitted.values(), why);
             if (count > 0) {
-                out.println("leaving out " + Sizes.count(count) + (count == 1 ? " match of " : " matches of ")
+                out.println("leaving out " + Sizes.count(count) + Plurals.form(count, " match of ", " matches of ")
                         + why.reason);
             }
         }

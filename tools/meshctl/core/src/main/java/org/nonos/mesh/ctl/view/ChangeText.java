@@ -15,7 +15,7 @@ public final class ChangeText {
     }
 
     public static String files(int count) {
-        return Sizes.count(count) + (count == 1 ? " file" : " files");
+        return Sizes.count(count, "file");
     }
 
     /** Of the answer to a share; nothing for a new link. */

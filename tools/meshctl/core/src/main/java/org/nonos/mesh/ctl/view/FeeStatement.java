@@ -16,16 +16,16 @@ public record FeeStatement(PrintStream out) {
         line("fares", fares(fees));
         line(
                 "earned",
-                Sizes.count(total.relaying() + total.seeding() + total.proofs()) + " units: "
+                Sizes.count(total.relaying() + total.seeding() + total.proofs(), "unit") + ": "
                         + Sizes.count(total.relaying()) + " by relaying, " + Sizes.count(total.seeding())
                         + " by seeding, " + Sizes.count(total.proofs()) + " by proofs");
         line(
                 "spent",
-                Sizes.count(total.spentOnCircuits() + total.spentOnProofs()) + " units: "
+                Sizes.count(total.spentOnCircuits() + total.spentOnProofs(), "unit") + ": "
                         + Sizes.count(total.spentOnCircuits()) + " on circuits, " + Sizes.count(total.spentOnProofs())
                         + " on proofs");
-        line("balance", Sizes.count(fees.balance()) + " units: what peers owe, less what they are owed");
-        line("purse", Sizes.count(fees.purse()) + " units that ordinary circuits may still spend");
+        line("balance", Sizes.count(fees.balance(), "unit") + ": what peers owe, less what they are owed");
+        line("purse", Sizes.count(fees.purse(), "unit") + " that ordinary circuits may still spend");
         line(
                 "rings",
                 Sizes.count(fees.ringsClosed()) + " closed, " + Sizes.count(fees.ringsFailed()) + " not found, "
@@ -75,7 +75,7 @@ public record FeeStatement(PrintStream out) {
         }
         int more = fees.accountCount() - fees.accounts().size();
         if (more > 0) {
-            out.println("and " + Sizes.count(more) + " smaller accounts");
+            out.println("and " + Sizes.count(more, "smaller account"));
         }
     }
 
@@ -89,7 +89,7 @@ public record FeeStatement(PrintStream out) {
                 id + (incoming ? " from " : " to ")
                         + Sizes.brief(bill.peer()) + ", "
                         + Instant.ofEpochSecond(bill.madeAtMillis() / 1_000));
-        line("for", Sizes.count(bill.units()) + " units: " + coins(bill.amount(), bill.currency(), bill.method()));
+        line("for", Sizes.count(bill.units(), "unit") + ": " + coins(bill.amount(), bill.currency(), bill.method()));
         line(
                 "state",
                 bill.state()

@@ -11,6 +11,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.protocol.link.LinkEnd;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** Words what commands say about a closed mesh. */
 public final class RealmText {
@@ -59,8 +60,8 @@ public final class RealmText {
         for (String key : realm.keys()) {
             out.println("key       " + key + (key.equals(realm.keys().getFirst()) ? ", preferred" : ", accepted")
                     + "; held by "
-                    + admitted.stream().filter(it -> it.keys().contains(key)).count() + " of " + admitted.size()
-                    + " other members");
+                    + admitted.stream().filter(it -> it.keys().contains(key)).count() + " of "
+                    + Plurals.count(admitted.size(), "other member"));
         }
         List<RealmMemberJson> differing = realm.members().stream()
                 .filter(it -> it.knownState() != RealmMemberJson.State.CURRENT)

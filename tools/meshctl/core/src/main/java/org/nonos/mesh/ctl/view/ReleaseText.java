@@ -8,6 +8,7 @@ import org.nonos.mesh.admin.rollout.ReleaseCostJson;
 import org.nonos.mesh.admin.rollout.ReleaseHistoryJson;
 import org.nonos.mesh.admin.rollout.RevisionJson;
 import org.nonos.mesh.admin.rollout.RolloutApi;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** Describes the releases of a label to its publisher. */
 public final class ReleaseText {
@@ -71,9 +72,8 @@ public final class ReleaseText {
         if (move.pruned() == 0) {
             return Optional.empty();
         }
-        return Optional.of(
-                "the node deleted " + move.pruned() + (move.pruned() == 1 ? " older release" : " older releases")
-                        + ", because " + move.name() + " " + retention(move.retain()));
+        return Optional.of("the node deleted " + Plurals.count(move.pruned(), "older release") + ", because "
+                + move.name() + " " + retention(move.retain()));
     }
 
     /** Says what each follower downloads because of this move. */

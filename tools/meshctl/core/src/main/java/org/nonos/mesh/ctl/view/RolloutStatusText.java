@@ -5,6 +5,7 @@ import org.nonos.mesh.admin.follow.FollowedVersionJson;
 import org.nonos.mesh.admin.follow.RolloutServerJson;
 import org.nonos.mesh.admin.follow.RolloutStatusJson;
 import org.nonos.mesh.protocol.text.Durations;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** Prints the servers of a rollout. */
 public final class RolloutStatusText {
@@ -44,8 +45,9 @@ public final class RolloutStatusText {
                     "If a silent server is retired, remove it with mesh rollout forget " + status.name() + " SERVER.");
         }
         if (status.storesRead() < status.storesAsked()) {
-            out.println("Only " + status.storesRead() + " of the " + status.storesAsked()
-                    + " nodes that keep the reports answered.");
+            out.println("Only " + status.storesRead() + " of the "
+                    + Plurals.count(status.storesAsked(), "node that keeps", "nodes that keep")
+                    + " the reports answered.");
         }
     }
 

@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.view;
 import java.util.Locale;
 import org.nonos.mesh.protocol.text.ByteSizes;
 import org.nonos.mesh.protocol.text.Durations;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** Numbers as people read them. */
 public final class Sizes {
@@ -19,8 +20,9 @@ public final class Sizes {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
-    public static String chunks(long number) {
-        return number + (number == 1 ? " chunk" : " chunks");
+    /** Returns "1 file" or "1,234 files". */
+    public static String count(long number, String noun) {
+        return count(number) + " " + Plurals.form(number, noun, noun + "s");
     }
 
     public static String rate(long bytes, long millis) {

@@ -13,6 +13,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.LayerUnavailable;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** Watches a transfer until it ends, drawing a bar. */
 public final class TransferProgress {
@@ -82,7 +83,7 @@ public final class TransferProgress {
 
     private static String sources(TransferJson transfer) {
         int holders = transfer.holders().size();
-        return (holders == 0 ? "" : ", " + holders + (holders == 1 ? " source" : " sources")) + saving(transfer);
+        return (holders == 0 ? "" : ", " + Plurals.count(holders, "source")) + saving(transfer);
     }
 
     private static String saving(TransferJson transfer) {
@@ -113,7 +114,7 @@ public final class TransferProgress {
             return "";
         }
         return !over && !transfer.direct() && legs < wanted
-                ? ", " + legs + " of " + wanted + " legs"
-                : ", " + legs + (legs == 1 ? " leg" : " legs");
+                ? ", " + legs + " of " + Plurals.count(wanted, "leg")
+                : ", " + Plurals.count(legs, "leg");
     }
 }

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** Zones as people read about them. */
 public final class ZoneText {
@@ -46,7 +47,7 @@ public final class ZoneText {
         int copies = zone.mirrors().size();
         return switch (zone.knownState()) {
             case MIRRORED ->
-                (copies == 1 ? "1 copy on a mirror" : copies + " copies on mirrors")
+                Plurals.count(copies, "copy on a mirror", "copies on mirrors")
                         + ", so this machine may be switched off";
             case LOCAL -> "no mirror has a copy, so the link works only while this node runs";
             case UNAVAILABLE -> "stored on this node, but nobody serves it, so the link does not work yet";

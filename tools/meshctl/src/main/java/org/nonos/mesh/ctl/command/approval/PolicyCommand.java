@@ -15,6 +15,7 @@ import org.nonos.mesh.ctl.approval.ApprovalText;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.protocol.text.Plurals;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -60,8 +61,9 @@ final class PolicyCommand implements Callable<Integer> {
             PolicyProposal proposal = ApprovalFiles.refusing(() -> PolicyProposal.of(chain, threshold, keys));
             ApprovalFiles.write(output, Armor.PROPOSAL, proposal.encode());
             ApprovalText.print(proposal, System.out);
-            System.err.println("have " + chain.newest().threshold() + " old and " + threshold
-                    + " new members run mesh approval sign " + output + ", and then run mesh approval rotate");
+            System.err.println(
+                    "have " + chain.newest().threshold() + " old and " + Plurals.count(threshold, "new member")
+                            + " run mesh approval sign " + output + ", and then run mesh approval rotate");
         }
         if (threshold == keys.size()) {
             System.err.println(

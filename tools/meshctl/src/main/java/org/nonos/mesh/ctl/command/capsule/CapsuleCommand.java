@@ -22,6 +22,7 @@ import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.ctl.view.ZoneText;
+import org.nonos.mesh.protocol.text.Plurals;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -194,9 +195,9 @@ public final class CapsuleCommand {
         }
 
         private static String summary(TransferJson transfer) {
-            return "verified " + Sizes.chunks(transfer.verifiedChunks()) + ", rebuilt "
+            return "verified " + Plurals.count(transfer.verifiedChunks(), "chunk") + ", rebuilt "
                     + transfer.rebuiltChunks() + " of them from parities, refused "
-                    + transfer.refusedShards() + " shards"
+                    + Plurals.count(transfer.refusedShards(), "shard")
                     + saving(transfer)
                     + (transfer.servedBytes() == 0
                             ? ""

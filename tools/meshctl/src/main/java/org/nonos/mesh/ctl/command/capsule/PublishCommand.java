@@ -32,6 +32,7 @@ import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.proof.attached.AttachedProof;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.zone.follow.LabelName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -253,7 +254,8 @@ public final class PublishCommand implements Callable<Integer> {
     private static void print(UploadedJson answer) {
         CapsuleJson capsule = answer.capsule();
         System.out.println("capsule  " + capsule.capsuleId());
-        System.out.println("size     " + Sizes.bytes(capsule.length()) + " in " + Sizes.chunks(capsule.chunks()));
+        System.out.println(
+                "size     " + Sizes.bytes(capsule.length()) + " in " + Plurals.count(capsule.chunks(), "chunk"));
         if (answer.receipt() != null) {
             System.out.println("receipt  " + answer.receipt().receiptId());
         }

@@ -51,7 +51,7 @@ public final class MarketCommand implements Callable<Integer> {
     }
 
     private static String cost(FareJson fare, @Nullable PriceJson price) {
-        String units = Sizes.count(fare.gigabyteUnits()) + " units";
+        String units = Sizes.count(fare.gigabyteUnits(), "unit");
         return fare.gigabyteAmount() != null && price != null
                 ? units + ", " + Sizes.count(fare.gigabyteAmount()) + " " + price.currency() + " at this node's price"
                 : units;

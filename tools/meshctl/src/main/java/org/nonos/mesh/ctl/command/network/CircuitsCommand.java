@@ -7,6 +7,7 @@ import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
+import org.nonos.mesh.protocol.text.Plurals;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -49,7 +50,8 @@ public final class CircuitsCommand implements Callable<Integer> {
         long spent = circuit.spentUnits();
         String paid = fare == 0
                 ? "free"
-                : fare + ", " + circuit.paidHops() + " of " + circuit.path().size() + " hops paid";
-        return spent == 0 ? paid : paid + ", " + Sizes.count(spent) + " units";
+                : fare + ", " + circuit.paidHops() + " of "
+                        + Plurals.count(circuit.path().size(), "hop") + " paid";
+        return spent == 0 ? paid : paid + ", " + Sizes.count(spent, "unit");
     }
 }

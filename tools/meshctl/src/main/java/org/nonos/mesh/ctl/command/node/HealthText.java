@@ -6,6 +6,7 @@ import java.util.Set;
 import org.nonos.mesh.admin.node.FindingJson;
 import org.nonos.mesh.admin.node.HealthJson;
 import org.nonos.mesh.admin.node.StatusJson;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** Says whether a node is well, and what its operator should do. */
 final class HealthText {
@@ -39,13 +40,13 @@ final class HealthText {
         HealthJson health = HealthJson.of(status.layers());
         if (!health.healthy()) {
             return "The node is not healthy. "
-                    + (health.failing().size() == 1 ? "This part fails: " : "These parts fail: ")
+                    + Plurals.form(health.failing().size(), "This part fails: ", "These parts fail: ")
                     + String.join(", ", health.failing()) + ".";
         }
         List<FindingJson> warnings =
                 findings(status).stream().filter(finding -> !isNote(finding)).toList();
         if (warnings.stream().anyMatch(finding -> !SMALL_MESH.contains(finding.code()))) {
-            return "The node works, but " + (warnings.size() == 1 ? "1 thing needs" : warnings.size() + " things need")
+            return "The node works, but " + Plurals.count(warnings.size(), "thing needs", "things need")
                     + " attention.";
         }
         if (status.links() == 0) {

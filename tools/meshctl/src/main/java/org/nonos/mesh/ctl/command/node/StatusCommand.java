@@ -21,6 +21,7 @@ import org.nonos.mesh.ctl.view.JobText;
 import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
+import org.nonos.mesh.protocol.text.Plurals;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -83,7 +84,7 @@ public final class StatusCommand implements Callable<Integer> {
         System.out.println("realm     " + answer.realm() + (answer.closed() ? ", closed" : "") + ", proof cycle "
                 + answer.cycle());
         System.out.println("up        " + Sizes.seconds(answer.uptimeSeconds() * 1000));
-        System.out.println("links     " + answer.links() + " of " + answer.peers() + " known nodes");
+        System.out.println("links     " + answer.links() + " of " + Plurals.count(answer.peers(), "known node"));
         System.out.println("state     "
                 + (answer.state() == null ? "unknown" : answer.state().root()));
         System.out.println("privacy   " + answer.anonymity());

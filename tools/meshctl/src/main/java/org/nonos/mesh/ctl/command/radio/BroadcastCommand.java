@@ -22,6 +22,7 @@ import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.protocol.air.AirFrame;
 import org.nonos.mesh.protocol.air.FrameFile;
 import org.nonos.mesh.protocol.text.Durations;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -136,8 +137,9 @@ public final class BroadcastCommand implements Callable<Integer> {
 
     private static void print(BroadcastJson broadcast) {
         System.out.println("on " + broadcast.port() + " for " + Durations.formatRounded(broadcast.leftMillis())
-                + "; a listener needs " + broadcast.symbolsNeeded()
-                + " symbols, which take " + Durations.formatRounded(broadcast.passMillis()));
+                + "; a listener needs "
+                + Plurals.count(broadcast.symbolsNeeded(), "symbol, which takes", "symbols, which take") + " "
+                + Durations.formatRounded(broadcast.passMillis()));
         if (broadcast.passMillis() > broadcast.leftMillis()) {
             System.err.println("note: the broadcast ends before a listener can receive all of it; give a longer --for");
         }
@@ -163,6 +165,7 @@ public final class BroadcastCommand implements Callable<Integer> {
                 () -> System.out.println("wrote " + to
                         + (sheet
                                 ? ": print it from a browser; mesh receive reads scans of it"
-                                : ": " + count + " frames of " + bytes + " bytes; mesh receive reads it")));
+                                : ": " + Plurals.count(count, "frame") + " of " + bytes
+                                        + " bytes; mesh receive reads it")));
     }
 }

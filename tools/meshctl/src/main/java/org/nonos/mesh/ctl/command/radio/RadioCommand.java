@@ -10,6 +10,7 @@ import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.protocol.text.Durations;
+import org.nonos.mesh.protocol.text.Plurals;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -80,7 +81,7 @@ public final class RadioCommand implements Callable<Integer> {
             case RECEIVING ->
                 object.kind() + " of "
                         + Sizes.bytes(object.length()) + ": " + object.symbols() + " of "
-                        + object.symbolsNeeded() + " symbols";
+                        + Plurals.count(object.symbolsNeeded(), "symbol");
             case TAKEN -> ("received " + object.sentence() + " " + object.capsuleId()).strip();
             case REFUSED, UNKNOWN -> object.kind() + " refused: " + object.sentence();
         };

@@ -31,6 +31,7 @@ import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.protocol.air.AirFrame;
 import org.nonos.mesh.protocol.air.AirSymbol;
 import org.nonos.mesh.protocol.air.FrameFile;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.Decoded;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -115,7 +116,7 @@ public final class ReceiveCommand implements Callable<Integer> {
             case Decoded.Refused<List<AirFrame>>(String _, String detail) ->
                 throw new CtlFailure(ExitCode.FAILED, source + " " + detail);
         };
-        System.err.println(source + ": " + frames.size() + " frames");
+        System.err.println(source + ": " + Plurals.count(frames.size(), "frame"));
         Set<String> taken = before.stream()
                 .filter(it -> is(it, State.TAKEN))
                 .map(it -> it.value().id())

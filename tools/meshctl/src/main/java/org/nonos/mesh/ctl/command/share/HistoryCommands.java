@@ -9,6 +9,7 @@ import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.ZoneText;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,8 +45,8 @@ final class HistoryCommands {
                             ZoneText.time(it.sharedAtMillis()),
                             ZoneText.size(it.entries(), it.bytes())));
             table.print(System.out, "");
-            System.err.println("a named zone keeps replaced versions for " + history.keptDays() + " days, within "
-                    + Sizes.bytes(history.budgetBytes()) + "; mesh zone restore shares one again");
+            System.err.println("a named zone keeps replaced versions for " + Plurals.count(history.keptDays(), "day")
+                    + ", within " + Sizes.bytes(history.budgetBytes()) + "; mesh zone restore shares one again");
         }
     }
 

@@ -24,6 +24,7 @@ import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.ServiceReach;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -237,11 +238,7 @@ public final class ExposeCommand implements Callable<Integer> {
         int clients = service.clients().size();
         return clients == 0
                 ? "It is open to everyone who has the address."
-                : "It is for " + clients(clients) + " only; nobody else can find it.";
-    }
-
-    private static String clients(int count) {
-        return count == 1 ? "1 client" : count + " clients";
+                : "It is for " + Plurals.count(clients, "client") + " only; nobody else can find it.";
     }
 
     private static void print(ServicesJson answer) {
@@ -253,7 +250,7 @@ public final class ExposeCommand implements Callable<Integer> {
                     name(service),
                     hostOf(service) + ":" + service.targetPort(),
                     service.state(),
-                    clients == 0 ? "everyone" : clients(clients));
+                    clients == 0 ? "everyone" : Plurals.count(clients, "client"));
         }
         services.print(System.out, "");
         String socks = answer.socks();

@@ -20,6 +20,7 @@ import org.nonos.mesh.admin.follow.RolloutStatusJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.report.RolloutSummary;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.SealedReport;
@@ -54,9 +55,8 @@ final class ReportMapper {
         text.add(
                 total == 0
                         ? "No server has reported; a server reports only if it follows with --report."
-                        : "The release runs on " + summary.count(RolloutSummary.Standing.CURRENT) + " of " + total
-                                + (total == 1 ? " server" : " servers")
-                                + (others.isEmpty() ? "." : " (" + others + ")."));
+                        : "The release runs on " + summary.count(RolloutSummary.Standing.CURRENT) + " of "
+                                + Plurals.count(total, "server") + (others.isEmpty() ? "." : " (" + others + ")."));
         if (expect > Math.max(1, total)) {
             text.add("At least " + expect + " servers are expected.");
         }

@@ -11,6 +11,7 @@ import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** What the gateway sees of its place in the network, in words. */
 final class NetworkChecks {
@@ -113,7 +114,8 @@ final class NetworkChecks {
                         "clock",
                         votes.isEmpty()
                                 ? "No peer has reported its time yet."
-                                : "The clock agrees with " + agreeing + " of " + votes.size() + " peers.",
+                                : "The clock agrees with " + agreeing + " of " + Plurals.count(votes.size(), "peer")
+                                        + ".",
                         ""));
     }
 }

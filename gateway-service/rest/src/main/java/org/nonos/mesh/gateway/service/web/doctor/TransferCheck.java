@@ -7,6 +7,7 @@ import org.nonos.mesh.admin.capsule.LegJson;
 import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.admin.node.CheckJson;
 import org.nonos.mesh.kit.store.DiskRoom;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** How fast a fetch goes, and the first thing that is seen to hold it back. */
 final class TransferCheck {
@@ -65,7 +66,8 @@ final class TransferCheck {
         }
         if (open.size() < fetch.legsWanted()) {
             return check(
-                    "Only " + open.size() + " of " + fetch.legsWanted() + " circuits are open.",
+                    "Only " + open.size() + " of " + fetch.legsWanted() + " circuits "
+                            + Plurals.form(open.size(), "is", "are") + " open.",
                     "Connect to more peers to get more paths. Run mesh peers to see the current ones.");
         }
         return open.stream().map(LegJson::holder).distinct().count() == 1

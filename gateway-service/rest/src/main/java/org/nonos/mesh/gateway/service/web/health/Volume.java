@@ -8,6 +8,7 @@ import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.local.shared.DiskUsage;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /** A file system with the layers that store on it. It decides when the operator is warned. */
 record Volume(List<Layer> layers, DiskUsage usage) {
@@ -53,7 +54,7 @@ record Volume(List<Layer> layers, DiskUsage usage) {
     }
 
     Optional<Finding> finding() {
-        String whose = "the " + String.join(", ", names()) + (layers.size() == 1 ? " layer" : " layers");
+        String whose = "the " + String.join(", ", names()) + Plurals.form(layers.size(), " layer", " layers");
         String figures =
                 DiskRoom.text(usage.getFreeBytes()) + " of " + DiskRoom.text(usage.getSizeBytes()) + " are free.";
         String remedy = "Free some space or enlarge the volume."

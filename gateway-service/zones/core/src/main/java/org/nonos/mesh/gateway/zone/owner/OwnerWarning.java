@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.zone.owner;
 
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
 
 /**
  * Something that the owner of a zone should know. The protocol decides by the kind, and only people read the sentence.
@@ -77,7 +78,8 @@ public record OwnerWarning(Kind kind, String subject) {
                         + "; this node tries again while it runs. With --copies 0 it serves the files itself.";
             case FILES_LOST -> "Neither this node nor a mirror that answers has the files; share them again.";
             case HOSTING_LIMIT ->
-                "This node serves " + subject + " zones itself, and can take no more; use a mirror, or withdraw one.";
+                "This node serves " + Plurals.count(Long.parseLong(subject), "zone")
+                        + " itself, and can take no more; use a mirror, or withdraw one.";
             case COPY_DAMAGED ->
                 "A part of this node's copy cannot be read; check the disk, and share the files again.";
             case SERVICE_UNREACHABLE -> "No other node can reach this one yet; the link works once one can.";

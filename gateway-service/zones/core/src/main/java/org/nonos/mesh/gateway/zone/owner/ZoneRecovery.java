@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.NamedKey;
 import org.nonos.mesh.zone.RootKey;
@@ -64,8 +65,12 @@ public final class ZoneRecovery {
         opened.values().forEach(it -> add(it.key().orElseThrow(), it.head()));
         seen.removeAll(store.zones());
         if (!seen.isEmpty()) {
-            warnings.add("The mirrors store " + seen.size()
-                    + " more zones whose keys this node cannot open; they need a later backup, or belong to"
+            warnings.add("The mirrors store " + Plurals.count(seen.size(), "more zone")
+                    + " whose keys this node cannot open; "
+                    + Plurals.form(
+                            seen.size(),
+                            "it needs a later backup, or belongs to",
+                            "they need a later backup, or belong to")
                     + " another user of a ticket.");
         }
         parts.deposits().replaceSecretFor(store.zones());

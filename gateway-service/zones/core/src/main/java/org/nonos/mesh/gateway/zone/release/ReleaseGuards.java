@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.zone.release;
 
 import java.util.Optional;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.ArchiveNames;
@@ -69,8 +70,8 @@ public record ReleaseGuards(ReleaseStore store, LabelHistory history, MoveOption
         history.current()
                 .map(Revision::contents)
                 .filter(before -> isTar(before) && isTar(next) && next.bytes() < before.bytes() / TAR_SHRINK_FACTOR)
-                .ifPresent(before ->
-                        refuseShrunk("only " + next.bytes() + " bytes where the current one has " + before.bytes()));
+                .ifPresent(before -> refuseShrunk("only " + Plurals.count(next.bytes(), "byte")
+                        + " where the current one has " + before.bytes()));
     }
 
     public void requireFiles(int files) {
@@ -82,7 +83,7 @@ public record ReleaseGuards(ReleaseStore store, LabelHistory history, MoveOption
             refuseShrunk("no files, or its archive is damaged");
         }
         if (2L * files < before) {
-            refuseShrunk("only " + files + (files == 1 ? " file" : " files") + " where the current one has " + before);
+            refuseShrunk("only " + Plurals.count(files, "file") + " where the current one has " + before);
         }
     }
 

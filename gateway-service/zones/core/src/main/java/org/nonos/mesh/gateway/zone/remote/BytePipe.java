@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.nonos.mesh.gateway.zone.message.RequestCodec;
+import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteReader;
 
 /** A stream whose calls block, and time out by themselves. Messages on it are {@code length u32}, then as many bytes. */
@@ -24,7 +25,7 @@ public interface BytePipe extends AutoCloseable {
     default byte[] readMessage() throws IOException {
         long length = new ByteReader(readExactly(Integer.BYTES)).u32();
         if (length < 1 || length > RequestCodec.MAX_BYTES) {
-            throw new IOException("a message of " + length + " bytes");
+            throw new IOException("a message of " + Plurals.count(length, "byte"));
         }
         return readExactly((int) length);
     }
