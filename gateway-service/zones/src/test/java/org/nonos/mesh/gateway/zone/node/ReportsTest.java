@@ -148,6 +148,21 @@ class ReportsTest extends WithMesh {
     }
 
     @Test
+    void aServerStaysSilentAfterTheStoresHaveDeletedItsReport() {
+        current("broken");
+        assertThat(standings()).containsExactly(Standing.CURRENT);
+        mesh.time.passMillis(100 * Intervals.DAY);
+        mesh.nodes.values().forEach(it -> it.roles.reportStore().tick());
+        owner.restart();
+        current("alive");
+
+        assertThat(standings()).containsExactly(Standing.SILENT, Standing.CURRENT);
+        assertThat(status().outcome(1)).isEqualTo(Outcome.PENDING);
+        service().forget(label, List.of("broken"), false);
+        assertThat(status().outcome(1)).isEqualTo(Outcome.COMPLETE);
+    }
+
+    @Test
     void aFollowThatEndsIsSignedOffEvenAfterARestartAndThenSendsNothing() {
         current("a");
         assertThat(standings()).hasSize(1);

@@ -35,6 +35,7 @@ public final class ReportReader {
 
     private final ZoneContext context;
     private final ZoneNetwork network;
+    private final ServerRoster roster;
     private final Map<ReportTopic, KnownReports> known = new BoundedMap<>(MAX_TOPICS);
 
     /** The one row of this table has the time of the last report of each forgotten slot. */
@@ -43,6 +44,7 @@ public final class ReportReader {
     public ReportReader(ZoneContext context, ZoneNetwork network, RowTable.Source tables) {
         this.context = context;
         this.network = network;
+        this.roster = new ServerRoster(tables);
         this.forgotten = tables.open(
                 "forgotten-servers",
                 new RowFormat<Map<Bytes32, Long>>(
@@ -65,18 +67,20 @@ public final class ReportReader {
         RolloutSummary.Coverage coverage =
                 reports.finish(new ReportRound(context, node -> readFrom(node, target.zone(), reports))
                         .run(network.ring(), target.zone(), mirrors, reports::wereUnreachable));
-        Map<Bytes32, Long> hidden = forgotten.get(Bytes32.ZERO).orElse(Map.of());
         long now = context.nowMillis();
-        List<RolloutSummary.Server> servers = reports.all().stream()
-                .filter(it -> !it.header().hasLeft() && !it.header().isObsolete(now))
-                .filter(it ->
-                        it.header().atMillis() > hidden.getOrDefault(it.header().slot(), 0L))
+        List<RolloutSummary.Server> servers = listed(target.key().topic(), reports).stream()
                 .map(it -> RolloutSummary.Server.of(it, capsule, since, now))
                 .sorted(Comparator.comparing(RolloutSummary.Server::standing)
                         .thenComparing(it -> it.report().name())
                         .thenComparing(RolloutSummary.Server::id))
                 .toList();
         return new RolloutSummary(capsule, servers, coverage);
+    }
+
+    private synchronized List<ReportKey.Opened> listed(ReportTopic topic, KnownReports reports) {
+        Map<Bytes32, Long> hidden = forgotten.get(Bytes32.ZERO).orElse(Map.of());
+        return roster.complete(
+                topic, reports.all(), it -> !it.hasLeft() && it.atMillis() > hidden.getOrDefault(it.slot(), 0L));
     }
 
     /** A full table is read afresh, because the stores may have deleted many of its reports since. */
