@@ -119,6 +119,30 @@ class ReleasesTest extends WithMesh {
     }
 
     @Test
+    void anUndoDoesNotGuessAcrossAGapButCanBeToldARelease() {
+        publish("backup");
+        Bytes32 missed = store.add("missed", 10);
+        Optional<String> id = Optional.of(ShortId.print(missed));
+        assertFails(Reason.NOT_FOUND, () -> releases.undo(STABLE, Optional.empty(), id, USUAL));
+        owner.setLabel("shop", "stable", store.add("latest", 10).hex());
+
+        assertFails(Reason.CONFLICT, this::undo);
+        releases.undo(STABLE, Optional.empty(), id, USUAL);
+        assertNames(missed);
+    }
+
+    @Test
+    void aReleaseThatTheNodeLacksDisplacesNoCopy() {
+        Bytes32 restored = publish(STABLE, "backup", retain(2));
+        Bytes32 lost = store.add("lost", 10);
+        store.held.remove(lost);
+        owner.setLabel("shop", "stable", lost.hex());
+        Bytes32 next = publish("next");
+
+        assertThat(store.held).containsExactlyInAnyOrder(restored, next);
+    }
+
+    @Test
     void anUndoNeedsAnEarlierReleaseOrARemovedLabel() {
         Bytes32 only = publish("a");
         assertFails(Reason.NOT_FOUND, this::undo);

@@ -236,7 +236,13 @@ public final class ReleaseService {
 
     public Moved undo(LabelName name, Optional<Long> revision, Optional<String> id, MoveOptions options) {
         return move(labels.name(name), options, label -> {
-            Revision earlier = ReleaseChoice.forUndo(requireReleases(label), revision, id);
+            LabelHistory history = requireReleases(label);
+            Optional<Bytes32> unrecorded =
+                    id.filter(_ -> revision.isEmpty()).flatMap(it -> ReleaseChoice.inGap(history, it, store));
+            if (unrecorded.isPresent()) {
+                return new Move(unrecorded.get(), Revision.Cause.SET, "", label.ticket());
+            }
+            Revision earlier = ReleaseChoice.forUndo(history, revision, id);
             return new Move(earlier.capsule(), Revision.Cause.UNDO, String.valueOf(earlier.number()), label.ticket());
         });
     }

@@ -61,6 +61,11 @@ public record LabelHistory(
         return revisions.reversed().stream().filter(it -> !names(it.capsule())).findFirst();
     }
 
+    /** Returns whether the label may have named capsules after this revision that the history lacks, as after restoring an old backup. */
+    public boolean mayHaveGapAfter(long number) {
+        return revisions.stream().anyMatch(it -> it.number() > number && it.cause() == Revision.Cause.FOUND);
+    }
+
     public List<Bytes32> matching(ShortId id) {
         return revisions.stream()
                 .map(Revision::capsule)

@@ -30,7 +30,26 @@ public final class ReleaseChoice {
                     .flatMap(history::revisionOf)
                     .orElseThrow(() -> lacks(history, "release with that id"));
         }
-        return history.previous().orElseThrow(() -> lacks(history, "earlier release"));
+        Revision previous = history.previous().orElseThrow(() -> lacks(history, "earlier release"));
+        if (history.mayHaveGapAfter(previous.number())) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT,
+                    "This node did not record the last move of "
+                            + history.name().text()
+                            + ", for example because it was restored from a backup, so releases may be missing after revision "
+                            + previous.number() + ". Choose a release with --to-revision " + previous.number()
+                            + ", or find it with mesh capsule list and give --to ID.");
+        }
+        return previous;
+    }
+
+    /** Returns the capsule with this id if the history lacks it, but may have missed its release. */
+    public static Optional<Bytes32> inGap(LabelHistory history, String id, ReleaseStore store) {
+        if (!history.mayHaveGapAfter(0)) {
+            return Optional.empty();
+        }
+        return Optional.of(TypedId.parse(id).asOptional().orElseGet(() -> expand(shortId(id), history, store)))
+                .filter(it -> history.revisionOf(it).isEmpty());
     }
 
     /** The label's own releases come first, so that a stranger cannot make their short ids ambiguous. */

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -59,8 +60,8 @@ public final class ReleasePruner {
     /** Returns how many copies were deleted. */
     public int prune(LabelName name) {
         LabelHistory before = table.of(name);
-        ReleaseCopies copies =
-                before.copies().abandoning(it -> context.confirmedMillis() - it.atMillis() > UPLOAD_LIFETIME_MILLIS);
+        ReleaseCopies copies = withoutAbsent(
+                before.copies().abandoning(it -> context.confirmedMillis() - it.atMillis() > UPLOAD_LIFETIME_MILLIS));
         LabelHistory history = table.put(before.with(copies));
         return delete(
                 history,
@@ -68,6 +69,17 @@ public final class ReleasePruner {
                         .filter(Predicate.not(history.kept()::contains))
                         .toList(),
                 () -> false);
+    }
+
+    /** An earlier release that this node lacks, as after restoring a backup, must not displace a copy to which the label can go back. */
+    private ReleaseCopies withoutAbsent(ReleaseCopies copies) {
+        if (copies.beyond(copies.keptCount()).isEmpty()) {
+            return copies;
+        }
+        return copies.without(copies.released().stream()
+                .skip(1)
+                .filter(id -> store.find(id).filter(ReleaseStore.Capsule::held).isEmpty())
+                .collect(Collectors.toSet()));
     }
 
     /** Deletes the patches that no label keeps, including those of a move that was cancelled or crashed. It needs no zone's lock. */
