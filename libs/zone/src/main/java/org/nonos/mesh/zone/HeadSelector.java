@@ -85,6 +85,6 @@ public final class HeadSelector {
                 ? head.open(link.address())
                 : Decoded.refused(
                         ZoneRefusal.EXPIRED.code(),
-                        "the link has expired, and no renewal was found; ask its owner to share the files again");
+                        "the link has expired, and no renewal was found; ask its owner to start her node, which renews labels, or to share the files again");
     }
 }

@@ -58,6 +58,12 @@ public enum StoreTrouble {
         return remedy + whileRunning;
     }
 
+    /** Says what the caller of a failed request must do. The node resumes its own work, but it repeats no request. */
+    public String remedyForRequest() {
+        return remedy
+                + ". If this has stopped a command or request of yours, repeat it afterwards, because the node does not.";
+    }
+
     /** What the operator does about it when the node could not start: whole sentences. */
     String remedyAtStart() {
         return remedy + ". Then start again.";

@@ -111,7 +111,7 @@ final class ContentCall implements Runnable {
         } catch (StoreException e) {
             answer.onError(Status.UNAVAILABLE
                     .withDescription("The state layer " + e.getMessage() + ". "
-                            + e.trouble().remedy())
+                            + e.trouble().remedyForRequest())
                     .asRuntimeException());
         }
     }

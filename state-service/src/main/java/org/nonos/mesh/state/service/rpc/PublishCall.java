@@ -117,7 +117,7 @@ final class PublishCall implements StreamObserver<PublishPart> {
         } catch (StoreException e) {
             fail(Status.RESOURCE_EXHAUSTED
                     .withDescription("The state layer " + e.getMessage() + ". "
-                            + e.trouble().remedy())
+                            + e.trouble().remedyForRequest())
                     .asRuntimeException());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

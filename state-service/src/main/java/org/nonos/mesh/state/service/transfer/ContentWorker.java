@@ -258,7 +258,7 @@ public final class ContentWorker implements AutoCloseable {
                 stop(
                         transferId,
                         e.trouble() == StoreTrouble.FULL,
-                        "The state layer " + e.getMessage() + ". " + e.trouble().remedy());
+                        "The state layer " + e.getMessage() + ". " + e.trouble().remedyForRequest());
             } catch (RuntimeException e) {
                 // The executor would keep it to itself, and the fetch wait for ever.
                 LOG.error("work on a capsule's file failed", e);

@@ -92,7 +92,7 @@ public final class CallFailure extends RuntimeException {
                         Kind.NO_ROOM,
                         ErrorCodes.RESOURCE_EXHAUSTED,
                         "The node " + store.getMessage() + ". "
-                                + store.trouble().remedy());
+                                + store.trouble().remedyForRequest());
             default -> {
                 LOG.error("an admin call failed", failure);
                 yield new CallFailure(

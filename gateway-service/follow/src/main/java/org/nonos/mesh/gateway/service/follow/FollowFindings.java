@@ -35,7 +35,7 @@ record FollowFindings(Supplier<List<FollowJson>> follows, LongSupplier wallClock
                 findings,
                 "GATEWAY-FOLLOW-STALE",
                 all.stream().filter(FollowJson::stale).map(this::staleness),
-                "The node keeps its current version. Check its network connection, and check that the"
+                "The node keeps its current version. Check its disk and its network connection, and check that the"
                         + " publisher's node is running and renews the zone.");
         raise(
                 findings,

@@ -48,6 +48,19 @@ class PublishTokensTest {
     }
 
     @Test
+    void aRevocationThatCannotBeStoredAsksToBeRepeated() throws IOException {
+        PublishTokens tokens = open();
+        CreatedTokenJson created = tokens.create("stable.shop", "");
+        Files.delete(folder.resolve(PublishTokens.FILE));
+        Files.createDirectories(folder.resolve(PublishTokens.FILE).resolve("obstacle"));
+
+        assertThatThrownBy(() -> tokens.revoke(created.token().tokenId()))
+                .satisfies(failure -> assertThat(CallFailure.of(failure).detail())
+                        .contains("repeat it")
+                        .doesNotContain("automatically"));
+    }
+
+    @Test
     void aRevocationEndsARunningUpload() {
         PublishTokens tokens = open();
         CreatedTokenJson created = tokens.create("stable.shop", "");

@@ -135,8 +135,12 @@ final class FollowOutput implements FolderRollout.Listener {
 
     private String describe(ReadJson read, FollowOutcome outcome) {
         String unchanged = read.confirmed() ? " is already at version " : " is still at version ";
-        return output + (outcome.updated() ? " is now at version " : unchanged) + read.version() + ", "
-                + (GetCommand.hasFiles(read) ? ZoneText.size(read.entries(), read.bytes()) : "capsule " + read.target())
+        return output
+                + (outcome.updated() ? " is now at version " : unchanged)
+                + read.version()
+                + (GetCommand.hasFiles(read)
+                        ? ", " + ZoneText.size(read.entries(), read.bytes())
+                        : " of the zone, capsule " + read.target())
                 + (outcome.updated() ? "; " + ChangeText.of(outcome.added(), outcome.changed(), outcome.removed()) : "")
                 + (outcome.kept().isEmpty()
                         ? ""

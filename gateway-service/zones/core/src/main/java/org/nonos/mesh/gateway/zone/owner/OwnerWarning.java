@@ -68,7 +68,7 @@ public record OwnerWarning(Kind kind, String subject) {
                         + " node tries again while it runs.";
             case LABELS_UNDELIVERED ->
                 "No other node has this version of the zone yet, so readers and followers do not see what it changes."
-                        + " This node tries again while it runs; check its connections with mesh status.";
+                        + " This node tries again while it runs; check its connections with mesh status, and whether its peers' disks are full.";
             case RENEWAL_UNDELIVERED ->
                 "No other node has a recent renewal of this zone, so its last day for readers and followers is "
                         + subject

@@ -84,7 +84,7 @@ record ZoneFolder(Path path) {
     ZoneFailure failure(StoreTrouble trouble) {
         return new ZoneFailure(
                 ZoneFailure.Reason.NO_ROOM,
-                "The node cannot use " + path + ": " + trouble.sentence() + ". " + trouble.remedy());
+                "The node cannot use " + path + ": " + trouble.sentence() + ". " + trouble.remedyForRequest());
     }
 
     static Bytes32 hash(String hex) {
