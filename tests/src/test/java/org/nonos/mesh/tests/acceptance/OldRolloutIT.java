@@ -37,6 +37,7 @@ class OldRolloutIT {
                 awaitVersions(follower, "2", "1");
             }
 
+            assertSiteShows(site, "version 2");
             mesh.node(4).restart();
             publisher.restart();
             mesh.awaitLinked();

@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.follow;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -21,6 +22,8 @@ import org.nonos.mesh.zone.rollout.Sighting;
 
 /** One site or seed that the node follows. It does the work of its {@link RolloutDriver} with the node's zones, storage and runtime. */
 final class NodeFollow implements RolloutHost {
+    private static final Set<String> LAYER_FAULTS = Set.of(ErrorCodes.LAYER_UNAVAILABLE, ErrorCodes.LAYER_BUSY);
+
     private final FollowParts parts;
     private final CapsuleHost host;
     private final FollowSpec spec;
@@ -31,6 +34,10 @@ final class NodeFollow implements RolloutHost {
     private volatile Optional<ZoneSignals> signals;
     private volatile boolean claimed;
     private boolean offered;
+    private boolean activated;
+
+    /** This is present while the stored release cannot be served again, because a layer of the node is still starting. */
+    private Optional<RolloutFailure> starting = Optional.empty();
 
     NodeFollow(FollowParts parts, FollowRow row) {
         ZoneContext context = parts.context();
@@ -142,6 +149,16 @@ final class NodeFollow implements RolloutHost {
 
     @Override
     public Optional<Release.Details> judge(Release release) {
+        starting = Optional.empty();
+        try {
+            return judgeCopy(release);
+        } catch (RolloutFailure e) {
+            starting = Optional.of(e).filter(_ -> !activated && LAYER_FAULTS.contains(e.code()));
+            throw e;
+        }
+    }
+
+    private Optional<Release.Details> judgeCopy(Release release) {
         long approvedUntilMillis = approvals.admit(release);
         Optional<Release.Details> details =
                 host.judge(approvals.forHost(), release.capsule()).map(it -> it.approvedUntil(approvedUntilMillis));
@@ -155,13 +172,22 @@ final class NodeFollow implements RolloutHost {
         return details;
     }
 
+    /** One thread does all the work, so a successor's download would keep the site down for as long as it takes. */
+    private void requireResumed() {
+        if (starting.isPresent()) {
+            throw starting.get();
+        }
+    }
+
     @Override
     public long inspect(Release release) {
+        requireResumed();
         return host.publishedCycle(spec, release.capsule());
     }
 
     @Override
     public Release.Details prepare(Release release, BooleanSupplier wanted) {
+        requireResumed();
         approvals.admitNext(release);
         host.fetch(approvals.forHost(), release.capsule(), runningCapsule(), wanted);
         // The approvals may have expired or been replaced during the fetch.
@@ -196,6 +222,7 @@ final class NodeFollow implements RolloutHost {
             host.serve(spec, release, sinceMillis);
         }
         spec.folder().ifPresent(it -> host.show(it, release.capsule()));
+        activated = true;
     }
 
     @Override

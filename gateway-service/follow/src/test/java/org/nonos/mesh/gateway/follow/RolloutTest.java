@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.zone.InlineExecutor;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
@@ -176,6 +177,28 @@ class RolloutTest {
 
         host.beforeStep = _ -> {};
         boot("");
+        resume();
+        assertServes(ONE, FETCHING);
+        round();
+        assertServes(TWO, CURRENT);
+    }
+
+    @Test
+    void aNodeThatIsStillStartingServesItsVersionBeforeItFetchesTheNext() {
+        follow("");
+        point(TWO);
+        boot("");
+        host.beforeStep = step -> {
+            if (step.startsWith("check")) {
+                throw new RolloutFailure(
+                        RolloutFailure.Kind.TRANSIENT, ErrorCodes.LAYER_UNAVAILABLE, "The layer is starting.");
+            }
+        };
+        round();
+        assertThat(host.fetched).containsExactly(ONE);
+
+        host.beforeStep = _ -> {};
+        mesh.advance(2 * Intervals.SECOND);
         resume();
         assertServes(ONE, FETCHING);
         round();
