@@ -158,13 +158,17 @@ final class ReleaseSteps {
     private void awaitPatches(RevisionJson update) {
         List<String> patches = publisher
                 .client()
-                .list(CapsuleApi.list())
+                .list(CapsuleApi.patches())
                 .filter(it -> it.held() && it.version().equals(update.capsuleId()))
                 .map(CapsuleJson::capsuleId)
                 .toList();
         Demo.require(!patches.isEmpty(), "node 1 has made no patch");
         waiting.until("announced", servers.size(), "servers", () -> (int) servers.stream()
-                .filter(server -> NarrowLink.knows(server, patches))
+                .filter(server -> server.client()
+                        .list(CapsuleApi.patches())
+                        .map(CapsuleJson::capsuleId)
+                        .toList()
+                        .containsAll(patches))
                 .count());
     }
 
