@@ -19,7 +19,7 @@ final class DiscoveryFindings {
             "No other node has been found yet.",
             "Start a node on the same network, join one with an invitation (mesh join), or set"
                     + " mesh.discovery.unicast-targets. Check that UDP port 40512 is open and that all nodes"
-                    + " have the same mesh.realm.");
+                    + " have the same mesh.realm. A unicast target connects back to this node, so use an invitation behind NAT.");
 
     static final Finding NO_LINKS = Finding.warning(
             "DISCOVERY-NO-LINKS",
