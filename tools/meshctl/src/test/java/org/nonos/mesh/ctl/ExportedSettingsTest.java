@@ -13,7 +13,7 @@ import org.nonos.mesh.zone.DialPolicy;
 
 class ExportedSettingsTest {
     @Test
-    void aRestoreNamesTheKeyFileThatTheNodeWillRead(@TempDir Path work) throws IOException {
+    void aRestoreNamesTheKeyFileAndNeverBringsAnOldKeyBackIntoUse(@TempDir Path work) throws IOException {
         Path data = work.resolve("data");
         WithFakeZone.done(Ran.of("init", "--realm", "fleet", "--new-realm-key", "--data", data.toString()));
         Files.writeString(Files.createDirectories(data.resolve("gateway")).resolve("identity.key"), "key");
@@ -23,6 +23,12 @@ class ExportedSettingsTest {
         assertThat(Ran.of("restore", file, "--data", work.resolve("copy").toString())
                         .out())
                 .contains("only from " + data.resolve("realm-key"));
+
+        String key = Files.readString(data.resolve("realm-key"));
+        Files.move(data, work.resolve("lost"));
+        assertThat(Ran.of("restore", file, "--data", data.toString()).out()).contains("cannot start until then");
+        assertThat(data.resolve("realm-key")).doesNotExist();
+        assertThat(data.resolve("realm-key.from-backup")).hasContent(key);
     }
 
     @Test

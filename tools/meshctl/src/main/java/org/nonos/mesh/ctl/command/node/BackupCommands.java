@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.Backup;
@@ -13,6 +14,7 @@ import org.nonos.mesh.ctl.run.RealmKeySetting;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.realm.RealmKeys;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,16 +63,30 @@ public final class BackupCommands {
             bar.clear();
             System.out.println("restored into " + data
                     + "; make sure that the original node is stopped before you start this one");
-            RealmKeySetting.find(data)
-                    .ifPresent(keys -> System.out.println("the node is in a closed mesh, and reads its keys only from "
-                            + keys + "; put the current keys there, or change " + RealmKeys.SETTING + " in "
-                            + data.resolve("mesh.properties")));
+            Optional<Path> keys = RealmKeySetting.find(data);
+            if (keys.isPresent()) {
+                askForCurrentKeys(keys.get());
+            }
             if (Files.isDirectory(data.resolve("gateway/zone-keys/tickets"))) {
                 System.out.println(
                         "run mesh zone recover -o DIR to get back the named shares that you created or updated"
                                 + " after this backup");
             }
             return ExitCode.OK;
+        }
+
+        /** The backup's key may have been replaced since, and would then let the removed machines read this node's releases. */
+        private void askForCurrentKeys(Path keys) throws IOException {
+            System.out.println("the node is in a closed mesh, and reads its keys only from " + keys
+                    + "; put the current keys there, or change " + RealmKeys.SETTING + " in "
+                    + data.resolve("mesh.properties"));
+            if (Files.exists(keys) && keys.toRealPath().startsWith(data.toRealPath())) {
+                Path aside = keys.resolveSibling(keys.getFileName() + ".from-backup");
+                DurableFiles.rename(keys, aside);
+                System.out.println(
+                        "the node cannot start until then, because an old key would let removed machines in again; if the key has not been replaced since the backup, rename "
+                                + aside + " to " + keys.getFileName());
+            }
         }
     }
 
