@@ -6,7 +6,6 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Supplier;
-import org.nonos.mesh.protocol.text.Plurals;
 
 /**
  * Reads big-endian fields from bytes of unknown origin. Never throws and never allocates more than the input holds.
@@ -154,7 +153,7 @@ public final class ByteReader {
     /** The value, if every read was good and no byte is left over. */
     public <T> Decoded<T> finish(Supplier<T> value) {
         if (!failed() && remaining() > 0) {
-            fail("trailing-bytes", Plurals.count(remaining(), "byte") + " after the end at " + at);
+            fail("trailing-bytes", inBytes(remaining()) + " after the end at " + at);
         }
         return failed() ? Decoded.refused(failureCode, failureDetail) : Decoded.ok(value.get());
     }
@@ -175,9 +174,14 @@ public final class ByteReader {
             return false;
         }
         if (count < 0 || count > remaining()) {
-            fail("truncated", "needs " + Plurals.count(count, "byte") + " at " + at + ", has " + remaining());
+            fail("truncated", "needs " + inBytes(count) + " at " + at + ", has " + remaining());
             return false;
         }
         return true;
+    }
+
+    /** The package {@code text} depends on this one, so its plurals cannot be used here. */
+    private static String inBytes(long count) {
+        return count + (count == 1 ? " byte" : " bytes");
     }
 }
