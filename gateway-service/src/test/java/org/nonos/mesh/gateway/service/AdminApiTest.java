@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.kit.local.LocalService;
@@ -339,6 +340,7 @@ class AdminApiTest {
     }
 
     @Test
+    @Tag("slow")
     void aCapsuleStreamsThroughWhateverItsSize() throws Exception {
         byte[] chunk = new byte[1_000_000];
         new Random(3).nextBytes(chunk);

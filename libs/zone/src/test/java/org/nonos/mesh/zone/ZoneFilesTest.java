@@ -216,6 +216,7 @@ class ZoneFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void sixteenPacksOfOneSizeAreMergedAtTheLimit() throws IOException {
         files.putAll(Map.of("large", TestZone.noise(62 * 65_536, 1), "small", TestZone.noise(6_000, 2)));
         ZoneWriter.Result first = share(new ZoneWriter(Optional.empty(), packs, random, false, 70_000));
@@ -225,6 +226,7 @@ class ZoneFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void sixtyFourPacksAreTheLimit() throws IOException {
         files.put("a", new byte[64 * 65_536]);
         assertThat(share(new ZoneWriter(Optional.empty(), packs, random, false, 70_000))

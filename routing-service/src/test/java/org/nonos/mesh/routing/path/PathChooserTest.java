@@ -172,6 +172,7 @@ class PathChooserTest {
 
     /** Middle hops: a quarter evenly, the rest by {@code min(bandwidth, 20 × median)^0.75 × trust}. */
     @Test
+    @Tag("slow")
     void theMiddleHopFollowsTheFormula() {
         long[] rates = {0, 100_000, 200_000, 400_000, 100_000_000, 300_000};
         double[] scores = {0, 0.9, 0.2, 0.5, 1.0, 0};

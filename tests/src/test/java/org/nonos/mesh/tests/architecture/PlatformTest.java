@@ -60,7 +60,7 @@ class PlatformTest {
 
     @Test
     void noOtherSourceKnowsTheSystem() {
-        assertThat(SourceTree.mainSources().stream()
+        assertThat(SourceTree.mainSources().parallelStream()
                         .filter(source -> !EXEMPT.matcher(
                                         SourceTree.ROOT.relativize(source).toString())
                                 .find())

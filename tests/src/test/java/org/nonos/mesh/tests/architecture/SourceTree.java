@@ -3,9 +3,11 @@ package org.nonos.mesh.tests.architecture;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,6 +16,8 @@ import java.util.stream.Stream;
 final class SourceTree {
 
     static final Path ROOT = findRoot();
+    private static final List<Path> FILES =
+            filesIn(ROOT).filter(Files::isRegularFile).sorted().toList();
 
     private SourceTree() {}
 
@@ -31,14 +35,16 @@ final class SourceTree {
                 path -> path.toString().endsWith(".java") && path.toString().contains("/src/main/java/"));
     }
 
-    static List<Path> files(java.util.function.Predicate<Path> wanted) {
-        try (Stream<Path> all = Files.walk(ROOT)) {
-            return all.filter(path -> !path.toString().contains("/target/")
-                            && !path.toString().contains("/.git/"))
-                    .filter(Files::isRegularFile)
-                    .filter(wanted)
-                    .sorted()
-                    .toList();
+    static List<Path> files(Predicate<Path> wanted) {
+        return FILES.stream().filter(wanted).toList();
+    }
+
+    /** Build output has most of the files, so the walk does not enter it. */
+    private static Stream<Path> filesIn(Path folder) {
+        try (Stream<Path> children = Files.list(folder)) {
+            return children.filter(path -> !path.endsWith("target") && !path.endsWith(".git")).toList().stream()
+                    .flatMap(path ->
+                            Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) ? filesIn(path) : Stream.of(path));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.onion.cell.CellCommand;
@@ -35,6 +36,7 @@ class OnionLayersTest {
     }
 
     @Test
+    @Tag("slow")
     void aThousandCellsGoThereAndBackToAnyHop() {
         for (int i = 0; i < 1_000; i++) {
             int last = random.nextInt(3);

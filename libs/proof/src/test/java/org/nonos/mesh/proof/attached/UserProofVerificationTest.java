@@ -39,6 +39,7 @@ class UserProofVerificationTest {
     }
 
     @Test
+    @Tag("slow")
     void noByteOfTheEncodingCanBeChanged() {
         byte[] encoding = KEY.prove(CONTENT).encode();
         assertThat(AttachedProof.decode(encoding).then(verifier::verify)).isEqualTo(Decoded.ok(KEY.prove(CONTENT)));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.proof.Seeds;
 import org.nonos.mesh.proof.bls.Scalar;
@@ -84,6 +85,7 @@ class GadgetsTest {
 
     /** Leaves out one row of a hash after the other: each time the check must name what has become free. */
     @Test
+    @Tag("slow")
     void aMissingRowOfAHashIsFound() {
         Made made = new Made();
         made.gadgets.hash(Poseidon.Purpose.LEAF, made.builder.allocate(number()), made.builder.allocate(number()));

@@ -36,6 +36,7 @@ class PlantedCircuitTest {
     }
 
     @Test
+    @Tag("slow")
     void norHasTheOneOfTwentyLevels() {
         PlantedCircuit circuit = new PlantedCircuit(Mistake.NONE, input(MembershipTree.MAX_DEPTH));
         assertThat(circuit.system().id())

@@ -18,6 +18,7 @@ import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.wire.Hashes;
 
@@ -38,6 +39,7 @@ class SecretScannerTest {
             "own token", bytes(OLD_TOKEN));
 
     @Test
+    @Tag("slow")
     void aSecretIsFoundAtAnyOffsetHoweverTheBytesArrive() {
         byte[] noise = noise(45_000);
         SECRETS.forEach((kind, secret) -> {
@@ -104,6 +106,7 @@ class SecretScannerTest {
     }
 
     @Test
+    @Tag("slow")
     void damagedHeadersNeitherThrowNorHideWhatFollows() {
         for (int seed = 0; seed < 1_000; seed++) {
             Random random = new Random(seed);

@@ -25,6 +25,7 @@ class UnsignedJarsTest {
     Path folder;
 
     @Test
+    @Tag("slow")
     void aSignedJarLosesItsSignatureAndNothingElse() throws Exception {
         Path jar = copyOfTheJarOf(Ed25519.class);
         Map<String, Long> before = contents(jar);

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
@@ -23,6 +24,7 @@ class PlanChoiceTest {
     private static final long NOW = 1_000;
 
     @Test
+    @Tag("slow")
     void aPartAtATimeComesToTheSameAsAllAtOnce() {
         long seed = new Random().nextLong();
         System.out.println("PlanChoiceTest seed " + seed);

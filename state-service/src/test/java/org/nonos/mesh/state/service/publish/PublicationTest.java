@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ class PublicationTest {
     /** The long ones fill each chunk several times, and end within a chunk, at its end, and at a generation's. */
     @ParameterizedTest
     @CsvSource({"1, 1, 4", "65537, 1000, 4", "6000001, 8191, 4", "6356992, 1000000, 6", "6291456, 65536, 4"})
+    @Tag("slow")
     void contentAndHashesDoNotDependOnHowTheBytesArrive(int length, int partBytes, int dataShards) throws Exception {
         byte[] content = new byte[length];
         new Random(length).nextBytes(content);

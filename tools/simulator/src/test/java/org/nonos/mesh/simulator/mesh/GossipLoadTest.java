@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.layer.GossipKind;
 
 class GossipLoadTest {
 
     @Test
+    @Tag("slow")
     void announcedItemsReachAllAndCostBetweenOneAndTwoCopies() {
         SplittableRandom random = new SplittableRandom(3);
         GossipLoad.Source lines = new GossipLoad.Source(

@@ -71,6 +71,7 @@ class PaidDownloadTest {
     }
 
     @Test
+    @Tag("slow")
     void aDownloadSpendsNoMoreThanItMayAndEndsFree() {
         inMesh(() -> {
             new Reader(payer, CELLS, new FareOrder(3, 3_000, 0)).await(CELLS);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.gateway.radio.RadioEffect;
@@ -40,6 +41,7 @@ class DeliveriesTest {
     }
 
     @Test
+    @Tag("slow")
     void whatAFileCompletesWhileItsLayerIsAwayIsKeptAndTakenLater(@TempDir Path folder) {
         RadioStore store = new RadioStore(folder);
         AtomicBoolean away = new AtomicBoolean(true);
