@@ -26,6 +26,7 @@ public final class FollowReporter {
     private final Supplier<String> hostName;
     private final Consumer<String> log;
     private final Map<String, Reporting> reporting = new HashMap<>();
+    private volatile boolean ended;
 
     public FollowReporter(ZoneContext context, NodeRoles roles, Supplier<String> hostName, Consumer<String> log) {
         this.context = context;
@@ -35,7 +36,7 @@ public final class FollowReporter {
     }
 
     /** One thread calls this about every second with all follows of the node. It waits for no other node. */
-    public void tick(List<FollowStatus> follows) {
+    public synchronized void tick(List<FollowStatus> follows) {
         Map<String, FollowStatus> wanted = follows.stream()
                 .filter(it -> it.spec().reportAs().isPresent())
                 .collect(Collectors.toMap(it -> PREFIX + it.name(), it -> it));
@@ -49,20 +50,38 @@ public final class FollowReporter {
         }
     }
 
+    /** Sends each follow's last report, after which it counts as silent. It blocks while other nodes answer. */
+    public void end(List<FollowStatus> follows) {
+        ended = true;
+        for (FollowStatus follow : follows) {
+            lastReport(follow).ifPresent(it -> submit(follow.spec(), it, OptionalLong.of(0)));
+        }
+    }
+
+    private synchronized Optional<FollowerReport> lastReport(FollowStatus follow) {
+        return Optional.ofNullable(reporting.get(PREFIX + follow.name()))
+                .filter(_ -> follow.spec().reportAs().isPresent())
+                .map(it -> it.compose(follow));
+    }
+
     private final class Reporting {
         private final ReportComposer composer = new ReportComposer();
         private final AtomicBoolean sending = new AtomicBoolean();
         private final String host = hostName.get();
         private Optional<String> logged = Optional.empty();
 
-        void update(FollowStatus follow) {
+        FollowerReport compose(FollowStatus follow) {
             FollowSpec spec = follow.spec();
-            FollowerReport report = composer.compose(
+            return composer.compose(
                     spec.reportAs().filter(it -> !it.isEmpty()).orElse(host), spec.action(), follow.rollout());
+        }
+
+        void update(FollowStatus follow) {
+            FollowerReport report = compose(follow);
             if (sending.compareAndSet(false, true)) {
                 context.executor().execute(() -> {
                     try {
-                        Optional<String> problem = submit(spec, report);
+                        Optional<String> problem = ended ? logged : submit(follow.spec(), report, OptionalLong.empty());
                         if (!problem.equals(logged)) {
                             logged = problem;
                             log.accept(follow.name() + ": " + problem.orElse("Its reports arrive again."));
@@ -75,7 +94,7 @@ public final class FollowReporter {
         }
     }
 
-    private Optional<String> submit(FollowSpec spec, FollowerReport report) {
+    private Optional<String> submit(FollowSpec spec, FollowerReport report, OptionalLong nextInMillis) {
         try {
             ZoneLink link = spec.link()
                     .orElseGet(() -> roles.resolver().linkOf(spec.name().zone().text()));
@@ -84,7 +103,7 @@ public final class FollowReporter {
                             PREFIX + spec.name().text(),
                             new ReportedLabel(link, spec.name().label()),
                             report,
-                            OptionalLong.empty());
+                            nextInMillis);
         } catch (ZoneFailure e) {
             return Optional.of("The follow cannot report. " + e.sentence());
         }

@@ -20,8 +20,10 @@ import org.nonos.mesh.gateway.zone.InlineExecutor;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.gateway.zone.node.VirtualMesh;
 import org.nonos.mesh.gateway.zone.node.VirtualNode;
+import org.nonos.mesh.gateway.zone.report.RolloutSummary;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -203,6 +205,21 @@ class RolloutTest {
         assertServes(ONE, FETCHING);
         round();
         assertServes(TWO, CURRENT);
+    }
+
+    @Test
+    void aSiteIsSilentOnceItsNodeHasEnded() {
+        follow("listed report");
+        FollowReporter reporter = new FollowReporter(node.context, node.roles, () -> "web", _ -> {});
+        ReportService reports = new ReportService(owner.roles);
+        reporter.tick(table.statuses());
+        assertThat(reports.status(reports.labelOf("stable.shop")).count(RolloutSummary.Standing.CURRENT))
+                .isOne();
+
+        reporter.end(table.statuses());
+        reporter.tick(table.statuses());
+        assertThat(reports.status(reports.labelOf("stable.shop")).count(RolloutSummary.Standing.SILENT))
+                .isOne();
     }
 
     @Test

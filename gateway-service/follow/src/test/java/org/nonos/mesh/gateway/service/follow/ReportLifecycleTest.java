@@ -18,7 +18,8 @@ class ReportLifecycleTest {
             throw new IllegalStateException("This test has planted a fault.");
         };
         try (FastTimer timer = new FastTimer()) {
-            ReportLifecycle reports = new ReportLifecycle(() -> false, failing, Schedulers.fromExecutorService(timer));
+            ReportLifecycle reports =
+                    new ReportLifecycle(() -> false, failing, () -> {}, Schedulers.fromExecutorService(timer));
             reports.start();
             assertThat(ticks.await(1, TimeUnit.MINUTES)).isTrue();
             assertThat(reports.isRunning()).isTrue();

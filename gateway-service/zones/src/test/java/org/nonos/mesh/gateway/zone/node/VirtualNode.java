@@ -67,7 +67,7 @@ public final class VirtualNode implements HiddenServices {
     DirectChoice choice = DirectChoice.REMEMBERED;
     Optional<Set<NodeId>> mirrors = Optional.empty();
     public NodeRoles roles;
-    ZoneContext context;
+    public ZoneContext context;
     public ZoneStorage storage;
     public volatile boolean online;
     public volatile int partition;
