@@ -41,6 +41,8 @@ class RolloutStatusIT {
             nobodyReportsUnasked();
             aSeedAndAFolderReport();
             aRefusalFailsTheWaitUntilItsRepair();
+
+            aFolderThatChangesItsLabelSignsOff();
             retiredServersLeaveTheList();
         }
     }
@@ -75,6 +77,14 @@ class RolloutStatusIT {
         assertThat(status().knownState()).isEqualTo(RolloutStatusJson.State.PENDING);
         follow("exit 0").done();
         assertThat(awaitRollout().done()).contains("(three)");
+    }
+
+    private void aFolderThatChangesItsLabelSignsOff() {
+        publisher.mesh("rollout", "promote", LABEL, "canary.shop").done();
+        server.mesh("follow", "canary.shop", "-o", work.resolve("live"), "--once")
+                .done();
+        await().atMost(TestMesh.LIMIT).until(() -> status().servers().size() == 1);
+        follow("exit 0").done();
     }
 
     private void retiredServersLeaveTheList() {

@@ -1,6 +1,10 @@
 package org.nonos.mesh.ctl.follow;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -12,7 +16,10 @@ import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.get.FollowOutcome;
 import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.rollout.Backlog;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutDriver;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
@@ -32,6 +39,9 @@ public final class FolderRollout {
 
         /** The follow is about to do work that may need other copies on the node. */
         void changed();
+
+        /** The folder has followed this label until now, and follows another one from now on. */
+        default void left(String label) {}
     }
 
     /** A follow works with these parts. */
@@ -43,10 +53,13 @@ public final class FolderRollout {
             Supplier<Clocks> clocks,
             RandomGenerator random) {}
 
+    private static final String LABEL_FILE = "label";
+
     private final Parts parts;
     private final FollowedFolder folder;
     private final List<String> required;
     private FolderMemory stored;
+    private boolean labelChecked;
     private Optional<ReadJson> newest = Optional.empty();
     private volatile FolderHost host;
 
@@ -141,8 +154,17 @@ public final class FolderRollout {
                             .isPresent()) {
                 host = open(release, RolloutState.EMPTY);
             }
-            host.driver.report(new RolloutInput.Sighted(
-                    LabelReads.sightingOf(read, parts.source().label())));
+            Sighting sighting = LabelReads.sightingOf(read, parts.source().label());
+            if (release && !labelChecked) {
+                labelChecked = true;
+                adoptLabel();
+                if (sighting.companion().isPresent() && required.isEmpty()) {
+                    parts.listener()
+                            .note(
+                                    "the label carries approvals, but this folder does not check them; add --require approved:POLICY if it should");
+                }
+            }
+            host.driver.report(new RolloutInput.Sighted(sighting));
             host.catchUp();
             return read;
         } catch (CtlFailure e) {
@@ -150,6 +172,29 @@ public final class FolderRollout {
             throw e;
         } finally {
             host.driver.report(new RolloutInput.Recheck());
+        }
+    }
+
+    /** The releases that wait under an earlier label must not run, because the present label may never have named them. */
+    private void adoptLabel() throws IOException {
+        Path file = folder.stateFile(LABEL_FILE);
+        String before = Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
+        String label = parts.source().label().map(Label::text).orElse(before);
+        if (label.equals(before)) {
+            return;
+        }
+        if (!before.isEmpty()) {
+            RolloutState old = status().state();
+            host = open(
+                    true,
+                    new RolloutState(old.seen(), Backlog.EMPTY, old.running(), old.previous(), old.sinceMillis()));
+            parts.listener().left(before);
+        }
+        try {
+            remember(new FolderMemory(true, required, status().state()));
+            DurableFiles.replace(file, label.getBytes(UTF_8));
+        } catch (IOException _) {
+            // On a full disk the update must still get to make room. The next run notices the other label again.
         }
     }
 

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.follow.FollowDelay;
 
 /** Installs releases into a real folder. Each call of {@link #follow} is one run of {@code mesh follow --once}. */
@@ -151,6 +153,24 @@ class FolderRolloutTest extends WithFakeReleases {
         }
 
         assertThat(hooked).containsExactly("main=1", "main=2", "main=3");
+    }
+
+    @Test
+    void aReleaseThatWaitedUnderAnotherLabelIsNotInstalled() throws Exception {
+        delay = new FollowDelay(MINUTE, MINUTE);
+        followed = Optional.of(new Label("canary"));
+        release("main=1");
+        succeeds(List.of());
+        release("main=canary");
+        succeeds(List.of());
+
+        followed = Optional.of(new Label("stable"));
+        release("main=stable");
+        for (int round = 0; round < 2; round++) {
+            nowMillis += MINUTE;
+            succeeds(List.of());
+        }
+        assertThat(hooked).containsExactly("main=1", "main=stable");
     }
 
     @Test

@@ -54,6 +54,7 @@ abstract class WithFakeReleases {
     private int revision;
     long nowMillis = 1_780_000_000_000L;
     FollowDelay delay = FollowDelay.NONE;
+    Optional<Label> followed = Optional.empty();
     boolean unpack;
     boolean atomic;
     boolean retry;
@@ -168,7 +169,7 @@ abstract class WithFakeReleases {
 
         @Override
         public Optional<Label> label() {
-            return Optional.empty();
+            return followed;
         }
 
         @Override

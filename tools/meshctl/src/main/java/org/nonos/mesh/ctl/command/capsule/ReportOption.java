@@ -5,12 +5,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.follow.ReportApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.follow.FolderRollout;
 import org.nonos.mesh.ctl.follow.PublisherReports;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.job.Job;
+import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.platform.HostName;
 import org.nonos.mesh.zone.FollowerReport;
@@ -65,6 +67,13 @@ public final class ReportOption {
                     ExitCode.USAGE,
                     "--report needs a node that signs the reports, and none has run in " + node.data()
                             + "; start one with mesh up");
+        }
+    }
+
+    /** Signs a folder off from its earlier label. A report on the new label does that by itself. */
+    public void leaveLabel(OwnNode node, Job job) {
+        if (!report) {
+            JobReport.send(node, ReportApi.signOff(job.id()));
         }
     }
 

@@ -241,7 +241,8 @@ public final class FollowCommand implements Callable<Integer> {
                         output,
                         job.supervised,
                         node.json ? Optional.of(source::lastAnswer) : Optional.empty(),
-                        () -> report.ifPresent(JobReport::report));
+                        () -> report.ifPresent(JobReport::report),
+                        () -> reporting.leaveLabel(node.own(), asJob(target)));
                 FolderRollout rollout = new FolderRollout(new FolderRollout.Parts(
                         folder,
                         source,

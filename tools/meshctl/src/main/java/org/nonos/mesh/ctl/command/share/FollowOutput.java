@@ -33,6 +33,7 @@ final class FollowOutput implements FolderRollout.Listener {
     private final boolean logged;
     private final Optional<Supplier<ObjectNode>> json;
     private final Runnable onChange;
+    private final Runnable onLeave;
     private boolean reported;
     private Optional<Release> awaited = Optional.empty();
 
@@ -40,11 +41,13 @@ final class FollowOutput implements FolderRollout.Listener {
      * @param logged whether the lines go into the node's log, where each needs its time
      * @param json is present for {@code --json}, and returns the node's last answer
      */
-    FollowOutput(Path output, boolean logged, Optional<Supplier<ObjectNode>> json, Runnable onChange) {
+    FollowOutput(
+            Path output, boolean logged, Optional<Supplier<ObjectNode>> json, Runnable onChange, Runnable onLeave) {
         this.output = output;
         this.logged = logged;
         this.json = json;
         this.onChange = onChange;
+        this.onLeave = onLeave;
     }
 
     /** Returns whether the folder has been compared with a version in this run. */
@@ -79,6 +82,13 @@ final class FollowOutput implements FolderRollout.Listener {
     @Override
     public void changed() {
         onChange.run();
+    }
+
+    @Override
+    public void left(String label) {
+        note(output + " has followed the label " + PeerText.plain(label)
+                + " until now; if that label's status goes on listing it, use mesh rollout forget");
+        onLeave.run();
     }
 
     /** @param capsule is present if the failure concerns one release */
