@@ -44,7 +44,7 @@ final class DiscoveryFindings {
     static final Finding IDENTITY_ELSEWHERE = Finding.critical(
             "DISCOVERY-IDENTITY-ELSEWHERE",
             "Another process uses this node's identity key.",
-            "Stop the other process, or give one of the two a new identity. Each node needs its own key.");
+            "Stop the other process, or give one of the two a new identity by starting it with an empty data folder. Each node needs its own key.");
 
     static final Finding OVERLOADED = Finding.warning(
             "DISCOVERY-OVERLOADED",

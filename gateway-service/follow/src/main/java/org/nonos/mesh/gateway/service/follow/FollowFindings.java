@@ -29,7 +29,7 @@ record FollowFindings(Supplier<List<FollowJson>> follows, LongSupplier wallClock
                 findings,
                 "GATEWAY-FOLLOW-FAILED",
                 all.stream().filter(it -> it.problem() != null).map(FollowFindings::failure),
-                "Run mesh capsule ps to see which version is running instead. Publish a repaired"
+                "Run mesh capsule ps to see which version is running instead. If the cause is in the release, publish a repaired"
                         + " version, or point the label at an earlier version with mesh zone set.");
         raise(
                 findings,

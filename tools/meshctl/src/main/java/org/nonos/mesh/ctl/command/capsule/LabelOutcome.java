@@ -44,7 +44,7 @@ record LabelOutcome(
         System.err.println(name.text()
                 + (move.map(LabelMoveJson::changed).orElse(true)
                         ? " now names this capsule"
-                        : " already names this release, so nothing changes")
+                        : " already names this release, so the label does not move")
                 + zone.map(it -> "; followers need the zone's link:\n  mesh name add " + zoneName + " '" + it.link()
                                 + "'")
                         .orElse(""));

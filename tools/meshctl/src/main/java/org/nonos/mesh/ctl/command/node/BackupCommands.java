@@ -63,6 +63,8 @@ public final class BackupCommands {
             bar.clear();
             System.out.println("restored into " + data
                     + "; make sure that the original node is stopped before you start this one");
+            System.out.println(
+                    "settings and follows are as they were at the backup; repeat any later change, such as a new --require");
             Optional<Path> keys = RealmKeySetting.find(data);
             if (keys.isPresent()) {
                 askForCurrentKeys(keys.get());

@@ -95,7 +95,8 @@ public final class RolloutStatusCommand implements Callable<Integer> {
             return new CtlFailure(
                     ExitCode.FAILED,
                     "the rollout has failed. " + status.summary()
-                            + " Publish a repair, or find a good release with mesh rollout history " + status.name()
+                            + "  If the cause is in the release, publish a repair, or find a good release with mesh rollout history "
+                            + status.name()
                             + " and go back with mesh rollout undo.");
         }
         boolean late = waits && status.knownState() == RolloutStatusJson.State.PENDING;
