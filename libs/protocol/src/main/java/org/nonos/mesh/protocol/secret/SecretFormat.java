@@ -23,6 +23,8 @@ enum SecretFormat {
     ZONE_KEY("a zone's key", "NMZ", "(?s)NMZ(R1\\x00\\x20|W1\\x1c.).{64}"),
     /** A root key in Base64, as it is exported. */
     EXPORTED_ZONE_KEY("a zone's root key", "Tk1", "Tk1aUjEAI[A-Za-z0-9+/]{55}"),
+    /** The header alone may stand in a manual, so the key must follow it. */
+    APPROVAL_KEY("a maintainer's approval key", "MESH", "MESH APPROVAL PRIVATE KEY-----\\s+[A-Za-z0-9+/]{40}"),
     TOKEN("a node's token or passphrase", SecretText.PREFIX, SecretText.FORM.pattern());
 
     static final List<SecretFormat> ALL = List.of(values());
