@@ -95,7 +95,7 @@ public final class RolloutStatusCommand implements Callable<Integer> {
             return new CtlFailure(
                     ExitCode.FAILED,
                     "the rollout has failed. " + status.summary()
-                            + "  If the cause is in the release, publish a repair, or find a good release with mesh rollout history "
+                            + " If the cause is in the release, publish a repair, or find a good release with mesh rollout history "
                             + status.name()
                             + " and go back with mesh rollout undo.");
         }

@@ -63,7 +63,10 @@ final class KeepOption {
                 System.err.println("note: the job " + wanted.id() + " goes on with its earlier options");
             } else if (keep) {
                 System.err.println(
-                        "note: no job was kept, because the first round has failed; give the command again when that is fixed");
+                        "note: no job was kept, because the first round has failed; give the command again when that is fixed"
+                                + (has(wanted, "--report")
+                                        ? ", or have the publisher remove its report with mesh rollout forget"
+                                        : ""));
             }
             throw e;
         }

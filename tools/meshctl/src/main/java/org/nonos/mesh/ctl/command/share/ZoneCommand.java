@@ -267,7 +267,7 @@ public final class ZoneCommand {
                         ? ZoneApi.rotateAndOverwrite(nameOrId(node, zone), key)
                         : ZoneApi.rotate(nameOrId(node, zone), key, adopt),
                 it -> "rotated to version " + it.version()
-                        + ". Make a new backup. Pass on this link, with which new readers refuse the old key:\n"
+                        + ". Make a new backup, and revoke any publish token that a thief may have. Pass on this link, with which new readers refuse the old key:\n"
                         + withMinimum(it));
     }
 

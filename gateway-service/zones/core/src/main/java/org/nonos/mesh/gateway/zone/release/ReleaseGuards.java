@@ -40,7 +40,7 @@ public record ReleaseGuards(ReleaseStore store, LabelHistory history, MoveOption
             String problem = found.isEmpty()
                     ? "This node knows no capsule " + id.hex()
                             + ", so the label was not moved. Check the id, or fetch the capsule first."
-                    : "This node no longer has capsule  " + ShortId.print(id)
+                    : "This node no longer has capsule " + ShortId.print(id)
                             + " and knows nobody who offers it, so the label was not moved. Publish its files again, with new approvals if the label needs any.";
             throw new ZoneFailure(
                     ZoneFailure.Reason.NO_SUCH_CAPSULE,
