@@ -2,7 +2,10 @@ package org.nonos.mesh.tests.summary;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.StringReader;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +18,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
+import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 
 /**
@@ -79,11 +83,12 @@ public final class SkippedTests {
     /** A disabled test has its reason in an attribute, and a failed assumption has it in the first line of a stack trace. */
     private static String reasonOf(Element skipped) {
         return (skipped.getAttribute("message") + "\n" + skipped.getTextContent())
-                .strip()
                 .lines()
+                .map(line -> line.replaceFirst("^(\\S+Exception: )?(Assumption failed: ?)?", "")
+                        .strip())
+                .filter(line -> !line.isEmpty())
                 .findFirst()
-                .orElse("The test gives no reason.")
-                .replaceFirst("^(\\S+Exception: )?(Assumption failed: )?", "");
+                .orElse("The test gives no reason.");
     }
 
     /** Lists the reports of this run, without those that earlier runs have left. */
@@ -105,9 +110,13 @@ public final class SkippedTests {
 
     private static List<Element> elements(File file, String name) throws IOException {
         try {
+            // Surefire copies the output of tests into its reports, even characters that XML forbids.
+            String xml = new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8)
+                    .replace((char) 0xfffe, '?')
+                    .replace((char) 0xffff, '?');
             NodeList found = DocumentBuilderFactory.newDefaultInstance()
                     .newDocumentBuilder()
-                    .parse(file)
+                    .parse(new InputSource(new StringReader(xml)))
                     .getElementsByTagName(name);
             return IntStream.range(0, found.getLength())
                     .mapToObj(i -> (Element) found.item(i))

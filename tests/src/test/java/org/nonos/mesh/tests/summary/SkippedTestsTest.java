@@ -29,7 +29,7 @@ class SkippedTestsTest {
                 "SiteTest",
                 START_MILLIS,
                 "<skipped>org.opentest4j.TestAbortedException: Assumption failed: Install Chromium.\n at Site</skipped>");
-        report("PassedTest", START_MILLIS, "");
+        report("PassedTest", START_MILLIS, "<system-out>" + (char) 0xffff + "</system-out>");
         report("EarlierTest", 0, "<skipped message='Install npm.'/>");
 
         assertThat(SkippedTests.summary(root, "nothing", START_MILLIS)).isEqualTo("""
