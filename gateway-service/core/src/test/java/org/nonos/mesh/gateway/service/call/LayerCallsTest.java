@@ -165,8 +165,10 @@ class LayerCallsTest {
                 .handle((_, failure) -> failure)
                 .join();
         assertThat(CallFailure.of(thrown).code()).isEqualTo(ErrorCodes.LAYER_BUSY);
+        // The first check has a timer only if the deadline had not passed when the call began.
+        long timers = time.planned();
         time.passMillis(800);
-        assertThat(time.planned()).isZero();
+        assertThat(time.planned()).isEqualTo(timers);
     }
 
     @Test
