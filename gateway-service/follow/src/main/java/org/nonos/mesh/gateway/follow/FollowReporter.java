@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -50,11 +52,14 @@ public final class FollowReporter {
         }
     }
 
-    /** Sends each follow's last report, after which it counts as silent. It blocks while other nodes answer. */
+    /** Sends each follow's last report, after which it counts as silent. The reports travel in parallel, and the call waits for all of them. */
     public void end(List<FollowStatus> follows) {
         ended = true;
-        for (FollowStatus follow : follows) {
-            lastReport(follow).ifPresent(it -> submit(follow.spec(), it, OptionalLong.of(0)));
+        try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (FollowStatus follow : follows) {
+                lastReport(follow)
+                        .ifPresent(it -> senders.execute(() -> submit(follow.spec(), it, OptionalLong.of(0))));
+            }
         }
     }
 
