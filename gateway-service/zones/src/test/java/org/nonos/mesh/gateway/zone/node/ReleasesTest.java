@@ -127,6 +127,7 @@ class ReleasesTest extends WithMesh {
         owner.setLabel("shop", "stable", store.add("latest", 10).hex());
 
         assertFails(Reason.CONFLICT, this::undo);
+        assertFails(Reason.NOT_FOUND, () -> releases.undo(STABLE, Optional.empty(), Optional.of("0123abcd"), USUAL));
         releases.undo(STABLE, Optional.empty(), id, USUAL);
         assertNames(missed);
     }

@@ -48,19 +48,24 @@ public final class ReleaseChoice {
         if (!history.mayHaveGapAfter(0)) {
             return Optional.empty();
         }
-        return Optional.of(TypedId.parse(id).asOptional().orElseGet(() -> expand(shortId(id), history, store)))
+        return TypedId.parse(id)
+                .asOptional()
+                .or(() -> find(shortId(id), history, store))
                 .filter(it -> history.revisionOf(it).isEmpty());
     }
 
     /** The label's own releases come first, so that a stranger cannot make their short ids ambiguous. */
     public static Bytes32 expand(ShortId id, LabelHistory history, ReleaseStore store) {
-        return single(history.matching(id))
-                .or(() -> single(store.matching(id)))
+        return find(id, history, store)
                 .orElseThrow(
                         () -> new ZoneFailure(
                                 ZoneFailure.Reason.NO_SUCH_CAPSULE,
                                 "This node knows no capsule whose id begins with " + id.digits()
                                         + ". Check it with mesh capsule list, or give the whole id and --allow-missing (allowMissing over REST)."));
+    }
+
+    private static Optional<Bytes32> find(ShortId id, LabelHistory history, ReleaseStore store) {
+        return single(history.matching(id)).or(() -> single(store.matching(id)));
     }
 
     private static ShortId shortId(String typed) {
