@@ -122,11 +122,19 @@ public final class RolloutStatusCommand implements Callable<Integer> {
             answer = polling.repeat(
                     limit, e -> ReadSession.mayPass(e) || e.exitCode() == ExitCode.UNREACHABLE, () -> ask(name));
             if (!answer.value().capsuleId().equals(before.capsuleId())) {
-                System.err.println("note: the label has moved, so this command now waits for "
-                        + Sizes.brief(answer.value().capsuleId()));
+                throw superseded(before, answer.value());
             }
         }
         return answer;
+    }
+
+    /** The next release's success says nothing about the awaited one, which a colleague may have undone. */
+    private static CtlFailure superseded(RolloutStatusJson awaited, RolloutStatusJson present) {
+        return new CtlFailure(
+                ExitCode.CANNOT_TELL,
+                "the label moved to " + Sizes.brief(present.capsuleId()) + " before all servers ran "
+                        + Sizes.brief(awaited.capsuleId()) + ". mesh rollout history " + present.name()
+                        + " shows the move. Run this command again to wait for the new release.");
     }
 
     private Answer<RolloutStatusJson> ask(String name) {
