@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.Mailbox;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
@@ -55,12 +55,17 @@ public final class FollowReporter {
     /** Sends each follow's last report, after which it counts as silent. The reports travel in parallel, and the call waits for all of them. */
     public void end(List<FollowStatus> follows) {
         ended = true;
-        try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (FollowStatus follow : follows) {
-                lastReport(follow)
-                        .ifPresent(it -> senders.execute(() -> submit(follow.spec(), it, OptionalLong.of(0))));
-            }
+        Mailbox<FollowStatus> finished = context.executor().newMailbox();
+        for (FollowStatus follow : follows) {
+            context.executor().execute(() -> {
+                try {
+                    lastReport(follow).ifPresent(it -> submit(follow.spec(), it, OptionalLong.of(0)));
+                } finally {
+                    finished.put(follow);
+                }
+            });
         }
+        follows.forEach(_ -> finished.take(Intervals.MINUTE));
     }
 
     private synchronized Optional<FollowerReport> lastReport(FollowStatus follow) {
