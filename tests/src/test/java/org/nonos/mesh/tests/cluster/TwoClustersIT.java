@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,6 +54,7 @@ import org.nonos.mesh.tests.acceptance.Uses;
 import org.nonos.mesh.tests.observability.FollowedLabel;
 import org.nonos.mesh.tests.observability.Observability;
 import org.nonos.mesh.tests.observability.Observability.Query;
+import org.nonos.mesh.tests.observability.PrometheusApi;
 import org.nonos.mesh.zone.Ticket;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.Container.ExecResult;
@@ -200,22 +202,17 @@ class TwoClustersIT {
         Assumptions.assumeTrue(
                 prometheus != null, "prometheus is not installed, so this test is skipped; .ci/run installs it");
 
-        await().atMost(LIMIT).until(() -> prometheus.series("up == 1") == DockerHere.SERVICES.size());
-        try (FollowedLabel _ = FollowedLabel.on(blueClient)) {
-            await().atMost(LIMIT)
-                    .pollInterval(Duration.ofSeconds(5))
-                    .untilAsserted(() -> assertThat(queriesWithoutData()).isEmpty());
-        }
-    }
+        PrometheusApi api = prometheus.api();
+        List<Query> queries = Observability.dashboardQueries("1m");
+        ConditionFactory scrapes = await().atMost(LIMIT).pollInterval(Duration.ofSeconds(5));
 
-    private static List<String> queriesWithoutData() throws IOException, InterruptedException {
-        List<String> without = new ArrayList<>();
-        for (Query query : Observability.dashboardQueries("1m")) {
-            if (prometheus.series(query.expression()) == 0) {
-                without.add(query.toString());
-            }
+        scrapes.until(api::isReady);
+        scrapes.untilAsserted(
+                () -> assertThat(api.series("up == 1")).as(api::targets).isEqualTo(DockerHere.SERVICES.size()));
+        try (FollowedLabel _ = FollowedLabel.on(blueClient)) {
+            scrapes.untilAsserted(
+                    () -> assertThat(api.withoutData(queries)).as(api::targets).isEmpty());
         }
-        return without;
     }
 
     @Test

@@ -41,7 +41,7 @@ class DashboardsIT {
                         .map(node -> node.client().url().getAuthority())
                         .map(address -> LivePrometheus.target(address, address, "node"))
                         .toList()));
-        await().atMost(LIMIT).until(() -> prometheus.isReady());
+        await().atMost(LIMIT).until(prometheus.api()::isReady);
         followed = FollowedLabel.on(mesh.node(1).client());
         traffic(mesh);
     }
@@ -69,8 +69,8 @@ class DashboardsIT {
     @Test
     void everyTargetIsUp(TestMesh mesh) {
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(prometheus.series("up == 1"))
-                        .as(prometheus.targets())
+                .untilAsserted(() -> assertThat(prometheus.api().series("up == 1"))
+                        .as(prometheus.api().targets())
                         .isEqualTo(mesh.nodes().size()));
     }
 
@@ -81,10 +81,7 @@ class DashboardsIT {
 
         await().atMost(LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(queries.stream()
-                                .filter(query -> prometheus.series(query.expression()) == 0)
-                                .map(Query::toString)
-                                .toList())
+                .untilAsserted(() -> assertThat(prometheus.api().withoutData(queries))
                         .as("queries without data")
                         .isEmpty());
     }
@@ -96,7 +93,7 @@ class DashboardsIT {
                 .untilAsserted(() -> assertThat(Observability.alertQueries().stream()
                                 .flatMap(query -> query.metrics().stream())
                                 .distinct()
-                                .filter(metric -> prometheus.series(metric) == 0)
+                                .filter(metric -> prometheus.api().series(metric) == 0)
                                 .toList())
                         .as("metrics of alerts without data")
                         .isEmpty());

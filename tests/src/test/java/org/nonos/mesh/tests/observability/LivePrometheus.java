@@ -1,23 +1,12 @@
 package org.nonos.mesh.tests.observability;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.run.FreePorts;
-import org.nonos.mesh.tests.acceptance.TestMesh;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 
 /**
  * A Prometheus that runs with the repository's own configuration files. Two things differ from a deployment: the
@@ -26,12 +15,11 @@ import tools.jackson.databind.ObjectMapper;
 final class LivePrometheus implements AutoCloseable {
 
     private final Process process;
-    private final URI base;
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final PrometheusApi api;
 
-    private LivePrometheus(Process process, URI base) {
+    private LivePrometheus(Process process, PrometheusApi api) {
         this.process = process;
-        this.base = base;
+        this.api = api;
     }
 
     /**
@@ -60,67 +48,11 @@ final class LivePrometheus implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("prometheus.log").toFile())
                 .start();
-        return new LivePrometheus(process, URI.create("http://127.0.0.1:" + port));
+        return new LivePrometheus(process, new PrometheusApi(port));
     }
 
-    boolean isReady() {
-        try {
-            return process.isAlive()
-                    && http.send(
-                                            HttpRequest.newBuilder(base.resolve("/-/ready"))
-                                                    .timeout(Duration.ofSeconds(2))
-                                                    .build(),
-                                            HttpResponse.BodyHandlers.discarding())
-                                    .statusCode()
-                            == 200;
-        } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    /** How many series a query returns now. Throws {@link IllegalStateException} when Prometheus refuses it. */
-    int series(String expression) {
-        return get("/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8))
-                .path("data")
-                .path("result")
-                .size();
-    }
-
-    /** What each scrape target last said, for messages. */
-    String targets() {
-        StringBuilder text = new StringBuilder();
-        for (JsonNode target : get("/api/v1/targets").path("data").path("activeTargets")) {
-            text.append(target.path("scrapeUrl").asString(""))
-                    .append(' ')
-                    .append(target.path("health").asString(""))
-                    .append(' ')
-                    .append(target.path("lastError").asString(""))
-                    .append('\n');
-        }
-        return text.toString();
-    }
-
-    private JsonNode get(String path) {
-        try {
-            HttpResponse<String> response = http.send(
-                    HttpRequest.newBuilder(base.resolve(path))
-                            .timeout(TestMesh.LIMIT)
-                            .build(),
-                    HttpResponse.BodyHandlers.ofString());
-            JsonNode answer = new ObjectMapper().readTree(response.body());
-            if (!"success".equals(answer.path("status").asString(""))) {
-                throw new IllegalStateException(answer.path("error").asString("") + " for " + path);
-            }
-            return answer;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+    PrometheusApi api() {
+        return api;
     }
 
     private static void copy(Path from, Path to) throws IOException {
@@ -156,6 +88,6 @@ final class LivePrometheus implements AutoCloseable {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
         }
-        http.close();
+        api.close();
     }
 }
