@@ -48,6 +48,8 @@ final class DescriptorSearch {
     private long widenAtMicros;
     private long triedRevision;
     private int tries;
+    private int asked;
+    private int answered;
     private @Nullable RequestFailure lastTry;
 
     private record Lookup(NodeId directory, NodeId blindedKey) {}
@@ -115,6 +117,7 @@ final class DescriptorSearch {
 
     private void fetch(Lookup lookup, Clocks now, Effects<ClientEffect> out) {
         widenAtMicros = now.steadyMicros() + PATIENCE_MICROS;
+        asked++;
         fetches.add(requests.send(
                 new StreamRoute(lookup.directory(), wanted.isolationFor("find")),
                 new ServiceRequest.Fetch(lookup.blindedKey()),
@@ -127,7 +130,9 @@ final class DescriptorSearch {
 
     /** A directory that cannot be reached has a substitute, which is asked after the others. */
     private void fetchFailed(RequestFailure failure, Clocks now, Effects<ClientEffect> out) {
-        if (failure.reason() != EndReason.NO_SERVICE && !substitutes.isEmpty()) {
+        if (failure.reason() == EndReason.NO_SERVICE) {
+            answered++;
+        } else if (!substitutes.isEmpty()) {
             unasked.addFirst(substitutes.remove());
         }
         askOthers(now, out);
@@ -139,6 +144,7 @@ final class DescriptorSearch {
                 ServiceDescriptor.MAX_BYTES,
                 (bytes, now, effects) -> {
                     request.close(effects);
+                    answered++;
                     ServiceDescriptor.decode(bytes)
                             .asOptional()
                             .filter(one -> one.blindedKey().equals(blindedKey))
@@ -155,9 +161,16 @@ final class DescriptorSearch {
             fetch(unasked.removeLast(), now, out);
         }
         if (late || fetches.isEmpty()) {
-            String sentence = "no node keeps a descriptor of that address: there is no such service, or it is offline";
-            giveUp(new RequestFailure(late ? EndReason.TIMEOUT : EndReason.FAILED, sentence), now, out);
+            giveUp(new RequestFailure(late ? EndReason.TIMEOUT : EndReason.FAILED, whyNothingWasFound()), now, out);
         }
+    }
+
+    /** One answer says little about the service, because it may come from this node's own directory or from a substitute. */
+    private String whyNothingWasFound() {
+        return 2 * answered >= asked
+                ? "no node keeps a descriptor of that address: there is no such service, or it is offline"
+                : "most of the nodes that store the service's descriptor did not answer, so the service may still be online;"
+                        + " try again, or check this node's connections with mesh doctor";
     }
 
     private void open(ServiceDescriptor descriptor, Clocks now, Effects<ClientEffect> out) {

@@ -243,8 +243,25 @@ class DescriptorSearchTest {
         assertThatThrownBy(() -> find(10_000))
                 .isInstanceOfSatisfying(
                         Failed.class, e -> assertThat(e.reason).isIn(EndReason.TIMEOUT, EndReason.FAILED))
-                .hasMessageContaining("no node keeps a descriptor");
+                .hasMessageContaining("did not answer");
         assertThat(asked).containsExactlyInAnyOrderElementsOf(directoriesOf(ServicePeriod.at(NOW)));
+    }
+
+    @Test
+    void aNodeThatReachesOnlyItsOwnDirectoryDoesNotCallTheServiceOffline() {
+        nodes.subList(DescriptorRing.DIRECTORIES, nodes.size()).clear();
+        nodes.forEach(node -> directories.put(node, node.equals(self) ? empty() : broken()));
+
+        assertThatThrownBy(() -> find(30_000))
+                .hasMessageContaining("did not answer")
+                .hasMessageNotContaining("offline");
+    }
+
+    @Test
+    void oneSilentDirectoryDoesNotHideThatTheServiceIsOffline() {
+        directories.put(directoriesOf(ServicePeriod.at(NOW)).getFirst(), silent());
+
+        assertThatThrownBy(() -> find(30_000)).hasMessageContaining("it is offline");
     }
 
     @Test
