@@ -2,9 +2,9 @@ package org.nonos.mesh.ctl.command.capsule;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,6 +16,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.job.JobReport;
@@ -54,25 +55,63 @@ final class FolderJobs {
                     .filter(it -> it.name().equals(name)
                             || (it.jobId() != null && name.equals(FollowJson.folderName(it.jobId()))))
                     .toList();
-            Map<String, String> paths = paths(client);
-            String folders = named.stream()
-                    .flatMap(it -> Stream.ofNullable(it.jobId()))
+            Map<String, String> kept = keptPaths(node, name);
+            Map<String, String> paths = new HashMap<>(paths(client));
+            paths.putAll(kept);
+            List<String> jobIds = Stream.concat(
+                            named.stream().flatMap(it -> Stream.ofNullable(it.jobId())), kept.keySet().stream())
+                    .distinct()
+                    .sorted()
+                    .toList();
+            String folders = jobIds.stream()
                     .map(id -> FollowJson.folderName(id)
                             + (paths.containsKey(id) ? " for " + PeerText.plain(paths.get(id)) : ""))
                     .collect(Collectors.joining(", "));
-            if (named.isEmpty() || named.getFirst().jobId() == null) {
+            if (jobIds.isEmpty() || named.stream().anyMatch(it -> it.jobId() == null)) {
                 if (!folders.isEmpty()) {
                     System.err.println("note: folders go on following " + name
                             + "; mesh capsule stop ends them by these names: " + folders);
                 }
                 return false;
             }
-            if (named.size() > 1) {
+            if (jobIds.size() > 1) {
                 throw new CtlFailure(
                         ExitCode.FAILED, "several folders follow " + name + "; give one of these names: " + folders);
             }
-            end(node, Objects.requireNonNull(named.getFirst().jobId()), paths);
+            end(node, jobIds.getFirst(), paths);
             return true;
+        }
+    }
+
+    /**
+     * Returns the path of each kept follow with this name, by its job's id. The node does not list such a follow while its process is
+     * starting, or is waiting for the folder's disk.
+     */
+    private static Map<String, String> keptPaths(NodeOptions node, String name) throws IOException {
+        if (node.own().remote()) {
+            return Map.of();
+        }
+        JobFolder jobs = new JobFolder(node.data);
+        Map<String, String> paths = new HashMap<>();
+        for (String id : jobs.ids()) {
+            jobs.read(id)
+                    .filter(job -> job.kind().equals("follow") && !job.hasEnded())
+                    .filter(job -> name.equals(FollowJson.folderName(id)) || followsLabel(job, name))
+                    .ifPresent(job -> paths.put(id, job.subject()));
+        }
+        return Map.copyOf(paths);
+    }
+
+    private static boolean followsLabel(Job job, String name) {
+        try {
+            return ReadTarget.parse(job.input())
+                    .name()
+                    .flatMap(it -> LabelName.parse(it).asOptional())
+                    .filter(it -> it.text().equals(name))
+                    .isPresent();
+        } catch (CtlFailure _) {
+            // A job with a damaged link must not keep other follows from being stopped.
+            return false;
         }
     }
 
