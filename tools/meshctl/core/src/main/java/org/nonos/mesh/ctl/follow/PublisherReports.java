@@ -16,6 +16,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.FollowerReport;
@@ -35,8 +36,10 @@ public final class PublisherReports {
      * @param target the label as the user has typed it
      * @param silentAfter says how long after this run the folder counts as silent
      * @param mustArrive whether the run fails if its last report reaches nobody
+     * @param supervised whether the node has started this process for a kept job
      */
-    public record Settings(String jobId, String target, String name, Duration silentAfter, boolean mustArrive) {
+    public record Settings(
+            String jobId, String target, String name, Duration silentAfter, boolean mustArrive, boolean supervised) {
         @Override
         public String toString() {
             return "Settings[" + jobId + "]";
@@ -141,6 +144,11 @@ public final class PublisherReports {
                     "--report applies only to a label that names capsules; leave it out for a shared folder");
         }
         try (NodeClient client = node.connector().get()) {
+            // This process outlives its removed job by seconds, and another report would cancel the job's sign-off.
+            if (settings.supervised() && new JobFolder(node.data()).isRemoved(settings.jobId())) {
+                client.send(ReportApi.signOff(settings.jobId()));
+                return;
+            }
             client.send(ReportApi.send(
                     settings.jobId(),
                     new NewReportJson(

@@ -95,6 +95,11 @@ public record JobFolder(Path data) {
         }
     }
 
+    /** Returns whether the job's file is known to be gone. A job whose file is damaged or unreadable has not been removed. */
+    public boolean isRemoved(String id) {
+        return Files.notExists(folder().resolve(id + ".json"));
+    }
+
     public void remove(String id) throws IOException {
         locked(() -> Files.deleteIfExists(folder().resolve(id + ".json")));
         Files.deleteIfExists(folder().resolve(id + ".ok"));

@@ -86,23 +86,32 @@ public final class ReportOption {
     }
 
     /**
-     * Prepares the reports of one run.
+     * Says how the command was started.
      *
+     * @param supervised whether the node has started the command for a kept job
      * @param every says, together with {@code once}, how often the command is run
      */
-    public Reporting of(
-            OwnNode node, Job job, FolderRollout rollout, boolean once, boolean keep, @Nullable Duration every) {
+    public record RunMode(
+            boolean once,
+            boolean keep,
+            boolean supervised,
+            @Nullable Duration every) {}
+
+    /** Prepares the reports of one run. */
+    public Reporting of(OwnNode node, Job job, FolderRollout rollout, RunMode mode) {
         if (!report) {
             return PublisherReports.Rounds::run;
         }
+        Duration every = mode.every();
         Duration betweenRuns = every == null ? BETWEEN_RUNS : every.multipliedBy(3);
-        Duration silentAfter = keep ? HANDOVER : once ? betweenRuns : Duration.ZERO;
+        Duration silentAfter = mode.keep() ? HANDOVER : mode.once() ? betweenRuns : Duration.ZERO;
         String shown = name != null
                 ? name
                 : HostName.get() + ":" + Path.of(job.subject()).getFileName();
         return new PublisherReports(
-                        node,
-                        new PublisherReports.Settings(job.id(), job.input(), shown, silentAfter, once && !keep),
-                        rollout)::during;
+                node,
+                new PublisherReports.Settings(
+                        job.id(), job.input(), shown, silentAfter, mode.once() && !mode.keep(), mode.supervised()),
+                rollout)::during;
     }
 }

@@ -250,8 +250,9 @@ public final class FollowCommand implements Callable<Integer> {
                         printed,
                         () -> new Clocks(System.currentTimeMillis(), System.nanoTime() / 1_000),
                         new SecureRandom()));
+                var mode = new ReportOption.RunMode(once, job.keep, job.supervised, every);
                 reporting
-                        .of(node.own(), asJob(target), rollout, once, job.keep, every)
+                        .of(node.own(), asJob(target), rollout, mode)
                         .during(() -> rounds.run(new FollowRounds(folder, session, rollout, printed)));
                 return true;
             } catch (IOException | UncheckedIOException | CtlFailure e) {
