@@ -16,6 +16,7 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.JsonEnums;
 import org.nonos.mesh.admin.follow.FolderReportJson;
 import org.nonos.mesh.admin.follow.FollowJson;
+import org.nonos.mesh.admin.follow.FollowJsonBuilder;
 import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.gateway.follow.CapsuleHost;
 import org.nonos.mesh.gateway.follow.FollowClaims;
@@ -170,29 +171,28 @@ public final class FolderFollows {
         boolean silent = context.steadyMillis() - entry.atMillis() > SILENT_MILLIS;
         String stopped = "The command that writes the folder no longer runs; start it again, or run mesh capsule stop "
                 + it.name() + ".";
-        return new FollowJson(
-                it.name(),
-                it.action(),
-                false,
-                false,
-                silent ? JsonEnums.text(FollowJson.State.FAILED) : it.state(),
-                it.wanted(),
-                it.running(),
-                null,
-                null,
-                it.switchAtMillis(),
-                it.switchedAtMillis(),
-                it.confirmedAtMillis(),
-                it.expiresAtMillis(),
-                it.stale(),
-                silent ? Objects.requireNonNullElse(it.problem(), stopped) : it.problem(),
-                silent ? Objects.requireNonNullElse(it.problemCode(), ErrorCodes.CONFLICT) : it.problemCode(),
-                it.lookupProblem(),
-                it.require(),
-                it.suspended(),
-                it.behindSinceMillis(),
-                RolloutStatus.expiresSoon(entry.signedAtMillis(), it.expiresAtMillis(), context.nowMillis()),
-                it.switches(),
-                it.jobId());
+        return new FollowJsonBuilder()
+                .name(it.name())
+                .action(it.action())
+                .state(silent ? JsonEnums.text(FollowJson.State.FAILED) : it.state())
+                .wanted(it.wanted())
+                .running(it.running())
+                .switchAtMillis(it.switchAtMillis())
+                .switchedAtMillis(it.switchedAtMillis())
+                .confirmedAtMillis(it.confirmedAtMillis())
+                .expiresAtMillis(it.expiresAtMillis())
+                .stale(it.stale())
+                .problem(silent ? Objects.requireNonNullElse(it.problem(), stopped) : it.problem())
+                .problemCode(
+                        silent ? Objects.requireNonNullElse(it.problemCode(), ErrorCodes.CONFLICT) : it.problemCode())
+                .lookupProblem(it.lookupProblem())
+                .require(it.require())
+                .suspended(it.suspended())
+                .behindSinceMillis(it.behindSinceMillis())
+                .expiresSoon(
+                        RolloutStatus.expiresSoon(entry.signedAtMillis(), it.expiresAtMillis(), context.nowMillis()))
+                .switches(it.switches())
+                .jobId(it.jobId())
+                .build();
     }
 }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.JsonEnums;
 import org.nonos.mesh.admin.follow.FollowJson;
+import org.nonos.mesh.admin.follow.FollowJsonBuilder;
 import org.nonos.mesh.admin.follow.FollowedVersionJson;
 import org.nonos.mesh.gateway.follow.FollowSpec;
 import org.nonos.mesh.gateway.follow.FollowStatus;
@@ -56,38 +57,41 @@ public final class FollowList implements FollowedLabels {
         RolloutStatus status = follow.rollout();
         RolloutState state = status.state();
         Optional<RolloutFailure> problem = table.isDormant() ? Optional.empty() : status.problem();
-        return new FollowJson(
-                follow.name(),
-                follow.spec().action(),
-                follow.declared(),
-                follow.spec().terms().listed(),
-                JsonEnums.text(table.isDormant() ? RolloutStatus.Phase.RESOLVING : status.phase()),
-                version(state.wanted()),
-                version(status.running()),
-                version(state.previous()),
-                addresses.apply(follow.name()).orElse(null),
-                status.switchAtMillis(),
-                state.sinceMillis(),
-                state.seen().confirmedAtMillis(),
-                state.seen().expiresAtMillis(),
-                status.stale(),
-                problem.map(RolloutFailure::sentence).orElse(null),
-                problem.map(RolloutFailure::code).orElse(null),
-                table.isDormant()
-                        ? FollowTable.DORMANT
-                        : status.lookupProblem().map(RolloutFailure::sentence).orElse(null),
-                follow.spec().terms().required(),
-                version(status.suspended()),
-                status.behindSinceMillis(),
-                RolloutStatus.expiresSoon(
+        return new FollowJsonBuilder()
+                .name(follow.name())
+                .action(follow.spec().action())
+                .declared(follow.declared())
+                .listed(follow.spec().terms().listed())
+                .state(JsonEnums.text(table.isDormant() ? RolloutStatus.Phase.RESOLVING : status.phase()))
+                .wanted(version(state.wanted()))
+                .running(version(status.running()))
+                .previous(version(state.previous()))
+                .address(addresses.apply(follow.name()).orElse(null))
+                .switchAtMillis(status.switchAtMillis())
+                .switchedAtMillis(state.sinceMillis())
+                .confirmedAtMillis(state.seen().confirmedAtMillis())
+                .expiresAtMillis(state.seen().expiresAtMillis())
+                .stale(status.stale())
+                .problem(problem.map(RolloutFailure::sentence).orElse(null))
+                .problemCode(problem.map(RolloutFailure::code).orElse(null))
+                .lookupProblem(
+                        table.isDormant()
+                                ? FollowTable.DORMANT
+                                : status.lookupProblem()
+                                        .map(RolloutFailure::sentence)
+                                        .orElse(null))
+                .require(follow.spec().terms().required())
+                .suspended(version(status.suspended()))
+                .behindSinceMillis(status.behindSinceMillis())
+                .expiresSoon(RolloutStatus.expiresSoon(
                         state.seen().signedAtMillis(),
                         state.seen().expiresAtMillis(),
-                        status.clocks().wallMillis()),
-                status.switches(),
-                null,
-                follow.spec().direct(),
-                follow.spec().listen().map(ListenAddress::text).orElse(null),
-                follow.spec().folder().orElse(null));
+                        status.clocks().wallMillis()))
+                .switches(status.switches())
+                .direct(follow.spec().direct())
+                .listen(follow.spec().listen().map(ListenAddress::text).orElse(null))
+                .folder(follow.spec().folder().orElse(null))
+                .build();
     }
 
     private static @Nullable FollowedVersionJson version(Optional<Release> release) {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.JsonEnums;
 import org.nonos.mesh.admin.follow.FolderReportJson;
 import org.nonos.mesh.admin.follow.FollowJson;
+import org.nonos.mesh.admin.follow.FollowJsonBuilder;
 import org.nonos.mesh.admin.follow.FollowedVersionJson;
 import org.nonos.mesh.zone.follow.LabelName;
 import org.nonos.mesh.zone.rollout.Release;
@@ -37,30 +38,26 @@ public record FolderReports(String jobId, Optional<String> name) {
                         it.details().approvalExpiresAtMillis()))
                 .orElse(null);
         Function<RolloutFailure, String> sentence = it -> release ? it.sentence() : SEE_JOB;
-        FollowJson follow = new FollowJson(
-                label.map(LabelName::text).orElse(FollowJson.folderName(jobId)),
-                FollowJson.FOLDER,
-                false,
-                false,
-                JsonEnums.text(status.phase()),
-                version.apply(state.wanted()),
-                version.apply(status.running()),
-                null,
-                null,
-                status.switchAtMillis(),
-                state.sinceMillis(),
-                state.seen().confirmedAtMillis(),
-                state.seen().expiresAtMillis(),
-                status.stale(),
-                status.problem().map(sentence).orElse(null),
-                status.problem().map(RolloutFailure::code).orElse(null),
-                status.lookupProblem().map(sentence).orElse(null),
-                rollout.required(),
-                version.apply(status.suspended()),
-                status.behindSinceMillis(),
-                false,
-                status.switches(),
-                jobId);
+        FollowJson follow = new FollowJsonBuilder()
+                .name(label.map(LabelName::text).orElse(FollowJson.folderName(jobId)))
+                .action(FollowJson.FOLDER)
+                .state(JsonEnums.text(status.phase()))
+                .wanted(version.apply(state.wanted()))
+                .running(version.apply(status.running()))
+                .switchAtMillis(status.switchAtMillis())
+                .switchedAtMillis(state.sinceMillis())
+                .confirmedAtMillis(state.seen().confirmedAtMillis())
+                .expiresAtMillis(state.seen().expiresAtMillis())
+                .stale(status.stale())
+                .problem(status.problem().map(sentence).orElse(null))
+                .problemCode(status.problem().map(RolloutFailure::code).orElse(null))
+                .lookupProblem(status.lookupProblem().map(sentence).orElse(null))
+                .require(rollout.required())
+                .suspended(version.apply(status.suspended()))
+                .behindSinceMillis(status.behindSinceMillis())
+                .switches(status.switches())
+                .jobId(jobId)
+                .build();
         return new FolderReportJson(
                 follow,
                 release ? "zone:" + state.seen().zone().hex() : null,

@@ -2,12 +2,12 @@ package org.nonos.mesh.ctl.follow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.JsonEnums;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -66,20 +66,17 @@ final class LabelReads {
 
     /** Describes a release as a read of the label, which may have moved on since. */
     static ReadJson readOf(Release release, Optional<ReadJson> newest, long expiresAtMillis) {
-        return new ReadJson(
-                newest.map(ReadJson::readId).orElse(""),
-                JsonEnums.text(ReadJson.Kind.CAPSULE),
-                release.capsule().hex(),
-                "",
-                "zone:" + release.zone().hex(),
-                release.version().toString(),
-                expiresAtMillis,
-                newest.map(ReadJson::confirmed).orElse(false),
-                release.capsule().hex(),
-                1,
-                0,
-                0,
-                Map.of(),
-                null);
+        return new ReadJsonBuilder()
+                .readId(newest.map(ReadJson::readId).orElse(""))
+                .kind(JsonEnums.text(ReadJson.Kind.CAPSULE))
+                .target(release.capsule().hex())
+                .path("")
+                .zoneId("zone:" + release.zone().hex())
+                .version(release.version().toString())
+                .expiresAtMillis(expiresAtMillis)
+                .confirmed(newest.map(ReadJson::confirmed).orElse(false))
+                .contentId(release.capsule().hex())
+                .entries(1)
+                .build();
     }
 }

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.web.capsule;
 import java.util.List;
 import java.util.Locale;
 import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.capsule.TransferJsonBuilder;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.local.state.TransferView;
 
@@ -14,38 +15,39 @@ public final class TransferMapper {
     /** As the state layer tells of it. */
     public static TransferJson of(TransferView transfer) {
         boolean running = transfer.getState().equals("running");
-        return new TransferJson(
-                transfer.getTransferId(),
-                Params.hex(transfer.getCapsuleId()),
-                transfer.getState(),
-                transfer.getDoneBytes(),
-                transfer.getTotalBytes(),
-                transfer.getReadableBytes(),
-                transfer.getVerifiedChunks(),
-                transfer.getRebuiltChunks(),
-                transfer.getRefusedShards(),
-                transfer.getFailure().isEmpty() ? null : transfer.getFailure(),
-                transfer.getHoldersList().stream().map(Params::onion).toList(),
-                transfer.getStartedAtMillis(),
-                transfer.getEndedAtMillis() == 0 ? null : transfer.getEndedAtMillis(),
-                transfer.getAnonymity(),
-                transfer.getProfile().name().toLowerCase(Locale.ROOT),
-                transfer.getLegsWanted(),
-                transfer.getLegsList().stream()
+        return new TransferJsonBuilder()
+                .transferId(transfer.getTransferId())
+                .capsuleId(Params.hex(transfer.getCapsuleId()))
+                .state(transfer.getState())
+                .doneBytes(transfer.getDoneBytes())
+                .totalBytes(transfer.getTotalBytes())
+                .readableBytes(transfer.getReadableBytes())
+                .verifiedChunks(transfer.getVerifiedChunks())
+                .rebuiltChunks(transfer.getRebuiltChunks())
+                .refusedShards(transfer.getRefusedShards())
+                .failure(transfer.getFailure().isEmpty() ? null : transfer.getFailure())
+                .holders(transfer.getHoldersList().stream().map(Params::onion).toList())
+                .startedAtMillis(transfer.getStartedAtMillis())
+                .endedAtMillis(transfer.getEndedAtMillis() == 0 ? null : transfer.getEndedAtMillis())
+                .anonymity(transfer.getAnonymity())
+                .profile(transfer.getProfile().name().toLowerCase(Locale.ROOT))
+                .legsWanted(transfer.getLegsWanted())
+                .legs(transfer.getLegsList().stream()
                         .map(leg -> LegMapper.of(leg, running))
-                        .toList(),
-                transfer.getLegsList().stream()
+                        .toList())
+                .path(transfer.getLegsList().stream()
                         .filter(leg -> leg.getPathCount() > 0)
                         .findFirst()
                         .map(leg ->
                                 leg.getPathList().stream().map(Params::onion).toList())
-                        .orElse(List.of()),
-                transfer.getFare(),
-                transfer.getWaitingFor().isEmpty() ? null : transfer.getWaitingFor(),
-                transfer.getReusedBytes(),
-                transfer.getServedBytes(),
-                transfer.getPatchBytes(),
-                transfer.getDirect(),
-                transfer.getCheckedBytes());
+                        .orElse(List.of()))
+                .fare(transfer.getFare())
+                .waitingFor(transfer.getWaitingFor().isEmpty() ? null : transfer.getWaitingFor())
+                .reusedBytes(transfer.getReusedBytes())
+                .servedBytes(transfer.getServedBytes())
+                .patchBytes(transfer.getPatchBytes())
+                .direct(transfer.getDirect())
+                .checkedBytes(transfer.getCheckedBytes())
+                .build();
     }
 }

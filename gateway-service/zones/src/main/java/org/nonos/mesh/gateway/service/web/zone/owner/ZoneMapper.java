@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.zone.ChangesJson;
 import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.admin.zone.ZoneJsonBuilder;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
@@ -76,43 +77,45 @@ final class ZoneMapper {
 
         ZoneNotes notes = view.notes();
         boolean ended = status.state() == ZoneStatus.State.WITHDRAWN || status.state() == ZoneStatus.State.EXPIRED;
-        return new ZoneJson(
-                ZoneCalls.idOf(zone.hash()),
-                zone.name().isEmpty() ? null : zone.name(),
-                view.web().map(it -> it.secretText(link)).orElseGet(link::secretText),
-                head.version().toString(),
-                status.state().name().toLowerCase(Locale.ROOT),
-                head.expiresAtMillis(),
-                written.entries(),
-                written.bytes(),
-                written.addedBytes(),
-                written.retainedBytes(),
-                head.copies(),
-                ended
-                        ? List.of()
-                        : zone.holders().stream()
-                                .map(it -> it.onionAddress().text())
-                                .toList(),
-                status.directories(),
-                status.sentBytes(),
-                status.totalBytes(),
-                view.hasRootKey(),
-                ZoneCalls.labels(zone.content()),
-                warnings(view, unprotected),
-                bare.secretText(),
-                Reach.of(link.endpoints()).id(),
-                view.exposure().sentence(),
-                notes.title(),
-                notes.checkedAtMillis(),
-                changes,
-                status.isIncomplete() || unprotected,
-                labels.undelivered(),
-                labels.lastsUntilMillis(),
-                holders(labels),
-                change.filter(OwnerService.LabelChange::created).isPresent(),
-                change.map(OwnerService.LabelChange::patchProblem)
+        return new ZoneJsonBuilder()
+                .zoneId(ZoneCalls.idOf(zone.hash()))
+                .name(zone.name().isEmpty() ? null : zone.name())
+                .link(view.web().map(it -> it.secretText(link)).orElseGet(link::secretText))
+                .version(head.version().toString())
+                .state(status.state().name().toLowerCase(Locale.ROOT))
+                .expiresAtMillis(head.expiresAtMillis())
+                .entries(written.entries())
+                .bytes(written.bytes())
+                .addedBytes(written.addedBytes())
+                .retainedBytes(written.retainedBytes())
+                .wantedCopies(head.copies())
+                .mirrors(
+                        ended
+                                ? List.of()
+                                : zone.holders().stream()
+                                        .map(it -> it.onionAddress().text())
+                                        .toList())
+                .directories(status.directories())
+                .sentBytes(status.sentBytes())
+                .totalBytes(status.totalBytes())
+                .hasRootKey(view.hasRootKey())
+                .labels(ZoneCalls.labels(zone.content()))
+                .warnings(warnings(view, unprotected))
+                .bareLink(bare.secretText())
+                .reach(Reach.of(link.endpoints()).id())
+                .anonymity(view.exposure().sentence())
+                .title(notes.title())
+                .checkedAtMillis(notes.checkedAtMillis())
+                .changes(changes)
+                .incomplete(status.isIncomplete() || unprotected)
+                .undelivered(labels.undelivered())
+                .lastsUntilMillis(labels.lastsUntilMillis())
+                .labelHolders(holders(labels))
+                .created(change.filter(OwnerService.LabelChange::created).isPresent())
+                .patchProblem(change.map(OwnerService.LabelChange::patchProblem)
                         .filter(it -> !it.isEmpty())
-                        .orElse(null));
+                        .orElse(null))
+                .build();
     }
 
     private static List<String> warnings(OwnerService.View view, boolean unprotected) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.nonos.mesh.admin.zone.NameJson;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.node.ReaderService;
@@ -25,25 +26,25 @@ final class ReadMapper {
         FoundZone zone = read.zone();
         Selection selection = read.selection().orElse(new Selection("", Optional.empty(), 0, 0));
         String failure = String.valueOf(read.failure().get());
-        return new ReadJson(
-                read.id(),
-                read.selection()
+        return new ReadJsonBuilder()
+                .readId(read.id())
+                .kind(read.selection()
                         .map(it -> it.file().isPresent() ? "file" : "folder")
-                        .orElse("labels"),
-                null,
-                selection.path(),
-                ZoneCalls.idOf(zone.head().zone().hash()),
-                zone.head().version().toString(),
-                zone.head().expiresAtMillis(),
-                zone.confirmed(),
-                read.contentId().hex(),
-                selection.entries(),
-                selection.bytes(),
-                read.fetcher().fetchedBytes(),
-                ZoneCalls.labels(zone.content()),
-                failure.isEmpty() ? null : failure,
-                zone.direct().map(it -> it.onionAddress().text()).orElse(null),
-                confirmedTimeMillis);
+                        .orElse("labels"))
+                .path(selection.path())
+                .zoneId(ZoneCalls.idOf(zone.head().zone().hash()))
+                .version(zone.head().version().toString())
+                .expiresAtMillis(zone.head().expiresAtMillis())
+                .confirmed(zone.confirmed())
+                .contentId(read.contentId().hex())
+                .entries(selection.entries())
+                .bytes(selection.bytes())
+                .fetchedBytes(read.fetcher().fetchedBytes())
+                .labels(ZoneCalls.labels(zone.content()))
+                .failure(failure.isEmpty() ? null : failure)
+                .directMirror(zone.direct().map(it -> it.onionAddress().text()).orElse(null))
+                .confirmedTimeMillis(confirmedTimeMillis)
+                .build();
     }
 
     static ReadJson of(ReaderService.Opened.Label label, long confirmedTimeMillis) {
@@ -55,23 +56,19 @@ final class ReadMapper {
             case LabelTarget.Node _ -> "node";
             case LabelTarget.Zone _ -> throw new IllegalArgumentException("a zone is read, not named");
         };
-        return new ReadJson(
-                label.followed().map(ReadTable.Read::id).orElse(""),
-                kind,
-                TypedNames.secretText(target.target()),
-                target.path(),
-                head.map(it -> ZoneCalls.idOf(it.zone().hash())).orElse(null),
-                head.map(it -> it.version().toString()).orElse(null),
-                head.map(ZoneHead::expiresAtMillis).orElse(0L),
-                label.confirmed(),
-                "",
-                0,
-                0,
-                0,
-                companions(label),
-                null,
-                null,
-                head.isPresent() ? confirmedTimeMillis : 0);
+        return new ReadJsonBuilder()
+                .readId(label.followed().map(ReadTable.Read::id).orElse(""))
+                .kind(kind)
+                .target(TypedNames.secretText(target.target()))
+                .path(target.path())
+                .zoneId(head.map(it -> ZoneCalls.idOf(it.zone().hash())).orElse(null))
+                .version(head.map(it -> it.version().toString()).orElse(null))
+                .expiresAtMillis(head.map(ZoneHead::expiresAtMillis).orElse(0L))
+                .confirmed(label.confirmed())
+                .contentId("")
+                .labels(companions(label))
+                .confirmedTimeMillis(head.isPresent() ? confirmedTimeMillis : 0)
+                .build();
     }
 
     static NameJson of(PetnameTable.Binding binding) {
