@@ -42,7 +42,7 @@ export async function lookUp(target, signal) {
   const found = { target, title, read };
   switch (read.kind) {
     case 'capsule':
-      return { target, ...await lookUpCapsule(read.target, signal) };
+      return { target, ...await lookUpCapsule(/** @type {string} */ (read.target), signal) };
     case 'file':
     case 'folder':
       return { ...found, detail: contentSize(read), url: apiUrl(`reads/${read.readId}/download?name=${encodeURIComponent(title)}`) };

@@ -5,6 +5,7 @@ import { Action } from '../ui/action.js';
 import { ConfirmedAction } from '../ui/confirmed-action.js';
 import { showRunnable } from './run-dialogs.js';
 
+/** @type {Record<string, string>} */
 const WAITING = { slot: ' waiting for other fetches', holder: ' looking for a holder', room: ' waiting for room' };
 
 /** @param {{capsule: Api.Capsule, transfer?: Api.Transfer}} props */

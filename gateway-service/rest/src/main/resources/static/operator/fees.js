@@ -21,7 +21,7 @@ function fareTable({ relays, fares, price }) {
   const row = fare => html`
     <tr key=${fare.fare}>
       <td>${fare.fare}</td>
-      <td>${plural(fare.gigabyteUnits, 'unit')}${price && `, ${count(fare.gigabyteAmount)} ${price.currency}`}</td>
+      <td>${plural(fare.gigabyteUnits, 'unit')}${price && `, ${count(fare.gigabyteAmount ?? 0)} ${price.currency}`}</td>
       <td>${fare.obstacle ? `goes free: ${fare.obstacle}` : `${fare.relays} of ${relays}`}</td>
     </tr>`;
   return html`

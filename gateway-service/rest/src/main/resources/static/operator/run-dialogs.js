@@ -30,7 +30,7 @@ export async function showRun(run) {
   showDialog('A run', html`
     <${Facts} of=${{ capsule: run.capsuleId, outcome: outcome(run), steps: `${run.steps} of ${run.mostSteps}` }} />
     ${output(text.slice(0, MAX_CHARS))}
-    ${run.outputFiles > 0 && html`<p><a href=${apiUrl(`${path}/files`)} download>Download the output files (${run.outputFiles})</a></p>`}`);
+    ${(run.outputFiles ?? 0) > 0 && html`<p><a href=${apiUrl(`${path}/files`)} download>Download the output files (${run.outputFiles})</a></p>`}`);
 }
 
 /** @param {{capsuleId: string, asks: string[]}} props */

@@ -49,7 +49,7 @@ const problems = ({ problem, lookupProblem, suspended, running, expiresSoon, exp
 const requirement = names => names.length === 0 ? 'None; any release of the publisher is accepted.' : names.map((name, i) => html`
   <p>${i > 0 ? 'Or' : 'Each release needs'} ${name.startsWith('approved:') ? 'its maintainers’ approval under' : 'a proof for'} <code class="whole">${name}</code></p>`);
 
-/** @param {string} [text] */
+/** @param {string | null} [text] */
 const whole = text => text ? html`<code class="whole">${text}</code>` : null;
 
 /** @param {{follow: Api.Follow}} props */

@@ -66,11 +66,7 @@ class ApiReferenceTest {
 
     @Test
     void thePageHasEveryEndpointAndEveryObjectWithItsFields() throws IOException {
-        Map<String, List<String>> objects = new TreeMap<>();
-        ENDPOINTS.forEach(endpoint -> {
-            collect(endpoint.getGenericReturnType(), objects);
-            body(endpoint).ifPresent(body -> collect(body.getParameterizedType(), objects));
-        });
+        Map<String, Class<?>> objects = objects();
         ReferencePage page = ReferencePage.named("rest.md");
         Map<String, List<String>> written = page.rows("object");
         page.replaceRows(
@@ -81,7 +77,7 @@ class ApiReferenceTest {
                         .map(name -> List.of(
                                 name,
                                 explained(
-                                        objects.get(name),
+                                        fields(objects.get(name)),
                                         written.getOrDefault(name, List.of("")).getLast())))
                         .toList());
         page.checkOrWrite();
@@ -133,10 +129,7 @@ class ApiReferenceTest {
 
     /** An endpoint that returns nothing writes bytes by itself. */
     private static String type(Method endpoint) {
-        ResolvableType type = ResolvableType.forMethodReturnType(endpoint);
-        while (Set.<@Nullable Class<?>>of(Mono.class, ResponseEntity.class).contains(type.resolve())) {
-            type = type.getGeneric(0);
-        }
+        ResolvableType type = answerType(endpoint);
         Class<?> answer = type.resolve(Object.class);
         if (answer.equals(Page.class)) {
             return "page of " + name(type.getGeneric(0).resolve(Object.class));
@@ -147,23 +140,43 @@ class ApiReferenceTest {
         return answer.isRecord() ? name(answer) : "bytes";
     }
 
-    private static String name(Class<?> type) {
+    static ResolvableType answerType(Method endpoint) {
+        ResolvableType type = ResolvableType.forMethodReturnType(endpoint);
+        while (Set.<@Nullable Class<?>>of(Mono.class, ResponseEntity.class).contains(type.resolve())) {
+            type = type.getGeneric(0);
+        }
+        return type;
+    }
+
+    static String name(Class<?> type) {
         return type.getSimpleName().replaceFirst("Json$", "");
     }
 
-    /** All records within a type, with the names of their fields. */
-    private static void collect(Type type, Map<String, List<String>> found) {
+    /** Returns the records that the endpoints take or answer with, and those within them, by name. */
+    static Map<String, Class<?>> objects() {
+        Map<String, Class<?>> objects = new TreeMap<>();
+        ENDPOINTS.forEach(endpoint -> {
+            collect(endpoint.getGenericReturnType(), objects);
+            body(endpoint).ifPresent(body -> collect(body.getParameterizedType(), objects));
+        });
+        return objects;
+    }
+
+    private static void collect(Type type, Map<String, Class<?>> found) {
         if (type instanceof ParameterizedType generic) {
             Arrays.stream(generic.getActualTypeArguments()).forEach(each -> collect(each, found));
         } else if (type instanceof Class<?> known && known.isRecord()) {
-            List<String> fields = Arrays.stream(known.getRecordComponents())
-                    .map(RecordComponent::getName)
-                    .toList();
-            List<String> before = found.put(name(known), fields);
-            assertThat(before).as("two objects are called %s", name(known)).isIn(null, fields);
+            Class<?> before = found.put(name(known), known);
+            assertThat(before).as("two objects are called %s", name(known)).isIn(null, known);
             if (before == null) {
                 Arrays.stream(known.getRecordComponents()).forEach(part -> collect(part.getGenericType(), found));
             }
         }
+    }
+
+    private static List<String> fields(Class<?> object) {
+        return Arrays.stream(object.getRecordComponents())
+                .map(RecordComponent::getName)
+                .toList();
     }
 }
