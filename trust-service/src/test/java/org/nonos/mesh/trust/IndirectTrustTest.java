@@ -91,6 +91,18 @@ class IndirectTrustTest {
         assertThat(node.score(Nodes.id(2)).score()).isZero();
     }
 
+    @Test
+    void aNodeThatIsSeenButNotTrustedBeginsNoWalkButPassesOnAFriendsWord() {
+        node.observe(Nodes.id(2), EvidenceClass.RELAY, 20, 0);
+        states(2, 3, EvidenceClass.RELAY, EvidenceStatement.MAX_COUNT, 0, 0);
+        walk();
+        assertThat(node.score(Nodes.id(3)).score()).isZero();
+
+        states(FRIEND, 2, EvidenceClass.RELAY, EvidenceStatement.MAX_COUNT, 0, 0);
+        walk();
+        assertThat(node.score(Nodes.id(3)).score()).isPositive();
+    }
+
     private void walk() {
         mesh.run(3 * IndirectTrust.PAUSE_MILLIS);
     }

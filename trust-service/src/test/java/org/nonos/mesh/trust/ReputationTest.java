@@ -178,4 +178,9 @@ class ReputationTest {
     private static TrustScore score(Map<EvidenceClass, Reputation> reputations) {
         return new Scoring(0.05).score(NODE, reputations);
     }
+
+    @Test
+    void theMeanFollowsLaplacesRuleOfSuccession() {
+        assertThat(Reputation.unknown(0).plus(5, 1).mean()).isEqualTo(6.0 / 8);
+    }
 }

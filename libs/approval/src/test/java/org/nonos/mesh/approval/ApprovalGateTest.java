@@ -269,4 +269,94 @@ class ApprovalGateTest extends WithMaintainers implements ApprovalGate.Host {
         assertThat(sizes.getLast()).isEqualTo(sizes.get(19));
         assertThat(companions.values()).allMatch(it -> it.length < 2_000);
     }
+
+    @Test
+    void aCompanionIsFetchedOnlyOnceAndABadOneDoesNotBlockTheNext() {
+        ApprovalGate lasting = gate();
+        point(signed(FIRST, statement("evil"), 2, 2));
+        Optional<String> refusal = lasting.catchUp();
+        companions.clear();
+        assertThat(lasting.catchUp()).isPresent().isEqualTo(refusal);
+
+        point(approved("1"));
+        assertThat(lasting.catchUp()).isEmpty();
+        companions.clear();
+        assertThat(lasting.catchUp()).isEmpty();
+    }
+
+    @Test
+    void approvalsEndAtTheirExpiryAndThoseOfAnotherReleaseRenewNothing() {
+        Approvals approvals = approved("1");
+        long endMillis = approvals.statement().expiresAtMillis();
+        Release release = point(approvals);
+        assertThatThrownBy(() -> gate().admit(release, endMillis)).hasMessageContaining("expired");
+        assertThat(gate().admit(release, endMillis - 1)).isEqualTo(endMillis);
+
+        run(release);
+        point(approved("2"));
+        assertThat(gate().admit(release, nowMillis)).isEqualTo(endMillis);
+    }
+
+    @Test
+    void theRunningReleaseNeedsNoManifestAgain() {
+        Release running = run(point(approved("1")));
+        manifests.clear();
+        companions.clear();
+        assertThat(gate().admit(running, nowMillis)).isGreaterThan(nowMillis);
+    }
+
+    @Test
+    void aServerMayReturnOnlyToItsRunningReleaseAndTheEightThatItHasAdmittedLast() {
+        Release running = run(point(approved("0")));
+        List<Release> later = new ArrayList<>();
+        for (int number = 1; number <= 9; number++) {
+            RolloutState before = state;
+            later.add(point(approved("v" + number)));
+            assertThat(gate().hasAccepted(later.getLast().capsule())).isFalse();
+            gate().admit(later.getLast(), nowMillis);
+            state = before;
+        }
+        assertThat(later).filteredOn(it -> gate().hasAccepted(it.capsule())).isEqualTo(later.subList(1, 9));
+        assertThat(gate().hasAccepted(running.capsule())).isTrue();
+    }
+
+    @Test
+    void requiringTheNewMembersEndsWhatOnlyTheOldOnesApproved() {
+        Release old = run(point(approved("1")));
+        required = changed(FIRST, publicKeys(2, 3), 2, 3);
+        point(signed(required, statement("2"), 2, 3));
+        assertThat(gate().hasAccepted(old.capsule())).isFalse();
+        assertRefused(old, "no approvals were seen");
+
+        required = FIRST;
+        assertThat(gate().hasAccepted(old.capsule())).isTrue();
+    }
+
+    @Test
+    void theLedgerOfOneLabelApprovesNothingForAnother() {
+        Release running = run(point(approved("1")));
+        ApprovalGate canary =
+                new ApprovalGate(new PolicyName(FIRST.newest().id()), new Label("canary"), ledger(), this);
+        assertThatThrownBy(() -> canary.admit(running, nowMillis)).isInstanceOf(ApprovalRefusal.class);
+    }
+
+    @Test
+    void newReleasesDoNotEvictWhatIsKnownUnderAnEarlierRequirement() {
+        Approvals old = approved("1");
+        run(point(approved("2")));
+        required = PolicyChain.create(2, publicKeys(5, 6));
+        for (int number = 0; number < 9; number++) {
+            run(point(signed(required, statement("v" + number), 5, 6)));
+        }
+        required = FIRST;
+        assertRefused(point(old), "older");
+    }
+
+    @Test
+    void aLedgerOfAnotherFormatOrWithoutAStatementIsRefused() {
+        disk[0]++;
+        assertThat(ApprovalLedger.decode(disk).isOk()).isFalse();
+        store(ApprovalLedger.EMPTY.replacing(Optional.empty(), new Lineage(FIRST.ids(), List.of(), List.of())));
+        assertThat(ApprovalLedger.decode(disk).isOk()).isFalse();
+    }
 }

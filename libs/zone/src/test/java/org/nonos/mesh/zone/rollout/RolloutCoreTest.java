@@ -1,140 +1,21 @@
 package org.nonos.mesh.zone.rollout;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.function.BooleanSupplier;
-import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nonos.mesh.protocol.core.Clocks;
-import org.nonos.mesh.protocol.wire.ByteReader;
-import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.ZoneVersion;
-import org.nonos.mesh.zone.follow.FollowDelay;
 
-/** Runs the core through its driver, with a host whose work takes virtual time. Release N is the capsule that was published N-th. */
-class RolloutCoreTest {
-    private static final long MINUTE = 60_000;
-    private static final long HOUR = 60 * MINUTE;
-    private static final long DAY = 24 * HOUR;
-    private static final Bytes32 ZONE = Hashes.sha256();
-
-    private final Map<Bytes32, Integer> numbers = new HashMap<>();
-    private final List<Integer> taken = new ArrayList<>();
-    private final Host host = new Host();
-    private long nowMillis = 1_000 * DAY;
-    private int epoch = 1;
-    private int revision;
-    private Optional<Bytes32> label = Optional.empty();
-    private RolloutState stored = RolloutState.EMPTY;
-    private RolloutDriver driver;
-    private IntConsumer duringFetch = _ -> {};
-    private boolean diskFull;
-
-    private final class Host implements RolloutHost {
-        @Override
-        public Sighting lookUp() {
-            return new Sighting(ZONE, new ZoneVersion(epoch, revision), 0, Long.MAX_VALUE, label, true);
-        }
-
-        @Override
-        public void store(RolloutState state) {
-            if (diskFull) {
-                throw new RolloutFailure(RolloutFailure.Kind.BLOCKED, "full", "The disk is full.");
-            }
-            ByteWriter out = new ByteWriter();
-            RolloutCodec.write(state, out);
-            stored = RolloutCodec.read(new ByteReader(out.toArray()));
-            assertThat(stored).isEqualTo(state);
-        }
-
-        @Override
-        public void keep(RolloutEffect.Keep copies) {}
-
-        @Override
-        public Optional<Release.Details> judge(Release release) {
-            return Optional.of(release.details());
-        }
-
-        @Override
-        public long inspect(Release release) {
-            return numbers.get(release.capsule());
-        }
-
-        @Override
-        public Release.Details prepare(Release release, BooleanSupplier wanted) {
-            duringFetch.accept(numbers.get(release.capsule()));
-            return new Release.Details("alice/shop", "v", "site");
-        }
-
-        @Override
-        public void switchTo(Release release, long sinceMillis) {
-            taken.add(numbers.get(release.capsule()));
-        }
-
-        @Override
-        public void activate(Release release, long sinceMillis) {}
-
-        @Override
-        public void withdraw() {}
-
-        @Override
-        public void log(RolloutEffect.Event event) {}
-    }
-
-    private void start(long delayMillis) {
-        start(delayMillis, true);
-    }
-
-    private void start(long delayMillis, boolean keepsSuperseded) {
-        driver = new RolloutDriver(
-                stored,
-                new RolloutPolicy(new FollowDelay(delayMillis, delayMillis), keepsSuperseded, HOUR, DAY),
-                host,
-                () -> Clocks.at(nowMillis),
-                new Random(1));
-    }
-
-    /** Moves the label without the follower noticing. */
-    private void point(int number) {
-        label = Optional.of(Hashes.sha256(Integer.toString(number).getBytes(UTF_8)));
-        numbers.put(label.get(), number);
-        revision++;
-    }
-
-    private void look() {
-        driver.report(new RolloutInput.Sighted(host.lookUp()));
-    }
-
-    private void release(int number, long thenMillis) {
-        point(number);
-        look();
-        pass(thenMillis);
-    }
-
-    private void pass(long millis) {
-        long endMillis = nowMillis + millis;
-        while (true) {
-            long idleMillis = driver.advance();
-            if (idleMillis > endMillis - nowMillis && idleMillis > 0) {
-                nowMillis = Math.max(nowMillis, endMillis);
-                return;
-            }
-            nowMillis += idleMillis;
-        }
-    }
+/** Checks which release the core takes, and when. */
+class RolloutCoreTest extends WithFollower {
 
     @Test
     void releasesThatComeFasterThanTheDelayAreEachTakenAfterIt() {
@@ -293,5 +174,88 @@ class RolloutCoreTest {
         diskFull = false;
         pass(HOUR);
         assertThat(taken).containsExactly(1, 2);
+    }
+
+    @Test
+    void anOlderHeadIsIgnored() {
+        start(0);
+        release(1, 0);
+        release(2, 0);
+        revision = 0;
+        release(1, HOUR);
+        assertThat(taken).containsExactly(1, 2);
+    }
+
+    @Test
+    void aReleaseIsTakenExactlyAtTheEndOfItsDelayAlsoAfterARestart() {
+        start(90 * MINUTE);
+        release(1, 0);
+        release(2, MINUTE);
+        start(90 * MINUTE);
+        pass(DAY);
+        assertThat(taken).containsExactly(1, 2);
+        assertThat(stored.sinceMillis()).isEqualTo(nowMillis - DAY + 89 * MINUTE);
+    }
+
+    @Test
+    void aNewerReleaseEndsTheFetchOfAFollowerThatDoesNotLag() {
+        start(0);
+        release(1, 0);
+        List<Boolean> wanted = new ArrayList<>();
+        duringFetch = number -> {
+            if (number < 4) {
+                point(number + 1);
+                look();
+            }
+            wanted.add(fetchIsWanted.getAsBoolean());
+        };
+        release(2, 0);
+        assertThat(wanted).containsExactly(false, false, true);
+        assertThat(taken).containsExactly(1, 4);
+    }
+
+    @Test
+    void aSwitchIsServedCountedAndLoggedAndThePreviousReleaseIsKept() {
+        start(0);
+        release(1, 0);
+        Optional<Bytes32> first = label;
+        release(2, 0);
+        assertThat(served).isEqualTo(2);
+        assertThat(driver.status().switches()).isEqualTo(2);
+        assertThat(events).hasSize(2).hasOnlyElementsOfType(RolloutEffect.Switched.class);
+        assertThat(kept).isEqualTo(new RolloutEffect.Keep(Optional.empty(), label, first));
+    }
+
+    @Test
+    void theBacklogCancelsWhatWaitsOnlyForAnOlderCapsule() {
+        List<Release> releases = IntStream.rangeClosed(1, 3)
+                .mapToObj(it ->
+                        new Release(ZONE, new ZoneVersion(1, it), Hashes.sha256(new byte[it]), Release.Details.UNKNOWN))
+                .toList();
+        Backlog backlog = Backlog.EMPTY
+                .remembering(releases.get(0))
+                .naming(releases.get(1), () -> 1)
+                .naming(releases.get(2), () -> 2);
+
+        assertThat(backlog.published(releases.get(1), 7)
+                        .published(releases.get(2), 7)
+                        .waiting())
+                .as("two releases of one cycle")
+                .hasSize(2);
+        assertThat(backlog.naming(releases.get(0), () -> 3).waiting())
+                .extracting(Backlog.Entry::release)
+                .containsExactly(releases.get(0));
+        assertThat(backlog.undated(releases.get(2)))
+                .as("the label's own release needs no date")
+                .isEmpty();
+    }
+
+    @Test
+    void seeingAWaitingReleaseAgainRenewsOnlyItsOwnVersion() {
+        start(DAY);
+        IntStream.of(1, 2, 3, 3).forEach(number -> release(number, 0));
+        assertThat(stored.backlog().waiting())
+                .extracting(it -> it.release().version().revision())
+                .containsExactly(2L, 4L);
     }
 }
