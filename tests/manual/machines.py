@@ -32,7 +32,9 @@ class Machine:
         self.name = name
         self.home = folder / name
         shutil.copytree(REPOSITORY / "examples/site", self.home / "site")
-        shutil.copytree(REPOSITORY / "docs/images", self.home / "photos")
+        (self.home / "photos").mkdir()
+        for photo in ["page.png", "phone.png"]:
+            shutil.copy(REPOSITORY / "docs/images" / photo, self.home / "photos")
         sample = "examples/proof/sample"
         shutil.copytree(REPOSITORY / sample, self.home / sample)
         (self.home / "notes").mkdir()
@@ -58,7 +60,8 @@ class Machine:
 
     def spawn(self, script: str) -> tuple[subprocess.Popen[bytes], Path]:
         log = self.home.with_name(f"{self.name}-{time.monotonic_ns()}.log")
-        shell = ["bash", "-eo", "pipefail", "-c", f". ~/.shell\n{script}"]
+        script = f"hostname {self.name}\n. ~/.shell\n{script}"
+        shell = ["unshare", "--uts", "bash", "-eo", "pipefail", "-c", script]
         with log.open("wb") as output:
             process = subprocess.Popen(
                 ["ip", "netns", "exec", self.name, *shell],

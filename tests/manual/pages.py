@@ -7,6 +7,8 @@ from pathlib import Path
 PROMPT = re.compile(r"([a-z]*)\$ (.+)")
 HIDDEN = re.compile(r"<!-- ([a-z]*)\$ (.+) -->")
 MORE = "…"
+# A command prints these lines only if it has to wait.
+PROGRESS = re.compile(r"(?m)^.*(?:\[[#.]{10,}\]|; waiting up to ).*\n")
 
 
 @dataclass
@@ -46,7 +48,7 @@ def update(page: Path, results: list[tuple[Example, str]]) -> None:
     for example, output in reversed(results):
         if not example.shown or example.keeps_running():
             continue
-        without_progress = re.sub(r"(?m)^.*\[[#.]{10,}\].*\n", "", output)
+        without_progress = PROGRESS.sub("", output)
         new = shorten(without_progress).splitlines()
         if example.shown[-1] == MORE and len(new) >= len(example.shown):
             new = new[: len(example.shown) - 1] + [MORE]
