@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.gateway.service.call.SilentLayers;
+import org.nonos.mesh.gateway.service.web.mesh.ShowStatusAccess;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.VerificationRequest;
@@ -37,6 +39,7 @@ import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.simulation.VirtualTime;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -154,10 +157,20 @@ class AdminApiTest {
     }
 
     @Test
+    void statusWaitsAtMostASecondForLayersThatAreAway() {
+        VirtualTime time = new VirtualTime();
+        var status = ShowStatusAccess.status(gateway.context, SilentLayers.calls(time));
+        assertThat(status).isNotDone();
+        time.passMillis(1_000);
+        assertThat(status).isCompleted();
+        assertThat(status.join().layers())
+                .hasSize(Layer.values().length)
+                .allMatch(it -> it.state().equals("down"));
+    }
+
+    @Test
     void statusAnswersAndNamesTheLayersThatAreAway() throws Exception {
-        long from = System.nanoTime();
         HttpResponse<String> answer = send(api("status"));
-        assertThat((System.nanoTime() - from) / 1_000_000).isLessThan(3_000);
         assertThat(answer.statusCode()).isEqualTo(200);
         JsonNode status = JSON.readTree(answer.body());
         assertThat(status.path("onionAddress").asString(""))
