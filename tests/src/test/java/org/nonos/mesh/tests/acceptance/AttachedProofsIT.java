@@ -48,7 +48,6 @@ import org.nonos.mesh.state.service.runtime.StateRuntime;
 
 /** Users' own proofs go through the command and a mesh of three. The third node runs only what one key proves. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@UsesBrowser
 class AttachedProofsIT {
 
     /** Fourteen inputs make the largest proof that can be attached. */

@@ -66,7 +66,6 @@ final class Browser implements AutoCloseable {
 
     /** @param profile an empty folder */
     static Browser start(String program, Path profile, String... flags) throws IOException {
-        requireAnnotatedCaller();
         ChromeOptions options = new ChromeOptions()
                 .setBinary(program)
                 .addArguments(
@@ -101,15 +100,6 @@ final class Browser implements AutoCloseable {
                 .withTimeout(TestMesh.LIMIT)
                 .build();
         return new Browser(new ChromeDriver(service, options));
-    }
-
-    private static void requireAnnotatedCaller() {
-        boolean annotated = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames ->
-                        frames.anyMatch(frame -> frame.getDeclaringClass().isAnnotationPresent(UsesBrowser.class)));
-        if (!annotated) {
-            throw new IllegalStateException("a test class that starts a browser needs @UsesBrowser");
-        }
     }
 
     void open(String url) {

@@ -18,7 +18,7 @@ import org.nonos.mesh.protocol.identity.OnionAddress;
 import tools.jackson.databind.JsonNode;
 
 /** What somebody on the wire, and the node that serves a capsule, can learn of a fetch. */
-@Uses(Uses.Resource.SHARED_MESH)
+@UsesSharedMesh
 class CaptureIT {
 
     /** The node whose log is read. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 /** Runs {@code tests/radio/run} and {@code tests/overlay/run}, which say what they try. */
 @Timeout(value = Script.MAX_MINUTES + 1, unit = TimeUnit.MINUTES)
 @Tag("containers")
-@Uses(Uses.Resource.NAMESPACES)
+@Weight(Weight.WAITING)
 class CarriersIT {
 
     @TestFactory

@@ -11,7 +11,8 @@ import org.nonos.mesh.tests.cluster.DockerHere;
 
 /** Runs {@code tests/compose/run}, which says what it tries. */
 @Tag("containers")
-@Uses(Uses.Resource.IMAGES)
+@Tag("images")
+@Weight(Weight.ALONE)
 class ComposeIT {
 
     @Timeout(value = Script.MAX_MINUTES + 1, unit = TimeUnit.MINUTES)

@@ -44,7 +44,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
  * nodes through the third. Payer and payee have the example wallet, the neighbour takes money by hand.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@UsesBrowser
+@Weight(Weight.HEAVY)
 class FeesIT {
 
     private static final String NOTE = "<em>cash</em> &amp; carry " + "w".repeat(200);

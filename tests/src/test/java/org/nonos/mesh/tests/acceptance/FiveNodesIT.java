@@ -30,7 +30,7 @@ import org.nonos.mesh.tests.reference.MetricsReference;
 import tools.jackson.databind.JsonNode;
 
 /** The main job, once through: five nodes, none configured with an address of another. */
-@Uses(Uses.Resource.SHARED_MESH)
+@UsesSharedMesh
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FiveNodesIT {
 

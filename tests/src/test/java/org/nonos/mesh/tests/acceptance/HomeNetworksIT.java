@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Runs {@code tests/networks/run}, which says what it tries. */
 @Tag("containers")
-@Uses(Uses.Resource.NAMESPACES)
+@Weight(Weight.WAITING)
 class HomeNetworksIT {
 
     private static final Predicate<String> PUNCHING = line -> line.startsWith("punching ");

@@ -44,6 +44,7 @@ import org.nonos.mesh.protocol.wire.Hashes;
  * does; {@code -Dmesh.seed=N} repeats a run's choices.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Weight(Weight.HEAVY)
 class KillIT {
 
     private static final int NODES = 5;

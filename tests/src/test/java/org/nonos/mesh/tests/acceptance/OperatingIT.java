@@ -30,7 +30,6 @@ import org.nonos.mesh.ctl.run.FreePorts;
 import org.nonos.mesh.kit.store.DataFolder;
 
 /** What an operator does over the years, on two real nodes. The second has a quota of 1 MB. */
-@UsesBrowser
 class OperatingIT {
     private static TestMesh nodes;
     private static TestNode first;

@@ -26,8 +26,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 
 /** The web page in a real browser, while a capsule is on its way. */
-@Uses(Uses.Resource.SHARED_MESH)
-@UsesBrowser
+@UsesSharedMesh(last = true)
 class PageIT {
 
     /** So small that the fetch is likely to be over before the page looks again. */

@@ -21,7 +21,6 @@ import org.nonos.mesh.ctl.run.FreePorts;
 import org.nonos.mesh.protocol.realm.RealmKeys;
 
 /** Node 1 publishes from its page, and node 2 follows from its own. Their mesh is closed. */
-@UsesBrowser
 class PageReleasesIT {
     private static final String LABEL = "stable.shop";
     private static final String FORM = "#release-form";

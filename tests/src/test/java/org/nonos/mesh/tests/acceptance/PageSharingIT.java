@@ -43,7 +43,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Two people share files through their nodes' pages. The steps build on each other. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@UsesBrowser
 class PageSharingIT {
     /** UTF-16 sorts the last two the other way round, and a plain comparison of paths the two before them. */
     private static final Map<String, String> SITE = Map.of(

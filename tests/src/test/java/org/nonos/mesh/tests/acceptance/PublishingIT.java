@@ -26,8 +26,7 @@ import org.nonos.mesh.capsule.TestModules;
 import org.nonos.mesh.ctl.file.Backup;
 
 /** The node itself refuses what must not be published, whoever uploads it. */
-@Uses(Uses.Resource.SHARED_MESH)
-@UsesBrowser
+@UsesSharedMesh(last = true)
 class PublishingIT {
 
     private static final String UPLOAD = "capsules?name=unwanted&version=1";

@@ -46,7 +46,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.publish.RunInputs;
 
 /** Capsules that run, on two real nodes and by the commands that people type. */
-@UsesBrowser
+@Weight(Weight.HEAVY)
 class RunningIT {
     private static TestMesh nodes;
     private static TestNode first;

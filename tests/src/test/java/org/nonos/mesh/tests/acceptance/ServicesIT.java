@@ -23,9 +23,12 @@ import org.nonos.mesh.admin.expose.ExposeApi;
 import org.nonos.mesh.admin.expose.NewServiceJson;
 import org.nonos.mesh.admin.expose.ServiceJson;
 import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.identity.ServiceAddress;
 
 /** A web server behind one node is read from another through SOCKS5: under the node's address, and under one of its own. */
-@Uses(Uses.Resource.SHARED_MESH)
+@UsesSharedMesh
+@Weight(Weight.ALONE)
 class ServicesIT {
 
     private static final byte[] PAGE = new byte[700_001];
@@ -127,9 +130,15 @@ class ServicesIT {
 
     @Test
     void anAddressOfNobodyIsRefusedWithinTheStatedTime(TestMesh mesh) {
-        String nobody = "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa.mesh";
+        // A malformed address would be refused before any lookup.
+        String nobody = ServiceAddress.of(new IdentityKey(new byte[IdentityKey.SEED_BYTES])
+                        .nodeId()
+                        .key())
+                .text();
         long from = System.nanoTime();
-        assertThatThrownBy(() -> get(mesh.node(1), nobody)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> get(mesh.node(1), nobody))
+                .isInstanceOf(IOException.class)
+                .hasMessageMatching("SOCKS: (Host unreachable|TTL expired)");
         assertThat(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - from)).isLessThan(35);
     }
 }

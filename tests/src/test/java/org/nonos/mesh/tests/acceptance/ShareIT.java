@@ -44,6 +44,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The main job among four processes, as typed: an owner, its mirror, a friend and a bystander. The steps build on each other. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Weight(Weight.HEAVY)
 class ShareIT {
     private static final String MARKER = "marker-5e1f0c";
 
@@ -245,6 +246,33 @@ class ShareIT {
                 .atMost(TestMesh.LIMIT)
                 .untilAsserted(() -> assertThat(mirror.folder().resolve("gateway/zones/mirrored-packs"))
                         .isEmptyDirectory());
+    }
+
+    /** This step comes last, because a release is public and the earlier steps show that sharing leaves nothing public. */
+    @Test
+    @Order(7)
+    @Tag("main-job")
+    void aServerInstallsAReleaseAndItsUpdate() throws IOException {
+        Path build = Files.createDirectory(work.resolve("build"));
+        Files.write(build.resolve("logo.jpg"), photo);
+        for (String version : List.of("1", "2")) {
+            Files.writeString(build.resolve("version.txt"), version);
+            friend.mesh("capsule", "publish", build, "--as", "stable.api", "--version-label", version)
+                    .done();
+            if (version.equals("1")) {
+                bystander
+                        .mesh(
+                                "name",
+                                "add",
+                                "api",
+                                friend.client().send(ZoneApi.show("api")).link())
+                        .done();
+            }
+            bystander
+                    .mesh("follow", "stable.api", "-o", work.resolve("api"), "--atomic", "--once")
+                    .done();
+            Typed.other("diff", "-r", build, work.resolve("api") + "/").done();
+        }
     }
 
     private static String curl(TestNode node, String tokenFile, List<String> paths) throws IOException {

@@ -40,7 +40,7 @@ final class SharedMesh implements ParameterResolver, AfterTestExecutionCallback 
     }
 
     private static boolean isUsedBy(ExtensionContext context) {
-        return ClassScheduler.resource(context.getRequiredTestClass()) == Uses.Resource.SHARED_MESH;
+        return Schedule.sharesMesh(context.getRequiredTestClass());
     }
 
     private static ExtensionContext.Store store(ExtensionContext context) {

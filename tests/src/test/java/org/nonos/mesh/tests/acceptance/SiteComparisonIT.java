@@ -30,7 +30,6 @@ import org.springframework.web.util.UriUtils;
 
 /** Real sites from nginx, from a zone and from a capsule: the answers and the browser's console must agree. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@UsesBrowser
 class SiteComparisonIT {
 
     private static final String SHOP = "stable.shop";

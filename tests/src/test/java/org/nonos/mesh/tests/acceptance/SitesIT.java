@@ -39,7 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Names in a real browser, curl, ssh and git. Alice's node is killed at the start; her mirror also hosts services. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@UsesBrowser
+@Weight(Weight.HEAVY)
 class SitesIT {
 
     private static final String TITLE = "document.title";

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Runs {@code tests/networks/story}, which says what it tries. */
 @Tag("containers")
-@Uses(Uses.Resource.NAMESPACES)
 class StoryIT {
 
     private static final Predicate<String> FOUR_LINES = line -> line.endsWith(" kept-ports");

@@ -42,7 +42,7 @@ import org.nonos.mesh.zone.ZoneLink;
 /** Links that a phone opens through Caddy and nginx, after their owner was killed. The steps build on each other. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@UsesBrowser
+@Weight(Weight.HEAVY)
 class WebLinkIT {
     private static final String NOTE = "Meet at the lighthouse at seven.\nBring <b>warm</b> clothes.";
     private static final String MARKUP = "<svg xmlns='http://www.w3.org/2000/svg' onload='top.shown=1'></svg>";

@@ -19,7 +19,8 @@ public final class DockerHere {
     /** The image that the Dockerfile stands on. Building from jars needs no other. */
     static final String BASE_IMAGE = "eclipse-temurin:25-jre-noble";
 
-    private static boolean built;
+    /** CI builds the images in a stage of their own. Even a build that finds every layer cached takes a minute. */
+    private static boolean built = Boolean.getBoolean("it.images-built");
 
     private DockerHere() {}
 

@@ -50,7 +50,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.demo.DemoProgram;
 import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.tests.acceptance.TestMesh;
-import org.nonos.mesh.tests.acceptance.Uses;
+import org.nonos.mesh.tests.acceptance.Weight;
 import org.nonos.mesh.tests.observability.FollowedLabel;
 import org.nonos.mesh.tests.observability.Observability;
 import org.nonos.mesh.tests.observability.Observability.Query;
@@ -67,7 +67,8 @@ import org.testcontainers.containers.Network;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("containers")
-@Uses(Uses.Resource.IMAGES)
+@Tag("images")
+@Weight(Weight.ALONE)
 class TwoClustersIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

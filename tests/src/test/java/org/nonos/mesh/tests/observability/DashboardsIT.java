@@ -8,21 +8,24 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.PublishedJson;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.tests.acceptance.Figures;
 import org.nonos.mesh.tests.acceptance.TestMesh;
 import org.nonos.mesh.tests.acceptance.TestNode;
-import org.nonos.mesh.tests.acceptance.Uses;
+import org.nonos.mesh.tests.acceptance.UsesSharedMesh;
 import org.nonos.mesh.tests.observability.Observability.Query;
 
 /** Five nodes with real traffic, scraped by a real Prometheus that runs the repository's configuration files. */
-@Uses(Uses.Resource.SHARED_MESH)
+@UsesSharedMesh
 class DashboardsIT {
 
     @TempDir
@@ -101,10 +104,23 @@ class DashboardsIT {
 
     @Test
     void noMetricNamesAPeer(TestMesh mesh) throws IOException {
-        List<String> addresses = mesh.nodes().stream().map(TestMesh::address).toList();
-        assertThat(addresses).doesNotContain("");
+        List<String> prefixes =
+                mesh.nodes().stream().flatMap(DashboardsIT::idPrefixes).toList();
         for (TestNode node : mesh.nodes()) {
-            assertThat(new Figures(node.client()).scrape()).contains("mesh_").doesNotContain(addresses);
+            // A measured value could contain the digits of an id by chance.
+            String series = new Figures(node.client()).scrape().replaceAll("(?m) [-+.\\dE]+$", "");
+            assertThat(series).contains("mesh_").doesNotContainIgnoringCase(prefixes.toArray(String[]::new));
         }
+    }
+
+    /** Returns how a node's id begins in each of its spellings, so that a search also finds a shortened id. */
+    private static Stream<String> idPrefixes(TestNode node) {
+        NodeId id = NodeId.parse(TestMesh.address(node)).asOptional().orElseThrow();
+        return Stream.of(
+                        id.onionAddress().text(),
+                        id.key().hex(),
+                        Base64.getEncoder().encodeToString(id.toArray()),
+                        Base64.getUrlEncoder().encodeToString(id.toArray()))
+                .map(spelling -> spelling.substring(0, id.shortName().length()));
     }
 }
