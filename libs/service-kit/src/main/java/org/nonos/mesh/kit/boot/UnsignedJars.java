@@ -3,9 +3,15 @@ package org.nonos.mesh.kit.boot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -26,21 +32,35 @@ public final class UnsignedJars {
 
     /** @param folders each holds jars; those without a signature stay as they are */
     public static void main(String... folders) throws IOException {
+        // Several programs have the same library, and checking it takes seconds.
+        Map<ByteBuffer, Path> unsignedByContent = new HashMap<>();
         for (String folder : folders) {
-            try (DirectoryStream<Path> jars = Files.newDirectoryStream(Path.of(folder), "*.jar")) {
-                for (Path jar : jars) {
+            for (Path jar : signedJarsIn(Path.of(folder))) {
+                Path twin = unsignedByContent.putIfAbsent(ByteBuffer.wrap(Files.readAllBytes(jar)), jar);
+                if (twin == null) {
                     unsign(jar);
+                } else {
+                    Files.copy(twin, jar, StandardCopyOption.REPLACE_EXISTING);
                 }
             }
         }
     }
 
-    private static void unsign(Path jar) throws IOException {
-        try (JarFile file = new JarFile(jar.toFile(), false)) {
-            if (file.stream().noneMatch(UnsignedJars::isSignature)) {
-                return;
+    private static List<Path> signedJarsIn(Path folder) throws IOException {
+        List<Path> signed = new ArrayList<>();
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(folder, "*.jar")) {
+            for (Path jar : jars) {
+                try (JarFile file = new JarFile(jar.toFile(), false)) {
+                    if (file.stream().anyMatch(UnsignedJars::isSignature)) {
+                        signed.add(jar);
+                    }
+                }
             }
         }
+        return signed;
+    }
+
+    private static void unsign(Path jar) throws IOException {
         JarRewriter.rewrite(
                 jar,
                 entry -> !isSignature(entry),

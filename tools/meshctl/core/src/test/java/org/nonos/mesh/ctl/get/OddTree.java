@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
@@ -153,7 +154,7 @@ final class OddTree implements VersionSource {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
             for (String path : paths) {
                 String text = resumed && path.equals(paths.getFirst()) ? "" : texts.get(path);
-                TarArchiveEntry header = new TarArchiveEntry(archived(path), true);
+                TarArchiveEntry header = entryNamed(archived(path));
                 header.addPaxHeader("comment", path);
                 header.setSize(text.length());
                 tar.putArchiveEntry(header);
@@ -162,6 +163,21 @@ final class OddTree implements VersionSource {
             }
         }
         return new ByteArrayInputStream(bytes.toByteArray());
+    }
+
+    /** The library would shorten a long name for the old header in quadratic time, so such a name goes only into the PAX header. */
+    private static TarArchiveEntry entryNamed(String name) {
+        if (name.length() < TarConstants.NAMELEN) {
+            return new TarArchiveEntry(name, true);
+        }
+        return new TarArchiveEntry(name.endsWith("/") ? "long/" : "long") {
+            @Override
+            public Map<String, String> getExtraPaxHeaders() {
+                Map<String, String> headers = new TreeMap<>(super.getExtraPaxHeaders());
+                headers.put("path", name);
+                return headers;
+            }
+        };
     }
 
     void writeZip(Path file) throws IOException {
