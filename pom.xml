@@ -108,22 +108,14 @@
     <preact.version>10.26.4</preact.version>
     <htm.version>3.1.1</htm.version>
 
-    <mesh.test.timeouts>
-      junit.jupiter.execution.timeout.default = 10 m
-      junit.jupiter.execution.timeout.threaddump.enabled = true
-    </mesh.test.timeouts>
     <mesh.test.timeout.seconds>1200</mesh.test.timeout.seconds>
     <mesh.it.timeout.seconds>4200</mesh.it.timeout.seconds>
-    <!-- For the JVMs of tests. GHASH is inside the JDK; the runnable jars open it in their manifests. -->
-    <mesh.jvm.flags>"@${maven.multiModuleProjectDirectory}/docker/access-options" --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED ${mesh.jvm.pages}</mesh.jvm.flags>
-    <!-- In a virtual machine, huge pages save about a tenth of the CPU time. Only Linux has this flag, and a kernel may lack them. -->
-    <mesh.jvm.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</mesh.jvm.pages>
+    <mesh.jvm.flags>"@${maven.multiModuleProjectDirectory}/docker/access-options" "@${maven.multiModuleProjectDirectory}/tests/jvm-options"</mesh.jvm.flags>
     <argLine/>
     <!-- The tiers of CONTRIBUTING.md: the tags that unit tests leave out, and a JUnit tag expression for acceptance tests. -->
     <mesh.test.excluded-tags>slow</mesh.test.excluded-tags>
     <mesh.it.tags>main-job</mesh.it.tags>
-    <it.prepare>false</it.prepare>
-    <mesh.error-prone.checks>-Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF -Xep:EffectivelyPrivate:OFF</mesh.error-prone.checks>
+    <it.prepare>brief</it.prepare>
     <!-- A node compiles with these options. Only C2 uses the CPU's AES and SHA instructions, and the options keep C2 cheap. -->
     <mesh.node.jit>-XX:+UnlockDiagnosticVMOptions "@${maven.multiModuleProjectDirectory}/docker/compiler-options"</mesh.node.jit>
     <!-- Most quick tests end before C2 would pay. The slow tiers, and modules that encrypt or hash much, use the node's options. -->
@@ -637,11 +629,7 @@
           </environmentVariables>
           <excludedGroups>${mesh.test.excluded-tags}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
-          <!-- A test that hangs ends as a failure that names it, with a thread dump. -->
           <forkedProcessTimeoutInSeconds>${mesh.test.timeout.seconds}</forkedProcessTimeoutInSeconds>
-          <properties>
-            <configurationParameters>${mesh.test.timeouts}</configurationParameters>
-          </properties>
         </configuration>
       </plugin>
       <plugin>
@@ -650,9 +638,6 @@
         <configuration>
           <trimStackTrace>false</trimStackTrace>
           <forkedProcessTimeoutInSeconds>${mesh.it.timeout.seconds}</forkedProcessTimeoutInSeconds>
-          <properties>
-            <configurationParameters>${mesh.test.timeouts}</configurationParameters>
-          </properties>
         </configuration>
       </plugin>
       <plugin>
@@ -860,7 +845,7 @@
         <mesh.test.excluded-tags>containers</mesh.test.excluded-tags>
         <mesh.test.jit>${mesh.node.jit}</mesh.test.jit>
         <mesh.it.tags>!containers</mesh.it.tags>
-        <it.prepare>true</it.prepare>
+        <it.prepare>full</it.prepare>
       </properties>
     </profile>
     <profile>
@@ -870,16 +855,8 @@
         <mesh.test.excluded-tags>nothing</mesh.test.excluded-tags>
         <mesh.test.jit>${mesh.node.jit}</mesh.test.jit>
         <mesh.it.tags>any() | none()</mesh.it.tags>
-        <it.prepare>true</it.prepare>
+        <it.prepare>full</it.prepare>
         <mesh.prepare-beans.skip>false</mesh.prepare-beans.skip>
-      </properties>
-    </profile>
-    <profile>
-      <!-- CI adds this profile to "containers", after which it must stand. Nodes would take -Dmesh.… for a mistyped setting. -->
-      <id>without-long</id>
-      <properties>
-        <mesh.test.excluded-tags>long</mesh.test.excluded-tags>
-        <mesh.it.tags>!long</mesh.it.tags>
       </properties>
     </profile>
     <profile>
@@ -895,81 +872,24 @@
       </properties>
     </profile>
     <profile>
-      <!-- Error Prone and NullAway, as CI runs them. They see only what is compiled, so begin with "clean". -->
-      <id>lint</id>
+      <!-- This profile runs no test. It writes each module's class path into a file, for "./mesh test" and .ci/lint-java. -->
+      <id>class-paths</id>
       <properties>
-        <!-- No AOT cache fits a compiler whose packages are opened. -->
-        <mesh.javac.record-cache>-J-XX:AOTMode=auto</mesh.javac.record-cache>
-        <mesh.javac.use-cache>-J-XX:AOTMode=auto</mesh.javac.use-cache>
+        <skipTests>true</skipTests>
       </properties>
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated.* ${mesh.error-prone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              </compilerArgs>
-              <annotationProcessorPaths combine.children="append">
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${error-prone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Error Prone for tests too, but for paths that end in lint.skipped-tests, a regular expression. Needs Maven itself on JDK 25. -->
-      <id>lint-tests</id>
-      <activation>
-        <property>
-          <name>lint.skipped-tests</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
+            <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
-                <id>default-testCompile</id>
+                <id>class-path</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
                 <configuration>
-                  <compilerArgs combine.self="override">
-                    <arg>-Xlint:all,-path,-processing,-serial,-classfile,-requires-automatic</arg>
-                    <arg>-Werror</arg>
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/(${lint.skipped-tests}) ${mesh.error-prone.checks}</arg>
-                  </compilerArgs>
-                  <annotationProcessorPaths combine.self="override">
-                    <path>
-                      <groupId>com.google.errorprone</groupId>
-                      <artifactId>error_prone_core</artifactId>
-                      <version>${error-prone.version}</version>
-                    </path>
-                  </annotationProcessorPaths>
+                  <outputFile>${project.build.directory}/class-path</outputFile>
                 </configuration>
               </execution>
             </executions>

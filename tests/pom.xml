@@ -19,6 +19,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-capsule</artifactId>
       <version>${project.version}</version>
@@ -152,23 +156,16 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <groups>${mesh.it.tags}</groups>
-          <!-- A dozen nodes share this JVM. Each would otherwise have its own heap, and its own carriers for virtual threads. -->
-          <argLine>@{argLine} ${mesh.jvm.flags} ${mesh.node.jit} -XX:+UseParallelGC -Xms1g -Xmx3g -Djdk.virtualThreadScheduler.parallelism=16</argLine>
+          <argLine>@{argLine} ${mesh.jvm.flags} ${mesh.node.jit} @acceptance-options</argLine>
           <!-- Reports name a script's scenarios instead of numbering them. -->
           <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
             <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
           </statelessTestsetReporter>
           <systemPropertyVariables>
-            <!-- Each class gets a thread, and ClassScheduler decides when it runs. -->
-            <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
-            <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
-            <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
-            <junit.jupiter.execution.parallel.config.fixed.parallelism>64</junit.jupiter.execution.parallel.config.fixed.parallelism>
-            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
-            <junit.jupiter.extensions.autodetection.include>org.nonos.*</junit.jupiter.extensions.autodetection.include>
             <it.prepare>${it.prepare}</it.prepare>
             <mesh.node-jar>${project.basedir}/../node/target/mesh-node-${project.version}-exec.jar</mesh.node-jar>
           </systemPropertyVariables>
+          <!-- TestJvm sets the same variables. -->
           <environmentVariables>
             <!-- The tests take their containers down themselves, and reach published ports on this host. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>

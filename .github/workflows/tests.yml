@@ -42,14 +42,42 @@ jobs:
       - run: tests/compose/stock
       - run: tests/compose/fleet
 
-  all:
-    name: .ci/run --all
+  build:
+    name: .ci/run build
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
         with:
-          # .ci/new-files compares with an earlier release.
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/in-debian build
+      # An artifact would lose the modes and times of single files.
+      - run: git ls-files -z --others --directory | sudo tar --null --files-from - -cf "$RUNNER_TEMP/build.tar"
+      - uses: actions/upload-artifact@v6
+        with:
+          name: ci-build
+          path: ${{ runner.temp }}/build.tar
+          compression-level: 1
+          retention-days: 1
+
+  stage:
+    name: .ci/run --all ${{ matrix.stage }}
+    needs: build
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [unit, nodes, networks, containers, lint]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The linters compare with earlier releases.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
@@ -57,13 +85,18 @@ jobs:
           distribution: temurin
           java-version: 25
       - uses: mamba-org/setup-micromamba@v2
-      - run: .ci/in-debian
+      - uses: actions/download-artifact@v7
+        with:
+          name: ci-build
+          path: ${{ runner.temp }}
+      - run: tar -xf "$RUNNER_TEMP/build.tar"
+      - run: .ci/in-debian --all ${{ matrix.stage }}
       - if: failure()
         run: sudo chown -R "$USER" .
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: test-reports
+          name: reports-of-${{ matrix.stage }}
           path: |
             **/target/*-reports
             tests/target/scenarios-*

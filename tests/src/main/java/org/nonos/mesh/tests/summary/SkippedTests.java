@@ -22,14 +22,15 @@ import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 
 /**
- * Ends {@code mvn verify} by saying which tests did not run, and what they need.
+ * Ends {@code ./mesh test} and {@code mvn verify} by saying which tests did not run, and what they need.
  *
  * <p>This class runs inside Maven, which may use Java 17. It prints when Maven exits, because other modules may still be running before
  * that, and because Maven's own summary fills a screen. Its class loader is closed by then, so it can use no other class of this project.
  */
 public final class SkippedTests {
     private static final String SLOW = """
-            The slow tests and most acceptance tests did not run. "mvn verify -Pslow" runs them, and on Debian they need:
+            The slow tests and most acceptance tests did not run. "./mesh test --tier=slow" or "mvn verify -Pslow" runs them.
+            On Debian they need:
               sudo apt install caddy chromium chromium-driver clang curl jq libclang-rt-dev-wasm32 lld nginx-light npm \\
                 openssh-server openssl prometheus python3-doc sqlite3-doc unzip wabt wasi-libc zbar-tools zip
             """;
@@ -50,7 +51,8 @@ public final class SkippedTests {
                         () -> System.out.print("\n" + summary(Path.of(arguments[0]), arguments[1], startMillis))));
     }
 
-    static String summary(Path root, String excludedTag, long startMillis) {
+    /** Describes the tests that were skipped since that time, and those that the tag has left out. */
+    public static String summary(Path root, String excludedTag, long startMillis) {
         String tiers = switch (excludedTag) {
             case "slow" -> SLOW + CONTAINERS;
             case "containers" -> CONTAINERS;

@@ -29,10 +29,8 @@ class RepositoryTest {
         Pattern prints = Pattern.compile("System\\.(out|err)\\.|printStackTrace\\(");
         for (Path source : SourceTree.mainSources()) {
             String path = SourceTree.ROOT.relativize(source).toString();
-            // A command line, the summary of the tests and the start of a process speak to a terminal.
-            if (!path.startsWith("tools/")
-                    && !path.endsWith("SkippedTests.java")
-                    && !path.endsWith("MeshApplication.java")) {
+            // A command line, the runner of the tests and the start of a process speak to a terminal.
+            if (!path.startsWith("tools/") && !path.startsWith("tests/") && !path.endsWith("MeshApplication.java")) {
                 assertThat(prints.matcher(SourceTree.read(source)).find())
                         .as("%s prints instead of logging", path)
                         .isFalse();

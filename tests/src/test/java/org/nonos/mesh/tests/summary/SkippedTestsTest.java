@@ -52,7 +52,8 @@ class SkippedTestsTest {
                 .replace("\\\n", "")
                 .replaceAll("(?s).*apt install ([^\n]*).*", "$1");
 
-        assertThat(Files.readString(Path.of("../.ci/run")).split("[\\s()]+")).contains(packages.split(" +"));
+        assertThat(Files.readString(Path.of("../.ci/install")).split("[\\s()]+"))
+                .contains(packages.split(" +"));
     }
 
     private void report(String test, long atMillis, String content) throws IOException {

@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -26,6 +27,7 @@ import org.nonos.mesh.ctl.file.ScratchFolder;
 import org.nonos.mesh.ctl.run.NodeTraining;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** For {@code mesh build} alone: records the node's ahead-of-time cache, and shows this program its own usual work. */
@@ -45,10 +47,24 @@ final class TrainCommand implements Callable<Integer> {
     @Parameters(paramLabel = "JAR", description = "The node's packaged jar; the unpacked one is in app beside it.")
     Path jar = Path.of(".");
 
+    @Option(names = "--brief", description = "Record only the start and the first requests of the node.")
+    boolean brief;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
-        NodeTraining.run(jar, TrainCommand::exercise);
+        if (brief) {
+            NodeTraining.runBriefly(jar, TrainCommand::exerciseAlone);
+        } else {
+            NodeTraining.run(jar, TrainCommand::exercise);
+        }
         return ExitCode.OK;
+    }
+
+    private static void exerciseAlone(Path node) {
+        try (NodeClient client = NodeClient.ofDataFolder(node, "")) {
+            client.send(NodeApi.status());
+            publish(client, new byte[1], "small");
+        }
     }
 
     private static void exercise(Path node, Path peer) throws InterruptedException {
@@ -57,6 +73,7 @@ final class TrainCommand implements Callable<Integer> {
             String invitation =
                     Objects.requireNonNull(one.send(PeerApi.invite()).uri());
             JoinOutcome.await(other, other.send(PeerApi.accept(invitation)));
+            NodeTraining.announce("exchanging capsules");
             cross(one, other);
             String transfer = cross(other, one);
             for (int look = 0; look < LOOKS; look++) {
@@ -64,6 +81,7 @@ final class TrainCommand implements Callable<Integer> {
             }
             fetch(publish(other, new byte[1], "small"), node);
         }
+        NodeTraining.announce("sharing folders");
         share(node, peer);
         share(peer, node);
         shareThroughMirror(node, peer);

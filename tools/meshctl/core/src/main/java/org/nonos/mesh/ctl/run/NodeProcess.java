@@ -32,7 +32,7 @@ public final class NodeProcess {
     }
 
     private static final long READY_MILLIS = 120_000;
-    private static final String QUICK_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
+    static final String QUICK_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
 
     private final Path data;
     private final Process process;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -30,7 +31,18 @@ public final class NodeTraining {
         void run(Path node, Path peer) throws InterruptedException;
     }
 
-    private NodeTraining() {}
+    private final NodeProgram program;
+    private final Path home = Files.createTempDirectory("nonos-mesh-training-");
+    private final String realm = "training-" + UUID.randomUUID();
+    private final List<NodeProcess> started = new CopyOnWriteArrayList<>();
+
+    private NodeTraining(Path packaged) throws IOException {
+        program = NodeProgram.unpacked(packaged);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            started.forEach(NodeProcess::killAll);
+            delete(home);
+        }));
+    }
 
     /**
      * Leaves the cache beside the unpacked jar, and nothing else.
@@ -38,41 +50,64 @@ public final class NodeTraining {
      * @throws CtlFailure when there is no cache at the end
      */
     public static void run(Path packaged, Exercise exercise) throws IOException, InterruptedException {
-        NodeProgram program = NodeProgram.unpacked(packaged);
-        Path cache = program.cachePlace();
-        Path home = Files.createTempDirectory("nonos-mesh-training-");
-        String realm = "training-" + UUID.randomUUID();
-        JvmOptions recording =
-                new JvmOptions(NodeProgram.flagsIn("recording-options"), List.of()).and("-XX:AOTCacheOutput=" + cache);
-        List<NodeProcess> started = new CopyOnWriteArrayList<>();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            started.forEach(NodeProcess::killAll);
-            delete(home);
-        }));
-        NodeProcess node = start(program, recording, home.resolve("node"), realm);
-        started.add(node);
-        NodeProcess peer =
-                start(program, JvmOptions.of(Map.of()).and("-XX:TieredStopAtLevel=1"), home.resolve("peer"), realm);
-        started.add(peer);
-        if (!node.awaitReady(READY_MILLIS) || !peer.awaitReady(READY_MILLIS)) {
-            throw new CtlFailure(ExitCode.FAILED, "the node did not become ready in its training run");
-        }
-        exercise.run(home.resolve("node"), home.resolve("peer"));
+        NodeTraining training = new NodeTraining(packaged);
+        announce("starting a node and its peer");
+        NodeProcess node = training.startRecording(NodeProgram.flagsIn("recording-options"));
+        NodeProcess peer = training.start("peer", JvmOptions.of(Map.of()).and(NodeProcess.QUICK_COMPILER_ONLY));
+        training.awaitReady();
+        exercise.run(training.home.resolve("node"), training.home.resolve("peer"));
         peer.kill();
+        training.finish(node);
+    }
+
+    /**
+     * Records only the classes that a node without peers loads. The cache gets no profiles, because a method that was profiled under the
+     * quick compiler alone would never be optimised afterwards.
+     *
+     * @param exercise is given the data folder of the running node
+     */
+    public static void runBriefly(Path packaged, Consumer<Path> exercise) throws IOException, InterruptedException {
+        NodeTraining training = new NodeTraining(packaged);
+        announce("starting a node");
+        NodeProcess node = training.startRecording(List.of(NodeProcess.QUICK_COMPILER_ONLY, "-XX:-AOTRecordTraining"));
+        training.awaitReady();
+        exercise.accept(training.home.resolve("node"));
+        training.finish(node);
+    }
+
+    /** Prints a step in the form that the launcher shows as progress. */
+    public static void announce(String step) {
+        System.out.println("training: " + step);
+    }
+
+    private NodeProcess startRecording(List<String> flags) throws IOException {
+        Files.deleteIfExists(program.cachePlace());
+        return start("node", new JvmOptions(flags, List.of()).and("-XX:AOTCacheOutput=" + program.cachePlace()));
+    }
+
+    private void awaitReady() throws InterruptedException {
+        for (NodeProcess node : started) {
+            if (!node.awaitReady(READY_MILLIS)) {
+                throw new CtlFailure(ExitCode.FAILED, "the node did not become ready in its training run");
+            }
+        }
+    }
+
+    private void finish(NodeProcess node) throws IOException, InterruptedException {
+        announce("writing the caches");
         node.terminate();
         recordRunner(program);
-        if (!node.waitFor(WRITE_MILLIS) || !Files.isReadable(cache)) {
+        if (!node.waitFor(WRITE_MILLIS) || !Files.isReadable(program.cachePlace())) {
             throw new CtlFailure(ExitCode.FAILED, "the node's training run left no cache");
         }
     }
 
-    private static NodeProcess start(NodeProgram program, JvmOptions options, Path data, String realm)
-            throws IOException {
-        return NodeProcess.start(
+    private NodeProcess start(String name, JvmOptions options) throws IOException {
+        NodeProcess node = NodeProcess.start(
                 program,
                 NodeMemory.heapMib(NodeMemory.totalMib()),
                 options,
-                data,
+                home.resolve(name),
                 List.of(
                         "--mesh.realm=" + realm,
                         "--mesh.gateway.loopback=true",
@@ -82,6 +117,8 @@ public final class NodeTraining {
                         "--mesh.gateway.admin-port=0",
                         "--mesh.gateway.socks-port=0"),
                 NodeProcess.Output.FILE);
+        started.add(node);
+        return node;
     }
 
     /** The cache of the processes that run capsules. Without it they only start more slowly. */
