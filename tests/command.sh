@@ -29,10 +29,10 @@ done
 
 cd "$root" || exit
 if [ $builds = yes ]; then
-    # Only the tests of the images need the bean definitions of the six services, which take a minute to generate.
+    # Only the tests of the images need Maven to generate bean definitions, which takes a minute.
     case "$*" in
-        *=containers* | *=everything* | *ComposeIT* | *TwoClustersIT*) profiles=class-paths,service-jars ;;
-        *) profiles=class-paths ;;
+        *=containers* | *=everything* | *ComposeIT* | *TwoClustersIT*) beans=-Pservice-jars ;;
+        *) beans=-Dmesh.prepare-beans.skip=true ;;
     esac
     require_maven
     alone
@@ -42,7 +42,7 @@ if [ $builds = yes ]; then
     maven_arguments=${MAVEN_ARGS:-}
     unset MAVEN_ARGS
     # shellcheck disable=SC2086 # Each option is one word.
-    with_progress maven -B "-P$profiles" $maven_arguments package || fail_build
+    with_progress maven -B -Pclass-paths $beans $maven_arguments package || fail_build
     rm -f "$log"
     others_may
 elif [ ! -f tests/target/class-path ]; then

@@ -83,6 +83,7 @@ record JvmPlan(Path root, Selection selection) {
         // Most quick tests end before the optimising compiler would pay.
         if (selection.tier() == Tier.QUICK) {
             options.add("-XX:TieredStopAtLevel=1");
+            options.add("@" + root.resolve("docker/short-run-options"));
         }
         options.addAll(ownOptions);
         options.addAll(selection.options());

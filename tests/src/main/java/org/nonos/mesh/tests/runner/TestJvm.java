@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Describes one JVM that runs test classes, and starts it in the folder of its first module. */
 record TestJvm(Path root, List<String> modules, List<String> options, String tags, List<String> classes) {
@@ -23,6 +24,7 @@ record TestJvm(Path root, List<String> modules, List<String> options, String tag
     /** JUnit interrupts a test that hangs. This limit is for one that ignores the interrupt. */
     private static final long MAX_MINUTES = 70;
 
+    private static final long LAST_LINES_MILLIS = 10_000;
     private static final int SHOWN_LOG_LINES = 20;
 
     /** @param passed is false also if the JVM has ended before its tests did */
@@ -33,26 +35,28 @@ record TestJvm(Path root, List<String> modules, List<String> options, String tag
     }
 
     /** The JVM prints its results to the terminal, and everything that the tests print goes into the log. */
-    Result run(Path log) throws IOException, InterruptedException {
+    Result run(Path log, Consumer<String> terminal) throws IOException, InterruptedException {
         Path count = log.resolveSibling(log.getFileName() + ".count");
         Files.deleteIfExists(count);
-        Process process = command(count)
-                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                .redirectError(log.toFile())
-                .start();
+        Process process = command(count).redirectError(log.toFile()).start();
         process.getOutputStream().close();
+        Thread printer = new Thread(
+                () -> process.inputReader(StandardCharsets.UTF_8).lines().forEach(terminal));
+        printer.start();
         if (!process.waitFor(MAX_MINUTES, TimeUnit.MINUTES)) {
-            System.out.println("The tests of " + modules.get(0) + " are stopped after " + MAX_MINUTES + " minutes.");
+            terminal.accept("The tests of " + modules.get(0) + " are stopped after " + MAX_MINUTES + " minutes.");
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();
         }
+        // A process that a test has left behind may keep the pipe open.
+        printer.join(LAST_LINES_MILLIS);
         if (Files.notExists(count)) {
             List<String> lines = new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
                     .lines()
                     .toList();
-            System.out.println(
+            terminal.accept(
                     "FAILED  The JVM of " + modules.get(0) + " ended early, with status " + process.exitValue() + ":");
-            lines.stream().skip(Math.max(0, lines.size() - SHOWN_LOG_LINES)).forEach(System.out::println);
+            lines.stream().skip(Math.max(0, lines.size() - SHOWN_LOG_LINES)).forEach(terminal);
             return new Result(false, 0);
         }
         long tests = Long.parseLong(Files.readString(count));

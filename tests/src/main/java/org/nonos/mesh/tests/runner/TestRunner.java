@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.nonos.mesh.tests.summary.SkippedTests;
 
-/** Runs one test JVM for each processor until all have ended, and sums up their results. */
+/** Runs about one test JVM for each processor until all have ended, and sums up their results. */
 public final class TestRunner {
     private static final int USAGE = 64;
 
@@ -62,8 +62,9 @@ public final class TestRunner {
             throws IOException, InterruptedException, ExecutionException {
         Path logs = Files.createDirectories(root.resolve("target/test-logs"));
         Map<Path, Future<TestJvm.Result>> resultsByLog = new LinkedHashMap<>();
-        ExecutorService processors = Executors.newFixedThreadPool(
-                Math.min(MAX_JVMS, Runtime.getRuntime().availableProcessors()));
+        // The quick tests wait much for the disk and for new processes, so one more JVM fits.
+        int jvms = Runtime.getRuntime().availableProcessors() + (selection.tier() == Tier.QUICK ? 1 : 0);
+        ExecutorService processors = Executors.newFixedThreadPool(Math.min(MAX_JVMS, jvms));
         try {
             for (TestJvm jvm : new JvmPlan(root, selection).jvms()) {
                 Path log = logs.resolve("%s-%d-%s.log"
@@ -71,7 +72,7 @@ public final class TestRunner {
                                 selection.tier(),
                                 resultsByLog.size() + 1,
                                 jvm.modules().get(0).replace('/', '-')));
-                Future<TestJvm.Result> result = processors.submit(() -> jvm.run(log));
+                Future<TestJvm.Result> result = processors.submit(() -> jvm.run(log, System.out::println));
                 resultsByLog.put(log, result);
                 // Beyond the quick tier, the acceptance tests fill the machine by their own schedule.
                 if (jvm.isAcceptance() && selection.tier() != Tier.QUICK) {

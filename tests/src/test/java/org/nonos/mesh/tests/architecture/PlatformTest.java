@@ -45,18 +45,19 @@ class PlatformTest {
             // They pick a native library by the folder names in another project's jar.
             "/(BlstLoader|SerialLibrary)\\.java"));
 
+    private static final Pattern LOCK_OR_SIGNAL = Pattern.compile(
+            "java\\.nio\\.channels\\.FileChannel\\.(lock|tryLock|force)\\(.*|java\\.lang\\.Process(Handle)?\\.destroy\\(\\)");
+
     /** These names have other meanings too, so the compiled calls decide. */
     static final ArchRule LOCKS_AND_SIGNALS = noClasses()
             .that()
             .resideOutsideOfPackages("org.nonos.mesh.platform..", "..benchmarks..", "..fuzz..")
             .should()
-            .accessTargetWhere(
-                    DescribedPredicate.describe(
-                            "locks a file or asks a process to end",
-                            (JavaAccess<?> access) -> access.getTarget()
-                                    .getFullName()
-                                    .matches(
-                                            "java\\.nio\\.channels\\.FileChannel\\.(lock|tryLock|force)\\(.*|java\\.lang\\.Process(Handle)?\\.destroy\\(\\)")));
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "locks a file or asks a process to end",
+                    (JavaAccess<?> access) -> LOCK_OR_SIGNAL
+                            .matcher(access.getTarget().getFullName())
+                            .matches()));
 
     @Test
     void noOtherSourceKnowsTheSystem() {

@@ -230,4 +230,38 @@ class LauncherTest {
         assertThat(up.waitFor()).isEqualTo(143);
         assertThat(up.inputReader().lines()).containsExactly("stopped");
     }
+
+    private Map<String, String> withMaven(String script) throws IOException {
+        Path maven = Files.writeString(root.resolve("jdk/bin/mvn"), "#!/bin/sh\n" + script);
+        assertThat(maven.toFile().setExecutable(true)).isTrue();
+        return Map.of("PATH", maven.getParent() + ":/usr/bin:/bin");
+    }
+
+    @Test
+    void aBuildShowsEachModuleAtOnceAndItsErrorAtTheEnd() throws Exception {
+        Process build = start(withMaven("""
+                echo '[INFO] Building Mesh onion 1.2.3        [4/38]'
+                read -r line
+                echo '[ERROR] a symbol is missing'
+                exit 1
+                """), "build");
+        try (var _ = build.getOutputStream()) {
+            assertThat(build.inputReader().lines().limit(2)).endsWith("  [1/38] Mesh onion");
+        }
+        assertThat(build.inputReader().lines()).startsWith("[ERROR] a symbol is missing");
+        assertThat(build.waitFor()).isEqualTo(70);
+    }
+
+    @Test
+    void briefCachesServeAStartUntilPrepareRecordsTheFullOnes() throws Exception {
+        Files.createFile(
+                Files.createDirectory(root.resolve("tools/meshctl/target/app")).resolve("meshctl-1.2.3.jar"));
+        Path app = Files.createDirectory(root.resolve("node/target/app"));
+        Files.createFile(app.resolve("brief"));
+        Files.copy(root.resolve("jdk/release"), app.resolve("prepared"));
+
+        assertThat(run(Map.of(), "up")).noneMatch(line -> line.startsWith("preparing"));
+        assertThat(run(Map.of(), "prepare")).anyMatch(line -> line.startsWith("prepared in"));
+        assertThat(run(Map.of(), "prepare")).isEmpty();
+    }
 }

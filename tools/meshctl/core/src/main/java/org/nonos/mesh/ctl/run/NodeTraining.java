@@ -77,7 +77,7 @@ public final class NodeTraining {
 
     /** Prints a step in the form that the launcher shows as progress. */
     public static void announce(String step) {
-        System.out.println("training: " + step);
+        System.out.println("progress: " + step);
     }
 
     private NodeProcess startRecording(List<String> flags) throws IOException {
