@@ -11,7 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.EvidenceKey;
+import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 
 /** Checks when scores are computed again, and what the other layers are told of them. */
@@ -116,5 +119,32 @@ class ScoresTest {
         Clocks now = Clocks.at(START);
         scores.weighOthers(Nodes.id(0), now, out);
         assertThat(indirect.nextMillis()).isEqualTo(now.steadyMillis() + IndirectTrust.PAUSE_MILLIS);
+    }
+
+    @Test
+    void aScoreThatStaysZeroIsToldOnce() {
+        scoreAfter(EvidenceClass.PROOF, 0, 1);
+        scoreAfter(EvidenceClass.PROOF, 0, 1);
+        List<TrustEffect> told = new ArrayList<>();
+        out.passTo(told::add);
+        assertThat(told).hasSize(1);
+    }
+
+    @Test
+    void aFriendsWeakVouchAddsToCreditOnlyAfterThePause() {
+        NodeId friend = Nodes.id(2);
+        observations.add(new Observation(friend, EvidenceClass.RELAY, 10_000, 0, "test"), 1, START);
+        scores.begin(START);
+        double direct = scoreAfter(EvidenceClass.UPTIME, 1, 0).score();
+        long cycle = SETTINGS.cycles().cycleAt(START);
+        Evidence vouch = Evidence.sign(
+                new EvidenceStatement(new EvidenceKey(friend, PEER, EvidenceClass.RELAY), cycle, cycle, 1, 5, 0),
+                Nodes.key(2));
+        evidence.merge(new EvidenceSlot.Held(vouch), _ -> 0, _ -> true);
+
+        scores.weighOthers(Nodes.id(0), Clocks.at(START), out);
+        assertThat(scores.scoreNow(PEER, START)).isEqualTo(direct);
+        scores.weighOthers(Nodes.id(0), Clocks.at(START + IndirectTrust.PAUSE_MILLIS), out);
+        assertThat(scores.scoreNow(PEER, START)).isStrictlyBetween(direct, 0.01);
     }
 }

@@ -258,4 +258,12 @@ class RolloutCoreTest extends WithFollower {
                 .extracting(it -> it.release().version().revision())
                 .containsExactly(2L, 4L);
     }
+
+    @Test
+    void whatTheLabelNamesIsStoredAtOnce() {
+        start(DAY);
+        point(1);
+        look();
+        assertThat(stored.wanted().map(Release::capsule)).isEqualTo(label);
+    }
 }

@@ -173,4 +173,40 @@ class RolloutFailuresTest extends WithFollower {
         assertThat(taken).containsExactly(1, 2);
         assertThat(driver.status().ageMillis()).isZero();
     }
+
+    @Test
+    void anOlderHeadDoesNotPassForTheLastLookupAndIsNotAskedForWithoutAPause() {
+        duringFetch = _ -> {
+            nowMillis += MINUTE;
+            revision = 1;
+        };
+        release(2, HOUR);
+        assertThat(taken).containsExactly(1);
+        assertThat(driver.status().problem()).isPresent();
+    }
+
+    @Test
+    void theRunningReleaseIsServedAgainAfterAFailedSwitchAndAfterACancelledSuccessor() {
+        served = 0;
+        diskFull = true;
+        release(2, 0);
+        assertThat(served).isEqualTo(1);
+
+        served = 0;
+        release(1, 0);
+        assertThat(served).isEqualTo(1);
+    }
+
+    @Test
+    void aRepairEndsAFetchThatHasHungForHours() {
+        duringFetch = number -> {
+            if (number == 2) {
+                nowMillis += 2 * HOUR;
+                point(3);
+                look();
+            }
+        };
+        release(2, 0);
+        assertThat(taken).containsExactly(1, 3);
+    }
 }
