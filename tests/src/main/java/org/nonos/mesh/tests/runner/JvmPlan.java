@@ -31,7 +31,9 @@ record JvmPlan(Path root, Selection selection) {
                     .noneMatch(it -> it.modules().contains(name)
                             || it.classes().stream().anyMatch(test -> test.endsWith("." + name)))) {
                 throw new IllegalArgumentException(
-                        "there is no test class or module \"" + name + "\"; name one such as CellTest or libs/onion");
+                        (selection.tier() == Tier.EVERYTHING ? "there is" : "the tier " + selection.tier() + " has")
+                                + " no test class or module \"" + name
+                                + "\"; spell it exactly, as in CellTest or libs/onion");
             }
         }
         return jvms;

@@ -7,10 +7,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import org.nonos.mesh.tests.summary.SkippedTests;
 
 /** Runs about one test JVM for each processor until all have ended, and sums up their results. */
@@ -22,11 +25,11 @@ public final class TestRunner {
 
     private TestRunner() {}
 
-    /** The working directory is the repository, and {@code ./mesh test --help} describes the arguments. */
+    /** The property {@code repository} names the clone, and {@code ./mesh test --help} describes the arguments. */
     public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
-        Path root = Path.of("").toAbsolutePath();
+        Path root = Path.of(System.getProperty("repository"));
         try {
-            System.exit(run(root, Selection.parse(arguments)) ? 0 : 1);
+            System.exit(run(root, Selection.parse(root, arguments)) ? 0 : 1);
         } catch (IllegalArgumentException e) {
             System.err.println("error: " + e.getMessage());
             System.exit(USAGE);
@@ -36,7 +39,13 @@ public final class TestRunner {
     private static boolean run(Path root, Selection selection)
             throws IOException, InterruptedException, ExecutionException {
         long startMillis = System.currentTimeMillis();
-        Map<Path, Future<TestJvm.Result>> resultsByLog = start(root, selection);
+        Queue<String> failures = new ConcurrentLinkedQueue<>();
+        Map<Path, Future<TestJvm.Result>> resultsByLog = start(root, selection, line -> {
+            System.out.println(line);
+            if (line.startsWith("FAILED")) {
+                failures.add(line);
+            }
+        });
         List<Path> failed = new ArrayList<>();
         long tests = 0;
         for (Map.Entry<Path, Future<TestJvm.Result>> each : resultsByLog.entrySet()) {
@@ -50,15 +59,17 @@ public final class TestRunner {
         System.out.println(tests + (tests == 1 ? " test" : " tests") + " passed in "
                 + (System.currentTimeMillis() - startMillis) / 1_000 + " s.");
         if (!failed.isEmpty()) {
+            failures.forEach(System.out::println);
             System.out.println(
-                    "error: the tests that are marked FAILED above did not pass. Their output is in " + failed + ".");
+                    "error: these classes did not pass. The causes are further up, and their own output is in:");
+            failed.forEach(log -> System.out.println("  " + log));
         } else if (tests == 0) {
             System.out.println("error: no test ran, because the selected ones were skipped or belong to another tier.");
         }
         return failed.isEmpty() && tests > 0;
     }
 
-    private static Map<Path, Future<TestJvm.Result>> start(Path root, Selection selection)
+    private static Map<Path, Future<TestJvm.Result>> start(Path root, Selection selection, Consumer<String> terminal)
             throws IOException, InterruptedException, ExecutionException {
         Path logs = Files.createDirectories(root.resolve("target/test-logs"));
         Map<Path, Future<TestJvm.Result>> resultsByLog = new LinkedHashMap<>();
@@ -67,12 +78,11 @@ public final class TestRunner {
         ExecutorService processors = Executors.newFixedThreadPool(Math.min(MAX_JVMS, jvms));
         try {
             for (TestJvm jvm : new JvmPlan(root, selection).jvms()) {
-                Path log = logs.resolve("%s-%d-%s.log"
-                        .formatted(
-                                selection.tier(),
-                                resultsByLog.size() + 1,
-                                jvm.modules().get(0).replace('/', '-')));
-                Future<TestJvm.Result> result = processors.submit(() -> jvm.run(log, System.out::println));
+                String subject = selection.names().isEmpty()
+                        ? selection.tier() + "-" + jvm.modules().get(0).replace('/', '-')
+                        : Selection.simpleName(jvm.classes().get(0));
+                Path log = logs.resolve(subject + "-" + (resultsByLog.size() + 1) + ".log");
+                Future<TestJvm.Result> result = processors.submit(() -> jvm.run(log, terminal));
                 resultsByLog.put(log, result);
                 // Beyond the quick tier, the acceptance tests fill the machine by their own schedule.
                 if (jvm.isAcceptance() && selection.tier() != Tier.QUICK) {

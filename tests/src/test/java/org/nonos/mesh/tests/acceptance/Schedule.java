@@ -19,7 +19,7 @@ final class Schedule {
             .thenComparing(it ->
                     sharesMesh(it) && it.getAnnotation(UsesSharedMesh.class).last())
             .thenComparing(it -> weightOf(it) != Weight.WAITING)
-            .thenComparing(it -> -weightOf(it))
+            .thenComparingInt(it -> -weightOf(it))
             .thenComparing(Class::getName);
 
     private final int capacity;

@@ -67,7 +67,7 @@ class TestJvmTest {
     }
 
     private static Stream<String> planned(String... arguments) throws IOException {
-        return new JvmPlan(REPOSITORY, Selection.parse(arguments))
+        return new JvmPlan(REPOSITORY, Selection.parse(REPOSITORY, arguments))
                 .jvms().stream().flatMap(it -> it.classes().stream()).map(Selection::simpleName);
     }
 
@@ -81,6 +81,8 @@ class TestJvmTest {
         assertThat(planned("some/folder/ShareIT.java", "./libs/onion/"))
                 .contains("ShareIT", "CellTest")
                 .doesNotContain("KillIT", "ApprovalGateTest");
+        assertThat(planned("--tier", "slow", "org.example.SizesTest,../node"))
+                .contains("SizesTest", "JobSupervisorTest");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> planned("CellTest", "CelTest"))
                 .withMessageContaining("CelTest");
