@@ -54,9 +54,9 @@ stage_images() {
 # with_reports STAGE COMMAND…: runs tests, moves their reports into folders of that stage, and checks them there.
 with_reports() {
   local status=0 folder
-  find . -regextype egrep -regex ".*/target/($1|surefire|failsafe)-reports" -prune -exec rm -r {} +
+  find . -regextype egrep -path ./target -prune -o -regex ".*/target/($1|surefire|failsafe)-reports" -prune -exec rm -r {} +
   "${@:2}" || status=1
-  find . -regextype egrep -regex '.*/target/(surefire|failsafe)-reports' -prune |
+  find . -regextype egrep -path ./target -prune -o -regex '.*/target/(surefire|failsafe)-reports' -prune -print |
     while read -r folder; do mv "$folder" "${folder%/*}/$1-reports"; done
   .ci/check-skipped "$1" || status=1
   .ci/check-reports "$1" "${all[@]}" || status=1
@@ -73,7 +73,7 @@ stage_unit() {
     run_tests unit || status=1
   else
     # Coverage counts what a module's own tests reach, so Maven gives each module a JVM.
-    find . -path '*/target/*' \( -name jacoco.exec -o -name jacoco.csv \) -delete
+    find . -ignore_readdir_race -path '*/target/*' \( -name jacoco.exec -o -name jacoco.csv \) -delete
     with_reports unit "${maven[@]}" -Pcontainers,coverage -Dmaven.main.skip -Dmaven.compiler.useIncrementalCompilation=false test jacoco:report || status=1
     .ci/coverage
   fi
