@@ -21,7 +21,7 @@ class DocumentedCommandsTest {
     private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`]+`");
     private static final Pattern COMMAND =
             Pattern.compile("(?m)(?:^|`|\\$ |\\./|exec (?:-T )?gateway |-- )mesh ([a-z][^`#|;&)\\n]*)");
-    private static final Set<String> LAUNCHER_COMMANDS = Set.of("build", "prepare", "package", "ctl", "help");
+    private static final Set<String> LAUNCHER_COMMANDS = Set.of("build", "test", "prepare", "package", "ctl", "help");
 
     private final CommandSpec mesh = CommandSpec.create();
 
