@@ -17,6 +17,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.proxy.Socks5ProxyHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -81,6 +82,10 @@ final class LinkSockets {
             if (fromPort != ANY_PORT) {
                 bootstrap.localAddress(
                         new InetSocketAddress(node.settings().bind().getAddress(), fromPort));
+            } else {
+                // A port that connect chooses may also serve another program's socket, and no punch could then bind it.
+                String wildcard = address.getAddress() instanceof Inet6Address ? "::" : "0.0.0.0";
+                bootstrap.localAddress(new InetSocketAddress(InetAddress.ofLiteral(wildcard), 0));
             }
         }
         return bootstrap
