@@ -60,7 +60,9 @@ class Machine:
 
     def spawn(self, script: str) -> tuple[subprocess.Popen[bytes], Path]:
         log = self.home.with_name(f"{self.name}-{time.monotonic_ns()}.log")
-        script = f"hostname {self.name}\n. ~/.shell\n{script}"
+        # The next command may rewrite the file before a background shell has started.
+        state = (self.home / ".shell").read_text("utf-8")
+        script = f"hostname {self.name}\n{state}\n{script}"
         shell = ["unshare", "--uts", "bash", "-eo", "pipefail", "-c", script]
         with log.open("wb") as output:
             process = subprocess.Popen(
@@ -89,7 +91,7 @@ class Machine:
             lambda: f"{self.name} is not connected: {self.run(status)}",
         )
 
-    def start(self, command: str) -> subprocess.Popen[bytes]:
+    def start(self, command: str) -> tuple[subprocess.Popen[bytes], Path]:
         """Starts a command that keeps running, and waits for a node's page or a watch's link."""
         process, log = self.spawn(f"exec {command}")
         signs = {"mesh up": "http://127.0.0.1", "mesh share": "mesh:"}
@@ -100,4 +102,4 @@ class Machine:
         )
         if process.poll() is not None:
             raise Failure(f"it ended:\n{log.read_text('utf-8')}")
-        return process
+        return process, log

@@ -15,6 +15,8 @@ VARYING = [
     (r"\w{8}…|\b[0-9a-f]{8,16}\b", "ID"),
     (r"\b\d+ dialled\b", "COUNT dialled"),
     (r"\brebuilt \d+ of them\b", "rebuilt COUNT of them"),
+    # An invitation also lists the addresses at which peers have seen the node, which may include IPv6.
+    (r"(?<= )\[fe80:[0-9a-f:]+\]:40511 | \[fe80:[0-9a-f:]+\]:40511$", ""),
     (r"at (?:this|the other) node's request, with \S+", "LINK"),
 ]
 # The cells of these columns depend on keys, on who has dialled first, or on the pages that ran before.
