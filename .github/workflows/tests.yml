@@ -99,5 +99,6 @@ jobs:
           name: reports-of-${{ matrix.stage }}
           path: |
             **/target/*-reports
+            target/test-logs
             tests/target/scenarios-*
             tests/target/*.png

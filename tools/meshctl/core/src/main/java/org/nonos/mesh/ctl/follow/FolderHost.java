@@ -58,6 +58,8 @@ final class FolderHost implements RolloutHost {
     private final FolderApprovals approvals;
     private final HookRunner hooks;
     private final RolledBack rolledBack;
+    private final InterruptedStarts starts;
+    private final SuccessorTrial trial;
     private RolloutState latest;
 
     /** @param release whether the folder follows capsules, and not a shared folder */
@@ -68,17 +70,17 @@ final class FolderHost implements RolloutHost {
         this.folder = parts.folder();
         this.release = release;
         this.latest = state;
-        this.hooks = new HookRunner(parts, release, this::watchLabel);
+        this.hooks = new HookRunner(parts, release, this::watchLabel, "hook-process");
+        this.starts = new InterruptedStarts(folder, parts.terms().hooks());
         this.rolledBack = new RolledBack(folder, parts.terms().hooks());
         this.approvals = new FolderApprovals(parts, rollout.required(), () -> latest);
         this.installer = release
                 ? new ReleaseInstaller(
                         parts,
-                        approvals,
-                        hooks,
-                        it -> LabelReads.readOf(
+                        approvals, new HookRunner(parts, true, this::watchLabel, "check-process"), it -> LabelReads.readOf(
                                 it, rollout.newest(), latest.seen().expiresAtMillis()))
                 : new SharedInstaller(folder, parts.source(), rollout::newest, parts.listener());
+        this.trial = new SuccessorTrial(installer, parts.listener());
         // The node, and not the command, knows whether it is metered, so the command allows for the longer pauses.
         long staleMillis = Math.max(
                 RolloutPolicy.staleMillis(true), 3 * parts.terms().every().toMillis());
@@ -192,12 +194,19 @@ final class FolderHost implements RolloutHost {
     }
 
     private void start(Release running) throws IOException, InterruptedException {
+        boolean givenUp = release && starts.areUsedUp(running);
+        trial.forget();
         try {
-            hooks.exec(Optional.of(running), false, () -> hasSuccessor(Optional.of(running)));
+            if (givenUp) {
+                throw new HookFailure("was interrupted twice, by a crash or a reboot");
+            }
+            exec(Optional.of(running), false);
         } catch (HookFailure e) {
             if (!installer.restorePrevious()) {
                 throw new HookFailure("the folder has the new version, but the command of --exec " + e.getMessage()
-                        + "; the next round runs it again");
+                        + (givenUp
+                                ? "; publish a repair, or give the same mesh follow command with --retry"
+                                : "; the next round runs it again"));
             }
             if (!hooks.wasSuperseded()) {
                 rolledBack.remember(running, String.valueOf(e.getMessage()));
@@ -215,10 +224,30 @@ final class FolderHost implements RolloutHost {
         driver.report(new RolloutInput.RolledBack(failed, restored));
         parts.listener().changed();
         try {
-            hooks.exec(restored, true, () -> hasSuccessor(restored));
+            exec(restored, true);
         } catch (HookFailure e) {
             parts.listener().note("for the previous release, the command of --exec " + e.getMessage());
         }
+    }
+
+    private void exec(Optional<Release> present, boolean rollback) throws IOException, InterruptedException {
+        present.filter(_ -> release).ifPresent(starts::begin);
+        try {
+            hooks.exec(present, rollback, () -> hasCheckedSuccessor(present));
+        } catch (HookFailure e) {
+            starts.clear();
+            throw e;
+        }
+        starts.clear();
+    }
+
+    private boolean hasCheckedSuccessor(Optional<Release> present) {
+        if (!hasSuccessor(present)) {
+            return false;
+        }
+        Release next = driver.status().next().orElseThrow();
+        return call(() -> trial.passes(
+                next, () -> !hooks.hasEnded() && driver.status().next().filter(next::isSame).isPresent()));
     }
 
     /** Returns whether another release is due that has a chance to run. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import org.nonos.mesh.zone.follow.FollowDelay;
 
 /**
@@ -32,4 +33,11 @@ public record FolderTerms(
      * @param retry whether a release that was rolled back gets another attempt
      */
     public record Hooks(Optional<UpdateHook> check, Optional<UpdateHook> exec, boolean retry) {}
+
+    /** Returns whether {@link #ignored} matches the file, or a folder above it. */
+    boolean ignoresFile(String path) {
+        return ignored.test(path, false)
+                || IntStream.range(0, path.length())
+                        .anyMatch(end -> path.charAt(end) == '/' && ignored.test(path.substring(0, end), true));
+    }
 }

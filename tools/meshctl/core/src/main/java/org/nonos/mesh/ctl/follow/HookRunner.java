@@ -28,13 +28,14 @@ final class HookRunner {
     /**
      * @param capsules whether the folder follows capsules, and not a shared folder
      * @param lookUp reads the label, and gives the result to the rollout's core
+     * @param processName names the state file that records the hook's process; a check may run beside {@code --exec}
      */
-    HookRunner(FolderRollout.Parts parts, boolean capsules, Runnable lookUp) throws IOException {
+    HookRunner(FolderRollout.Parts parts, boolean capsules, Runnable lookUp, String processName) throws IOException {
         this.parts = parts;
         this.folder = parts.folder();
         this.capsules = capsules;
         this.lookUp = lookUp;
-        this.processFile = folder.stateFile("hook-process");
+        this.processFile = folder.stateFile(processName);
         ShellHook.stopLeftover(processFile);
     }
 
@@ -61,6 +62,11 @@ final class HookRunner {
                 Optional.empty(),
                 hasSuccessor);
         folder.acknowledge();
+    }
+
+    /** Returns whether the hook's process has ended while this thread was busy with a newer release. */
+    boolean hasEnded() {
+        return ShellHook.hasEnded(processFile);
     }
 
     /** Returns whether the last hook was stopped for a newer version, which says nothing against its release. */

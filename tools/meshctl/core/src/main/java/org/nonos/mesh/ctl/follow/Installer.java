@@ -34,7 +34,7 @@ interface Installer {
     boolean admitsHook(Release release) throws IOException;
 
     /** Puts back what the output path held before the last switch, and returns false if that is not possible. */
-    boolean restorePrevious() throws IOException;
+    boolean restorePrevious() throws IOException, InterruptedException;
 
     /** Deletes whatever was prepared for another version than this one. */
     void discardUnless(Optional<Bytes32> content) throws IOException;

@@ -18,6 +18,7 @@ import org.nonos.mesh.protocol.wire.Hashes;
  * Runs the command of {@code --check} or {@code --exec}. The shell gets the user's text unchanged, and all other values are environment
  * variables. A command that ends by itself may leave a daemon behind, but one that is stopped takes its child processes with it.
  *
+ * @param timeout if it is present, the command gets this time even if a newer release is waiting
  * @param quiet whether the command's standard output is discarded, so that it does not mix with JSON
  */
 public record ShellHook(String command, Optional<Duration> timeout, boolean quiet) implements UpdateHook {
@@ -56,7 +57,7 @@ public record ShellHook(String command, Optional<Duration> timeout, boolean quie
                 return Optional.of("was stopped after the "
                         + Durations.format(timeout.get().toMillis()) + " that --hook-timeout allows");
             }
-            if (superseded.getAsBoolean() && process.isAlive()) {
+            if (timeout.isEmpty() && superseded.getAsBoolean() && process.isAlive()) {
                 return Optional.of("was stopped, because a newer version has arrived");
             }
         }
@@ -94,11 +95,24 @@ public record ShellHook(String command, Optional<Duration> timeout, boolean quie
     /** Stops a hook that has outlived a follow which was killed, so that two hooks never run at once. */
     static void stopLeftover(Path processFile) throws IOException {
         String recorded = Files.exists(processFile) ? Files.readString(processFile) : "";
-        if (recorded.matches("\\d{1,18} .+")) {
-            ProcessHandle.of(Long.parseLong(recorded.split(" ")[0]))
-                    .filter(it -> describe(it).equals(recorded))
-                    .ifPresent(it -> Processes.stopTree(it, STOP_TIMEOUT));
+        processOf(recorded).ifPresent(it -> Processes.stopTree(it, STOP_TIMEOUT));
+    }
+
+    /** Returns false if the recorded process still runs, or if nothing is known of it. */
+    static boolean hasEnded(Path processFile) {
+        try {
+            String recorded = Files.readString(processFile);
+            return !recorded.isEmpty() && processOf(recorded).isEmpty();
+        } catch (IOException _) {
+            return false;
         }
+    }
+
+    private static Optional<ProcessHandle> processOf(String recorded) {
+        return Optional.of(recorded)
+                .filter(it -> it.matches("\\d{1,18} .+"))
+                .flatMap(it -> ProcessHandle.of(Long.parseLong(it.substring(0, it.indexOf(' ')))))
+                .filter(it -> describe(it).equals(recorded));
     }
 
     @Override

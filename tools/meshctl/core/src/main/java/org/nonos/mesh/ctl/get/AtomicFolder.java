@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.view.ChangeText;
@@ -37,17 +39,22 @@ public final class AtomicFolder implements ReleaseFiles {
     private final ReleaseLink link;
     private final Staging staging;
     private final OldReleases old;
+private final ReleaseRepair repair;
     private final Consumer<String> notes;
     private Optional<Staged> staged = Optional.empty();
 
-    /** @param notes is given the sentences that the user should see */
-    public AtomicFolder(FollowedFolder folder, ReleaseFolder verifier, Consumer<String> notes) {
+    /**
+     * @param ignored matches the added files that a repair leaves in their place
+     * @param notes is given the sentences that the user should see
+     */
+    public AtomicFolder(FollowedFolder folder, ReleaseFolder verifier, Predicate<String> ignored, Consumer<String> notes) {
         this.folder = folder;
         this.verifier = verifier;
         this.link = folder.link();
         this.staging = link.staging();
         this.old = new OldReleases(link, folder.replaced(), notes);
-        this.notes = notes;
+        this.repair = new ReleaseRepair(link, folder.replaced(), ignored, notes);
+this.notes = notes;
     }
 
     @Override
@@ -63,14 +70,13 @@ public final class AtomicFolder implements ReleaseFiles {
         makeRoom();
         Path path = link.nextFolder(read.contentId());
         try {
-            LocalTree empty = new LocalTree(path, staging, FileListing.EMPTY, new HashMap<>());
-            FileListing listing = new FollowPlan(empty, Map.of(), FollowPlan.Mode.RELEASE)
-                    .prepare(read, source, folder::requireAttached);
-            if (listing.hasSameFiles(folder.tree().listing()) && isUnedited()) {
+            FileListing listing = download(read, source);
+            if (listing.hasSameFiles(folder.tree().listing()) && isRepairable()) {
                 staged = Optional.of(new Staged(folder.tree().listing().at(read), Optional.empty()));
                 return;
             }
             listing.write(link.listingOf(path));
+repair.keepAdditions(path, List.of());
             folder.keepState();
             folder.beginStep();
             staging.endDownload();
@@ -80,6 +86,12 @@ public final class AtomicFolder implements ReleaseFiles {
             staging.discard();
             throw e;
         }
+    }
+
+    /** Writes a whole release into the staging folder. */
+    private FileListing download(ReadJson read, VersionSource source) throws IOException, InterruptedException {
+        LocalTree empty = new LocalTree(link.nextFolder(read.contentId()), staging, FileListing.EMPTY, new HashMap<>());
+        return new FollowPlan(empty, Map.of(), FollowPlan.Mode.RELEASE).prepare(read, source, folder::requireAttached);
     }
 
     @Override
@@ -94,7 +106,8 @@ public final class AtomicFolder implements ReleaseFiles {
         if (previous.isEmpty() || !isIntact(previous.get().root())) {
             return false;
         }
-        FileListing listing = previous.get().listing().at(read);
+        repair.removeAdditions(previous.get());
+FileListing listing = previous.get().listing().at(read);
         listing.write(link.listingOf(previous.get().root()));
         staged = Optional.of(new Staged(listing, previous.map(LocalTree::root)));
         return true;
@@ -143,8 +156,8 @@ public final class AtomicFolder implements ReleaseFiles {
         staging.makeRoom(2 * installedBytes);
     }
 
-    /** Returns whether the installed folder differs from its release by missing files at most. */
-    private boolean isUnedited() throws IOException {
+    /** Returns whether the installed folder differs from its release by missing or damaged files at most. */
+    private boolean isRepairable() throws IOException {
         try {
             verify(true);
             return link.target().filter(FileTrees::isRealFolder).isPresent();
@@ -160,7 +173,12 @@ public final class AtomicFolder implements ReleaseFiles {
 
     @Override
     public boolean isCandidateIntact() throws IOException {
-        return isIntact(candidate().orElseThrow());
+        Path path = candidate().orElseThrow();
+        boolean intact = isIntact(path);
+        if (intact) {
+            repair.keepAdditions(path, OldReleases.localFiles(old.treeOf(path)));
+        }
+        return intact;
     }
 
     private boolean isIntact(Path release) throws IOException {
@@ -189,6 +207,9 @@ public final class AtomicFolder implements ReleaseFiles {
         Map<String, String> after = filesOf(listing);
         Optional<Path> live = link.target();
         List<String> left = live.isPresent() ? OldReleases.localFiles(old.treeOf(live.get())) : List.of();
+        if (link.previous().equals(Optional.of(path))) {
+            repair.renewTimes(old.treeOf(path), folder.tree().listing());
+        }
         link.switchTo(path, folder::beginStep)
                 .ifPresent(aside -> notes.accept("the earlier " + folder.root() + " was moved to " + aside
                         + ", and stays there until you delete it"));
@@ -211,22 +232,15 @@ public final class AtomicFolder implements ReleaseFiles {
         return files;
     }
 
-    /** Records the installed folder as this release's, and restores what is missing there. Both have the same files, so no mixture arises. */
+    /** Records the installed folder as this release's, and restores what is missing or damaged there. Both have the same files, so no mixture arises. */
     private FollowOutcome relabel(FileListing listing) throws IOException {
-        LocalTree live = folder.tree();
-        int restored = 0;
-        staging.endDownload();
-        for (String name : listing.paths()) {
-            Path path = live.root().resolve(name);
-            if (!live.has(name) && live.isInside(name)) {
-                DurableFiles.commit(staging.content().resolve(name), path);
-                restored++;
-            } else if (live.lostExecutableBit(name) && live.isOurs(name)) {
-                UnixModes.makeExecutable(path);
-            }
+        LocalTree live = old.treeOf(link.target().orElseThrow());
+        ReleaseRepair.Restored restored = repair.restoreFiles(live);
+        if (restored.damaged() > 0) {
+            repair.removeAdditions(live);
         }
         listing.write(link.currentListing());
-        return outcome(restored, 0, 0);
+        return outcome(restored.missing(), restored.damaged(), 0);
     }
 
     private static FollowOutcome outcome(int added, int changed, int removed) {
@@ -234,13 +248,17 @@ public final class AtomicFolder implements ReleaseFiles {
     }
 
     @Override
-    public boolean restorePrevious(Optional<Predicate<String>> proved) throws IOException {
+    public boolean restorePrevious(Optional<Predicate<String>> proved, Function<String, VersionSource> sources) throws IOException, InterruptedException {
         Optional<Path> previous = link.previous();
         if (previous.isEmpty()) {
             return false;
         }
         String capsuleId = old.treeOf(previous.get()).listing().contentId();
-        if (proved.isPresent() && (capsuleId.isEmpty() || !proved.get().test(capsuleId) || !isIntact(previous.get()))) {
+        boolean permitted = proved.map(it -> !capsuleId.isEmpty() && it.test(capsuleId)).orElse(true);
+        if (permitted && previous.get().startsWith(link.releases())) {
+            prepareReturn(old.treeOf(previous.get()), sources);
+        }
+        if (!permitted || (proved.isPresent() && !isIntact(previous.get()))) {
             notes.accept(
                     previous.get() + " is not put back, because the required proof is not known to cover its files");
             return false;
@@ -248,6 +266,26 @@ public final class AtomicFolder implements ReleaseFiles {
         link.restore(previous.get());
         folder.recover();
         return true;
+    }
+
+    /** The service is down at this point, so a full disk or an absent publisher must not prevent the rollback. */
+    private void prepareReturn(LocalTree tree, Function<String, VersionSource> sources) throws IOException, InterruptedException {
+        discardUnless("");
+        // The usual way of making room would delete this very folder.
+        staging.reclaimWith(_ -> false, 0);
+        try {
+            repair.removeAdditions(tree);
+            repair.renewTimes(tree, folder.tree().listing());
+            String id = tree.listing().contentId();
+            ReadJson read = new ReadJsonBuilder().contentId(id).entries(1).build();
+            if (!verifier.verify(tree, true) && download(read, sources.apply(id)).hasSameFiles(tree.listing())) {
+                repair.restoreFiles(tree);
+                old.finishSaving(tree);
+            }
+        } catch (IOException | UncheckedIOException | CtlFailure e) {
+            notes.accept(tree.root() + " may differ from its release: " + PeerText.plain(String.valueOf(e.getMessage())));
+        }
+        staging.discard();
     }
 
     @Override

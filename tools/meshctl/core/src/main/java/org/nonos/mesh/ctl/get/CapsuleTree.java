@@ -15,7 +15,7 @@ import org.nonos.mesh.unpack.Unpacking;
 /**
  * Unpacks a capsule for {@code get} and {@code follow}. It reads ranges of the node's copy, so the disk needs no second copy of the archive.
  *
- * @param requested whether the user gave {@code --unpack}, which allows any ZIP archive and not only a published folder
+ * @param requested whether any ZIP archive is allowed, as for a follow or with {@code --unpack}, and not only a published folder
  * @param fetch brings the whole capsule to the node, and checks any requirement
  */
 public record CapsuleTree(NodeClient client, CapsuleJson capsule, boolean requested, Runnable fetch) {

@@ -55,7 +55,7 @@ public record CapsuleVersion(NodeClient client, CapsuleJson capsule, boolean unp
     @Override
     public void download(Part part, Staging staging) throws IOException {
         if (isTree()) {
-            new CapsuleTree(client, capsule, unpack, fetch).stage(staging, _ -> _ -> {});
+            new CapsuleTree(client, capsule, true, fetch).stage(staging, _ -> _ -> {});
             return;
         }
         staging.discard();

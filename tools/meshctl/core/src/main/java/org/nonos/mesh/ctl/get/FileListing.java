@@ -126,7 +126,11 @@ record FileListing(
 
     /** Returns this listing without its stamps, so that a comparison reads every file. */
     FileListing unstamped() {
-        return new FileListing(zoneId, version, contentId, entries, origins, Map.of(), adopted);
+        return withStamps(Map.of());
+    }
+
+    FileListing withStamps(Map<String, String> others) {
+        return new FileListing(zoneId, version, contentId, entries, origins, others, adopted);
     }
 
     /** Each folder before what it contains. */

@@ -41,7 +41,8 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Consumer<String> no
         if (Files.exists(folder, NOFOLLOW_LINKS)) {
             FileTrees.delete(folder);
         }
-        Files.deleteIfExists(link.listingOf(folder));
+        Files.deleteIfExists(link.additionsOf(folder));
+Files.deleteIfExists(link.listingOf(folder));
     }
 
     private void saveLocalFiles(Path folder) throws IOException {
@@ -53,8 +54,13 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Consumer<String> no
         for (String name : local) {
             replaced.take(name, folder.resolve(name));
         }
+        finishSaving(tree);
+    }
+
+    /** Tells the user where the files are that were saved from this tree, if there are any. */
+    void finishSaving(LocalTree tree) throws IOException {
         replaced.finish(tree.listing().version())
-                .ifPresent(saved -> notes.accept("the files that were added or edited in " + folder
+                .ifPresent(saved -> notes.accept("the files that were added or edited in " + tree.root()
                         + " are kept for up to " + ReplacedFiles.RETENTION.toDays() + " days in " + saved));
     }
 

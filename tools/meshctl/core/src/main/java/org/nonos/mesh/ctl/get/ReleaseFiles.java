@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.get;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -14,7 +15,7 @@ public interface ReleaseFiles {
      *
      * @param thorough whether to read even the files whose size and time are unchanged
      * @return false if the release must be installed again, for example because a file is missing
-     * @throws CtlFailure if a file was edited, or was added without being allowed
+     * @throws CtlFailure if a file was edited in a folder that is not atomic, or was added without being allowed
      */
     boolean verify(boolean thorough) throws IOException;
 
@@ -41,8 +42,9 @@ public interface ReleaseFiles {
      * Puts back what the output path held before the last switch, and returns false if there is nothing that may come back.
      *
      * @param proved is present if a proof is required, and says whether a capsule has one; its folder must then be unedited too
+     * @param sources returns the files of a capsule, which are needed if its folder is damaged
      */
-    boolean restorePrevious(Optional<Predicate<String>> proved) throws IOException;
+    boolean restorePrevious(Optional<Predicate<String>> proved, Function<String, VersionSource> sources) throws IOException, InterruptedException;
 
     /** Deletes a staged release unless it is this one. */
     void discardUnless(String contentId) throws IOException;

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,9 +74,12 @@ public final class ReleaseFolder implements ReleaseFiles {
             }
         }
         boolean purge = thorough && mayStay.isPresent();
-        refuse(
-                tree,
-                withoutBytecode(tree, edited, purge),
+        Set<String> damaged = withoutBytecode(tree, edited, purge);
+        if (folder.isAtomic() && damaged.stream().anyMatch(it -> !Bytecode.matches(it))) {
+            // An atomic folder is repaired, whereas the edits of an ordinary folder stay until the user removes them.
+            return false;
+        }
+        refuse(tree, damaged,
                 withoutBytecode(tree, unexpected(tree, listing.entries()::containsKey), purge),
                 "is not the release");
         return whole;
@@ -149,7 +153,7 @@ public final class ReleaseFolder implements ReleaseFiles {
     }
 
     @Override
-    public boolean restorePrevious(Optional<Predicate<String>> proved) {
+    public boolean restorePrevious(Optional<Predicate<String>> proved, Function<String, VersionSource> sources) {
         return false;
     }
 

@@ -69,6 +69,11 @@ record ReleaseLink(Path root, Staging staging) {
         return staging.resolve(folder.startsWith(releases()) ? "release-" + nameOf(folder) + ".json" : ASIDE_LISTING);
     }
 
+    /** Returns the file that lists what {@code --check} has added to a release's folder. */
+    Path additionsOf(Path folder) {
+        return staging.resolve("additions-" + nameOf(folder) + ".json");
+    }
+
     /** Returns the file that lists what is at the output path now. */
     Path currentListing() throws IOException {
         return target().map(this::listingOf).orElse(staging.resolve(FollowedFolder.CURRENT));

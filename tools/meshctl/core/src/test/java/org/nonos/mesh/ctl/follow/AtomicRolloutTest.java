@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
@@ -211,6 +213,7 @@ class AtomicRolloutTest extends WithFakeReleases {
             proved.remove(first);
         } else {
             write(out(), "main=edited");
+            duringDownload = () -> duringDownload = AtomicRolloutTest::findNoSource;
         }
         release("main=bad");
 
@@ -224,7 +227,7 @@ class AtomicRolloutTest extends WithFakeReleases {
         write(out(), "main=hotfix");
         write(out(), "uploads/photo=precious");
         write(work, "app.releases/7-0123abcd/main=foreign");
-        assertThat(fails(NONE)).contains("is not the release");
+        
         install("main=2");
         assertThat(notes).anyMatch(it -> it.contains("2 files, such as main"));
         install("main=3");
@@ -272,5 +275,9 @@ class AtomicRolloutTest extends WithFakeReleases {
         install("main=1");
 
         assertThat(UnixModes.of(work.resolve("app.releases"))).isEqualTo(0750);
+    }
+
+    private static void findNoSource() {
+        throw new CtlFailure(ExitCode.TRY_LATER, "no node has the capsule");
     }
 }

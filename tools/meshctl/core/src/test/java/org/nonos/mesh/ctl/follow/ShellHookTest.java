@@ -72,4 +72,10 @@ class ShellHookTest {
                 .hasMessageContaining("status 143");
         assertThat(child()).isEmpty();
     }
+
+    @Test
+    void aNewerReleaseDoesNotShortenATimeLimit() throws Exception {
+        run("sleep 1; touch migrated", Optional.of(Duration.ofMinutes(5)), () -> true);
+        assertThat(work.resolve("migrated")).exists();
+    }
 }

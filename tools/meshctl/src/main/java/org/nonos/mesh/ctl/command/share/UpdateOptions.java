@@ -54,7 +54,7 @@ final class UpdateOptions {
             paramLabel = "DURATION",
             converter = TypedDuration.class,
             description =
-                    "Stop a command of --check or --exec after this long, and count it as failed. By default, only a newer release stops it.")
+                    "Stop a command of --check or --exec after this long, and count it as failed. Nothing stops it sooner. By default, only a newer release stops it.")
     @Nullable
     Duration hookTimeout;
 

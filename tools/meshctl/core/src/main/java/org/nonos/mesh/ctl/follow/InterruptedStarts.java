@@ -1,0 +1,56 @@
+package org.nonos.mesh.ctl.follow;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.zone.rollout.Release;
+
+/**
+ * Counts the runs of {@code --exec} whose end the follow has not seen. A release that kills its follower or reboots the server would
+ * otherwise be started again and again, and keep its own repair out. The file has one line for each such run.
+ */
+final class InterruptedStarts {
+    private static final int MAX_STARTS = 2;
+
+    private final Path file;
+    private final String hook;
+
+    InterruptedStarts(FollowedFolder folder, FolderTerms.Hooks hooks) throws IOException {
+        this.file = folder.stateFile("interrupted-starts");
+        this.hook = hooks.exec().map(UpdateHook::fingerprint).orElse("");
+        if (hooks.retry()) {
+            clear();
+        }
+    }
+
+    /** Returns whether the present hook must not start this release again. */
+    boolean areUsedUp(Release release) throws IOException {
+        return count(release) >= MAX_STARTS;
+    }
+
+    /** Records a start durably, before the hook runs. */
+    void begin(Release release) {
+        try {
+            DurableFiles.replace(file, (lineOf(release) + "\n").repeat(count(release) + 1).getBytes(UTF_8));
+        } catch (IOException _) {
+            // A full disk must not keep a service from being started.
+        }
+    }
+
+    void clear() throws IOException {
+        Files.deleteIfExists(file);
+    }
+
+    private int count(Release release) throws IOException {
+        String stored = Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
+        return (int) stored.lines().filter(lineOf(release)::equals).count();
+    }
+
+    private String lineOf(Release release) {
+        return release.capsule().hex() + " " + hook;
+    }
+}

@@ -1,0 +1,150 @@
+package org.nonos.mesh.ctl.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.platform.file.FileTrees;
+
+/** A server recovers from crashes and damage without its operator. */
+class FolderRecoveryTest extends WithFakeReleases {
+    private static final List<String> NONE = List.of();
+
+    @BeforeEach
+    void letTheReleaseDecideItsStart() {
+        atomic = true;
+        afterHook = _ -> {
+            if (content().contains("reboots")) {
+                throw new IllegalStateException("reboot");
+            }
+            if (content().contains("bad")) {
+                throw new HookFailure("ended with status 3");
+            }
+        };
+    }
+
+    private void crashTwice() {
+        release("main=reboots");
+        assertThatThrownBy(() -> succeeds(NONE)).hasMessage("reboot");
+        assertThatThrownBy(() -> succeeds(NONE)).hasMessage("reboot");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReleaseFailsAfterTwoInterruptedStartsAndItsRepairGetsIn(boolean atomically) throws Exception {
+        atomic = atomically;
+        release("main=1");
+        succeeds(NONE);
+        crashTwice();
+        assertThat(fails(NONE)).contains("interrupted twice");
+        assertThat(fails(NONE)).contains("interrupted twice");
+        assertThat(content()).isEqualTo(atomically ? "main=1" : "main=reboots");
+        release("main=2");
+        succeeds(NONE);
+        assertThat(hooked).endsWith("main=2");
+    }
+
+    @Test
+    void theOperatorCanRetryAFirstReleaseThatWasInterruptedTwice() throws Exception {
+        crashTwice();
+        afterHook = _ -> {};
+        assertThat(fails(NONE)).contains("--retry");
+        retry = true;
+        succeeds(NONE);
+        assertThat(hooked).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReleaseThatFailsItsCheckInterruptsNoMigration(boolean atomically) throws Exception {
+        atomic = atomically;
+        check = Optional.of(run -> {
+            if (content(run.folder().orElseThrow()).contains("bad")) {
+                throw new HookFailure("ended with status 3");
+            }
+        });
+        afterHook = run -> {
+            release("main=bad");
+            for (int minutes = 0; minutes < 3; minutes++) {
+                nowMillis += MINUTE;
+                assertThat(run.superseded().getAsBoolean()).isFalse();
+            }
+        };
+        release("main=migrates");
+        assertThat(fails(NONE)).contains("--check ended with status 3");
+        assertThat(hooked).containsExactly("main=migrates");
+        assertThat(content()).isEqualTo("main=migrates");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"d/main=edited", "d=edited", "d/main/x=edited"})
+    void damageIsSavedAsideAndRepaired(String damage) throws Exception {
+        release("d/main=1");
+        succeeds(NONE);
+        FileTrees.delete(out().resolve("d"));
+        write(out(), damage);
+        write(out(), "app.log=line");
+        succeeds(NONE);
+        assertThat(content()).isEqualTo("d/main=1");
+        assertThat(content(work)).contains(damage, "app.log=line");
+        assertThat(hooked).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRollbackStartsExactlyTheRelease(boolean withProof) throws Exception {
+        List<String> required = withProof ? KEY : NONE;
+        release("main=1");
+        succeeds(required);
+        write(out(), "main=edited");
+        write(out(), "app.log=line");
+        release("main=bad");
+        assertThat(fails(required)).contains("started again");
+        assertThat(hooked).containsExactly("main=1", "main=bad", "main=1");
+        assertThat(content(work)).contains("main=edited", "app.log=line");
+    }
+
+    @Test
+    void aRollbackKeepsIgnoredFilesAndWhatTheCheckHasBuilt() throws Exception {
+        check = Optional.of(run -> write(run.folder().orElseThrow(), "built=1"));
+        release("main=1");
+        succeeds(NONE);
+        write(out(), "logs/today=line");
+        release("main=bad");
+        assertThat(fails(NONE)).contains("started again");
+        assertThat(content()).isEqualTo("built=1 logs/today=line main=1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"page=bad", "page=undone"})
+    void aReturningFileIsNewerThanTheOneThatItReplaces(String second) throws Exception {
+        String first = release("page=1", "style=1");
+        succeeds(NONE);
+        AtomicLong seenSeconds = new AtomicLong(Long.MAX_VALUE);
+        UpdateHook start = afterHook;
+        afterHook = run -> {
+            if (content().equals(second)) {
+                seenSeconds.set(pageSeconds());
+            }
+            start.run(run);
+        };
+        release(second);
+        follow(NONE, false);
+        point(first);
+        succeeds(NONE);
+        assertThat(pageSeconds()).isGreaterThan(seenSeconds.get());
+    }
+
+    private long pageSeconds() throws IOException {
+        return Files.getLastModifiedTime(out().resolve("page")).to(TimeUnit.SECONDS);
+    }
+}
