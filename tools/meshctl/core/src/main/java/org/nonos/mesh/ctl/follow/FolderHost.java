@@ -77,7 +77,9 @@ final class FolderHost implements RolloutHost {
         this.installer = release
                 ? new ReleaseInstaller(
                         parts,
-                        approvals, new HookRunner(parts, true, this::watchLabel, "check-process"), it -> LabelReads.readOf(
+                        approvals,
+                        new HookRunner(parts, true, this::watchLabel, "check-process"),
+                        it -> LabelReads.readOf(
                                 it, rollout.newest(), latest.seen().expiresAtMillis()))
                 : new SharedInstaller(folder, parts.source(), rollout::newest, parts.listener());
         this.trial = new SuccessorTrial(installer, parts.listener());
@@ -234,7 +236,8 @@ final class FolderHost implements RolloutHost {
         present.filter(_ -> release).ifPresent(starts::begin);
         try {
             hooks.exec(present, rollback, () -> hasCheckedSuccessor(present));
-        } catch (HookFailure e) {
+        } catch (HookFailure | InterruptedException e) {
+            // An interrupt means that the operator replaces or ends the job, which says nothing against the release.
             starts.clear();
             throw e;
         }
@@ -247,7 +250,9 @@ final class FolderHost implements RolloutHost {
         }
         Release next = driver.status().next().orElseThrow();
         return call(() -> trial.passes(
-                next, () -> !hooks.hasEnded() && driver.status().next().filter(next::isSame).isPresent()));
+                next,
+                () -> !hooks.hasEnded()
+                        && driver.status().next().filter(next::isSame).isPresent()));
     }
 
     /** Returns whether another release is due that has a chance to run. */

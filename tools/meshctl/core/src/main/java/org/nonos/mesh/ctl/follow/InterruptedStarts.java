@@ -35,7 +35,8 @@ final class InterruptedStarts {
     /** Records a start durably, before the hook runs. */
     void begin(Release release) {
         try {
-            DurableFiles.replace(file, (lineOf(release) + "\n").repeat(count(release) + 1).getBytes(UTF_8));
+            DurableFiles.replace(
+                    file, (lineOf(release) + "\n").repeat(count(release) + 1).getBytes(UTF_8));
         } catch (IOException _) {
             // A full disk must not keep a service from being started.
         }

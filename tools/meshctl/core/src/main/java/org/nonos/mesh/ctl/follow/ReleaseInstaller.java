@@ -52,7 +52,9 @@ final class ReleaseInstaller implements Installer {
         this.folder = parts.folder();
         ReleaseFolder inPlace = new ReleaseFolder(
                 folder, Optional.of(parts.terms().ignored()).filter(_ -> approvals.requiresAnything()));
-        this.files = folder.isAtomic() ? new AtomicFolder(folder, inPlace, parts.terms()::ignoresFile, parts.listener()::note) : inPlace;
+        this.files = folder.isAtomic()
+                ? new AtomicFolder(folder, inPlace, parts.terms()::ignoresFile, parts.listener()::note)
+                : inPlace;
         this.checker = parts.terms().hooks().check().map(_ -> hooks);
         this.source = parts.source();
         this.approvals = approvals;
@@ -81,7 +83,8 @@ final class ReleaseInstaller implements Installer {
         long nowMillis = clocks.get().steadyMillis();
         boolean thorough = nowMillis >= thoroughAtMillis;
         boolean whole = files.verify(thorough);
-        if (thorough && whole) { thoroughAtMillis = nowMillis + THOROUGH_MILLIS;
+        if (thorough && whole) {
+            thoroughAtMillis = nowMillis + THOROUGH_MILLIS;
         }
         return Optional.of(details.approvedUntil(approvedUntilMillis)).filter(_ -> whole);
     }
@@ -176,7 +179,7 @@ final class ReleaseInstaller implements Installer {
 
     private void requireWhole(boolean thorough) throws IOException {
         if (!files.verify(thorough)) {
-thoroughAtMillis = Long.MIN_VALUE;
+            thoroughAtMillis = Long.MIN_VALUE;
             throw new CtlFailure(
                     ExitCode.TRY_LATER,
                     "files of the release have just been changed or removed in " + folder.root()
@@ -186,7 +189,10 @@ thoroughAtMillis = Long.MIN_VALUE;
 
     @Override
     public boolean restorePrevious() throws IOException, InterruptedException {
-        return files.restorePrevious(approvals.requiresAnything() ? Optional.of(this::isProved) : Optional.empty(), id -> source.files(source.find(id, required), Optional.empty(), required).files());
+        return files.restorePrevious(
+                approvals.requiresAnything() ? Optional.of(this::isProved) : Optional.empty(),
+                id -> source.files(source.find(id, required), Optional.empty(), required)
+                        .files());
     }
 
     private boolean isProved(String capsuleId) {

@@ -46,7 +46,8 @@ final class SuccessorTrial {
                     && FolderHost.failureOf(failure, true).kind() == RolloutFailure.Kind.TRANSIENT) {
                 forget();
             } else {
-                listener.note("the command of --exec goes on, because the newer release cannot be used: " + e.getMessage());
+                listener.note(
+                        "the command of --exec goes on, because the newer release cannot be used: " + e.getMessage());
             }
         }
         return passed;

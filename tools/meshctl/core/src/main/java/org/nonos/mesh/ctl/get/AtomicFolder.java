@@ -39,7 +39,7 @@ public final class AtomicFolder implements ReleaseFiles {
     private final ReleaseLink link;
     private final Staging staging;
     private final OldReleases old;
-private final ReleaseRepair repair;
+    private final ReleaseRepair repair;
     private final Consumer<String> notes;
     private Optional<Staged> staged = Optional.empty();
 
@@ -47,14 +47,15 @@ private final ReleaseRepair repair;
      * @param ignored matches the added files that a repair leaves in their place
      * @param notes is given the sentences that the user should see
      */
-    public AtomicFolder(FollowedFolder folder, ReleaseFolder verifier, Predicate<String> ignored, Consumer<String> notes) {
+    public AtomicFolder(
+            FollowedFolder folder, ReleaseFolder verifier, Predicate<String> ignored, Consumer<String> notes) {
         this.folder = folder;
         this.verifier = verifier;
         this.link = folder.link();
         this.staging = link.staging();
         this.old = new OldReleases(link, folder.replaced(), notes);
         this.repair = new ReleaseRepair(link, folder.replaced(), ignored, notes);
-this.notes = notes;
+        this.notes = notes;
     }
 
     @Override
@@ -76,7 +77,7 @@ this.notes = notes;
                 return;
             }
             listing.write(link.listingOf(path));
-repair.keepAdditions(path, List.of());
+            repair.keepAdditions(path, List.of());
             folder.keepState();
             folder.beginStep();
             staging.endDownload();
@@ -107,7 +108,7 @@ repair.keepAdditions(path, List.of());
             return false;
         }
         repair.removeAdditions(previous.get());
-FileListing listing = previous.get().listing().at(read);
+        FileListing listing = previous.get().listing().at(read);
         listing.write(link.listingOf(previous.get().root()));
         staged = Optional.of(new Staged(listing, previous.map(LocalTree::root)));
         return true;
@@ -248,13 +249,15 @@ FileListing listing = previous.get().listing().at(read);
     }
 
     @Override
-    public boolean restorePrevious(Optional<Predicate<String>> proved, Function<String, VersionSource> sources) throws IOException, InterruptedException {
+    public boolean restorePrevious(Optional<Predicate<String>> proved, Function<String, VersionSource> sources)
+            throws IOException, InterruptedException {
         Optional<Path> previous = link.previous();
         if (previous.isEmpty()) {
             return false;
         }
         String capsuleId = old.treeOf(previous.get()).listing().contentId();
-        boolean permitted = proved.map(it -> !capsuleId.isEmpty() && it.test(capsuleId)).orElse(true);
+        boolean permitted =
+                proved.map(it -> !capsuleId.isEmpty() && it.test(capsuleId)).orElse(true);
         if (permitted && previous.get().startsWith(link.releases())) {
             prepareReturn(old.treeOf(previous.get()), sources);
         }
@@ -269,7 +272,8 @@ FileListing listing = previous.get().listing().at(read);
     }
 
     /** The service is down at this point, so a full disk or an absent publisher must not prevent the rollback. */
-    private void prepareReturn(LocalTree tree, Function<String, VersionSource> sources) throws IOException, InterruptedException {
+    private void prepareReturn(LocalTree tree, Function<String, VersionSource> sources)
+            throws IOException, InterruptedException {
         discardUnless("");
         // The usual way of making room would delete this very folder.
         staging.reclaimWith(_ -> false, 0);
@@ -278,12 +282,14 @@ FileListing listing = previous.get().listing().at(read);
             repair.renewTimes(tree, folder.tree().listing());
             String id = tree.listing().contentId();
             ReadJson read = new ReadJsonBuilder().contentId(id).entries(1).build();
-            if (!verifier.verify(tree, true) && download(read, sources.apply(id)).hasSameFiles(tree.listing())) {
+            if (!verifier.verify(tree, true)
+                    && download(read, sources.apply(id)).hasSameFiles(tree.listing())) {
                 repair.restoreFiles(tree);
                 old.finishSaving(tree);
             }
         } catch (IOException | UncheckedIOException | CtlFailure e) {
-            notes.accept(tree.root() + " may differ from its release: " + PeerText.plain(String.valueOf(e.getMessage())));
+            notes.accept(
+                    tree.root() + " may differ from its release: " + PeerText.plain(String.valueOf(e.getMessage())));
         }
         staging.discard();
     }

@@ -42,7 +42,7 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Consumer<String> no
             FileTrees.delete(folder);
         }
         Files.deleteIfExists(link.additionsOf(folder));
-Files.deleteIfExists(link.listingOf(folder));
+        Files.deleteIfExists(link.listingOf(folder));
     }
 
     private void saveLocalFiles(Path folder) throws IOException {

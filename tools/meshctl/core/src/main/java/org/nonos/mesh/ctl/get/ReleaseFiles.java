@@ -44,7 +44,8 @@ public interface ReleaseFiles {
      * @param proved is present if a proof is required, and says whether a capsule has one; its folder must then be unedited too
      * @param sources returns the files of a capsule, which are needed if its folder is damaged
      */
-    boolean restorePrevious(Optional<Predicate<String>> proved, Function<String, VersionSource> sources) throws IOException, InterruptedException;
+    boolean restorePrevious(Optional<Predicate<String>> proved, Function<String, VersionSource> sources)
+            throws IOException, InterruptedException;
 
     /** Deletes a staged release unless it is this one. */
     void discardUnless(String contentId) throws IOException;

@@ -79,7 +79,9 @@ public final class ReleaseFolder implements ReleaseFiles {
             // An atomic folder is repaired, whereas the edits of an ordinary folder stay until the user removes them.
             return false;
         }
-        refuse(tree, damaged,
+        refuse(
+                tree,
+                damaged,
                 withoutBytecode(tree, unexpected(tree, listing.entries()::containsKey), purge),
                 "is not the release");
         return whole;

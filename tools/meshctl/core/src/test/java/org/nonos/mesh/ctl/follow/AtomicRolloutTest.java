@@ -227,7 +227,7 @@ class AtomicRolloutTest extends WithFakeReleases {
         write(out(), "main=hotfix");
         write(out(), "uploads/photo=precious");
         write(work, "app.releases/7-0123abcd/main=foreign");
-        
+
         install("main=2");
         assertThat(notes).anyMatch(it -> it.contains("2 files, such as main"));
         install("main=3");

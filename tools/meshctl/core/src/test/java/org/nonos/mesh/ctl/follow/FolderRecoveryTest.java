@@ -147,4 +147,16 @@ class FolderRecoveryTest extends WithFakeReleases {
     private long pageSeconds() throws IOException {
         return Files.getLastModifiedTime(out().resolve("page")).to(TimeUnit.SECONDS);
     }
+
+    @Test
+    void aJobThatItsOperatorStopsDoesNotCountAgainstTheRelease() throws Exception {
+        release("main=1");
+        afterHook = _ -> {
+            throw new InterruptedException();
+        };
+        assertThatThrownBy(() -> succeeds(NONE)).isInstanceOf(InterruptedException.class);
+        assertThatThrownBy(() -> succeeds(NONE)).isInstanceOf(InterruptedException.class);
+        afterHook = _ -> {};
+        succeeds(NONE);
+    }
 }
