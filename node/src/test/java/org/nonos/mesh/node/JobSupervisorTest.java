@@ -21,27 +21,26 @@ class JobSupervisorTest {
         Path log = data.resolve("log");
         await().until(() -> Files.exists(log) && Files.readAllLines(log).size() == count);
         String line = Files.readAllLines(log).getLast();
-        assertThat(line).endsWith(" the link --supervised");
-        return ProcessHandle.of(Long.parseLong(line.split(" ")[0])).orElseThrow();
+        assertThat(line).endsWith(" run-jobs");
+        return ProcessHandle.of(Long.parseLong(line.split(" ", 2)[0])).orElseThrow();
+    }
+
+    private JobSupervisor supervisor() {
+        return new JobSupervisor(data, List.of("sh", "-c", "echo $$ $0 >> \"${1#--data=}/log\"; exec sleep 60"));
+    }
+
+    private Path keep(String id, String ended) throws IOException {
+        Path file = Files.createDirectories(data.resolve("jobs")).resolve(id + ".json");
+        JsonMapper.shared().writeValue(file, Map.of("arguments", List.of("follow"), "ended", ended));
+        return file;
     }
 
     @Test
-    void aKeptJobIsStartedAgainUntilItIsForgotten() throws IOException {
-        Path job = Files.createDirectory(data.resolve("jobs")).resolve("0123abcd.json");
-        JsonMapper.shared()
-                .writeValue(
-                        job,
-                        Map.of(
-                                "kind",
-                                "follow",
-                                "subject",
-                                "copy",
-                                "arguments",
-                                List.of("echo $$ $(cat) $0 >> \"${1#--data=}/log\"; exec sleep 60"),
-                                "input",
-                                "the link"));
+    void oneProcessIsStartedAgainUntilEveryJobIsForgottenOrHasEnded() throws IOException {
+        Path forgotten = keep("0123abcd", "");
+        keep("4567abcd", "");
         Files.writeString(data.resolve("jobs/00000000.json"), "{}");
-        try (JobSupervisor supervisor = new JobSupervisor(data, List.of("sh", "-c"))) {
+        try (JobSupervisor supervisor = supervisor()) {
             supervisor.tick(0);
             started(1).destroyForcibly();
             await().until(() -> {
@@ -49,29 +48,9 @@ class JobSupervisorTest {
                 return Files.readAllLines(data.resolve("log")).size() > 1;
             });
             ProcessHandle second = started(2);
-            Files.delete(job);
+            Files.delete(forgotten);
+            keep("4567abcd", "the link was withdrawn");
             supervisor.tick(12_000);
-            await().until(() -> !second.isAlive());
-        }
-    }
-
-    @Test
-    void aJobIsStartedAgainForOtherPathsAndNeverOnceItHasEnded() throws IOException {
-        Path job = Files.createDirectory(data.resolve("jobs")).resolve("0123abcd.json");
-        try (JobSupervisor supervisor = new JobSupervisor(data, List.of("sh", "-c"))) {
-            writeWatch(job, "/notes", "");
-            supervisor.tick(0);
-            ProcessHandle first = started(1);
-            writeWatch(job, "/other", "");
-            await().until(() -> {
-                supervisor.tick(1);
-                return Files.readAllLines(data.resolve("log")).size() > 1;
-            });
-            assertThat(first.isAlive()).isFalse();
-
-            ProcessHandle second = started(2);
-            writeWatch(job, "/other", "the link was withdrawn");
-            supervisor.tick(2);
             await().until(() -> !second.isAlive());
         }
         try (JobSupervisor restarted =
@@ -80,10 +59,12 @@ class JobSupervisorTest {
         }
     }
 
-    private static void writeWatch(Path file, String path, String ended) {
-        List<String> script = List.of("echo $$ $(cat) $0 >> \"${1#--data=}/log\"; exec sleep 60");
-        Map<String, List<String>> source = Map.of("paths", List.of(path));
-        JsonMapper.shared()
-                .writeValue(file, Map.of("arguments", script, "input", "the link", "source", source, "ended", ended));
+    @Test
+    void aFirstRoundNeedsNoKeptJob() throws IOException {
+        Files.createDirectories(data.resolve("jobs/first-1-1"));
+        try (JobSupervisor supervisor = supervisor()) {
+            supervisor.tick(0);
+            assertThat(started(1).isAlive()).isTrue();
+        }
     }
 }

@@ -94,7 +94,8 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                     BackupCommands.Identity.class,
                     AutoComplete.GenerateCompletion.class,
                     ManualCommand.class,
-                    TrainCommand.class),
+                    TrainCommand.class,
+                    RunJobsCommand.class),
             of("Proofs", ReceiptsCommand.class, ReceiptCommand.class, ProofCommand.class, CeremonyCommand.class),
             of("Fees", FeesCommand.class, MarketCommand.class),
             of("Radio and paper", RadioCommand.class, BroadcastCommand.class, ReceiveCommand.class));

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nonos.mesh.admin.zone.SourceJson;
+import org.nonos.mesh.ctl.get.FollowedDisk;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.job.Watch;
@@ -97,5 +98,20 @@ class KeptJobTest extends WithFakeZone {
 
         assertThat(stored().hasEnded()).isTrue();
         assertThat(mesh("service", "jobs").out()).contains("Following has ended");
+    }
+
+    @Test
+    void aFollowIsKeptWhileItsPublisherIsAway() throws IOException {
+        node.on(FOLLOW, 502, problem("link-unreachable"));
+        assertFails(mesh("follow", LINK, "-o", out().toString(), "--keep"), 75, "goes on trying");
+        assertThat(stored().hasEnded()).isFalse();
+        assertThat(new FollowedDisk(data, out(), true).absence()).isEmpty();
+    }
+
+    @Test
+    void aWithdrawnLinkIsNotKept() throws IOException {
+        node.on(FOLLOW, 410, problem("link-withdrawn"));
+        assertFails(mesh("follow", LINK, "-o", out().toString(), "--keep"), 66, "no job was kept");
+        assertThat(new JobFolder(data).ids()).isEmpty();
     }
 }

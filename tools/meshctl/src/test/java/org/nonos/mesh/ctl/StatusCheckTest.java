@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.nonos.mesh.ctl.job.JobReport;
 
 /** The first line of {@code mesh status} tells a person how the node is, and the exit status of {@code --check} tells a script. */
 class StatusCheckTest extends WithFakeNode {
@@ -29,5 +30,27 @@ class StatusCheckTest extends WithFakeNode {
         assertThat(checked.status()).isEqualTo(status);
         assertThat(mesh("status", "--check", "--json").status()).isEqualTo(status);
         assertThat(mesh("status").status()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"follow,true,1", "follow,false,0", "watch,true,0"})
+    void aKeptFollowThatCannotWorkFailsTheCheck(String kind, boolean kept, int status) {
+        node.on("GET status", 200, "{\"links\":2,\"layers\":[]}")
+                .on("GET jobs?limit=200", 200, """
+                {"items":[{"jobId":"0123abcd","kind":"%s","kept":%s,"problem":"permission is denied"}]}""".formatted(kind, kept));
+        Ran checked = mesh("status", "--check");
+        assertThat(checked.status()).isEqualTo(status);
+        assertThat(checked.out().contains("permission is denied")).isEqualTo(status == 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no node answers,0", "'" + JobReport.WAITING_FOR_DISK + "it is gone',1"})
+    void oneFailedLookupPassesButAMissingFolderDoesNot(String problem, int status) {
+        node.on("GET status", 200, "{\"links\":2,\"layers\":[]}")
+                .on("GET follows", 200, """
+                {"items":[{"jobId":"0123abcd","lookupProblem":"failed","confirmedAtMillis":1}]}""")
+                .on("GET jobs?limit=200", 200, """
+                {"items":[{"jobId":"0123abcd","kind":"follow","kept":true,"problem":"%s"}]}""".formatted(problem));
+        assertThat(mesh("status", "--check").status()).isEqualTo(status);
     }
 }

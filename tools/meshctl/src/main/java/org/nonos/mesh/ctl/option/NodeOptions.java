@@ -20,12 +20,14 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.publish.NodeSecrets;
+import org.nonos.mesh.ctl.run.FolderSettings;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.run.NodeUse;
 import org.nonos.mesh.ctl.run.OnDemandNode;
 import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.platform.login.SystemService;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.text.TypedText;
@@ -104,7 +106,26 @@ public final class NodeOptions {
     }
 
     public OwnNode own() {
-        return new OwnNode(data, !url.isEmpty() || tokenFile != null, this::connect);
+        return new OwnNode(data, isElsewhere() || hasSystemJobs(), this::connect);
+    }
+
+    /** Returns whether the node was named by an address or a token, so that this machine's jobs are not that node's. */
+    public boolean isElsewhere() {
+        return !url.isEmpty() || tokenFile != null;
+    }
+
+    /** Lets root manage the jobs that use the package's node, unless root runs a node of its own or has named another. */
+    public void preferSystemJobs() {
+        if (!isElsewhere()
+                && data.equals(Path.of(System.getProperty("user.home"), ".nonos-mesh"))
+                && SystemService.isUsableAsRoot()
+                && !FolderSettings.of(data).wasStartedByHand()) {
+            data = SystemService.JOBS_DATA;
+        }
+    }
+
+    public boolean hasSystemJobs() {
+        return data.equals(SystemService.JOBS_DATA);
     }
 
     /** A command's work with its node. */

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.platform.login.SystemService;
 
 /**
  * What a node leaves in its data folder for tools on the same machine.
@@ -21,8 +22,26 @@ record NodeTraces(Path data, String token, @Nullable URI address) {
 
     /** @throws CtlFailure when there is no token to show */
     static NodeTraces read(Path data) {
+        if (data.equals(SystemService.JOBS_DATA)) {
+            return new NodeTraces(data, ofSystemNode("admin-token"), NodeAddress.parse(ofSystemNode("admin-url")));
+        }
         Path folder = data.resolve("gateway");
         return new NodeTraces(data, token(data, folder.resolve("admin-token")), address(folder));
+    }
+
+    private static String ofSystemNode(String name) {
+        try {
+            return SystemService.readAsNode(name)
+                    .orElseThrow(() -> new CtlFailure(
+                            ExitCode.UNREACHABLE,
+                            "the system service's node has not written its " + name + "; "
+                                    + start(SystemService.JOBS_DATA) + " starts it"));
+        } catch (IOException e) {
+            throw new CtlFailure(ExitCode.UNREACHABLE, "the node's " + name + " cannot be read: " + e.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new CtlFailure(ExitCode.FAILED, "interrupted");
+        }
     }
 
     private static String token(Path data, Path file) {
@@ -61,6 +80,9 @@ record NodeTraces(Path data, String token, @Nullable URI address) {
 
     /** The command that starts the node of a data folder. */
     static String start(Path data) {
+        if (data.equals(SystemService.JOBS_DATA)) {
+            return "sudo systemctl start sovereign-mesh";
+        }
         boolean usual = data.equals(Path.of(System.getProperty("user.home"), ".nonos-mesh"));
         return usual ? "mesh up" : "mesh up --data " + data;
     }

@@ -85,7 +85,12 @@ public final class PublisherReports {
             diskFailure = Optional.of(FileTrouble.sentence(e));
             throw e;
         } finally {
-            arrived = removeHook() && end();
+            // An interrupt stops a kept job, whose last report must still come after all earlier ones.
+            boolean interrupted = Thread.interrupted();
+            arrived = removeHook() && (interrupted ? endBriefly() : end());
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
         if (!arrived && settings.mustArrive()) {
             throw new CtlFailure(
@@ -144,7 +149,7 @@ public final class PublisherReports {
                     "--report applies only to a label that names capsules; leave it out for a shared folder");
         }
         try (NodeClient client = node.connector().get()) {
-            // This process outlives its removed job by seconds, and another report would cancel the job's sign-off.
+            // This thread outlives its removed job by seconds, and another report would cancel the job's sign-off.
             if (settings.supervised() && new JobFolder(node.data()).isRemoved(settings.jobId())) {
                 client.send(ReportApi.signOff(settings.jobId()));
                 return;
@@ -178,11 +183,13 @@ public final class PublisherReports {
         return sendOrWarn(compose(), settings.silentAfter().toSeconds());
     }
 
-    private void endBriefly() {
+    /** Returns whether the last report was dealt with in time. */
+    private boolean endBriefly() {
         try {
-            Thread.startVirtualThread(this::end).join(EXIT_TIMEOUT);
+            return Thread.startVirtualThread(this::end).join(EXIT_TIMEOUT);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+            return false;
         }
     }
 

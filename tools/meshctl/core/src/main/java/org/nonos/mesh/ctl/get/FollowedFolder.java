@@ -37,6 +37,7 @@ public final class FollowedFolder implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
     static final String CURRENT = "current.json";
     private static final String NEXT = "next.json";
+    private static final String EXPECTED = "expected";
     static final String ACKNOWLEDGED = "acknowledged";
 
     /** An update needs this much room for its journals and folders, besides that for a second listing. */
@@ -109,6 +110,7 @@ public final class FollowedFolder implements AutoCloseable {
     static boolean hasState(Path output) throws IOException {
         return hasStateFile(output, CURRENT)
                 || hasStateFile(output, NEXT)
+                || hasStateFile(output, EXPECTED)
                 || hasStateFile(output, ReleaseLink.PREVIOUS);
     }
 
@@ -282,6 +284,15 @@ public final class FollowedFolder implements AutoCloseable {
         staging.keep();
     }
 
+    /** Records that a kept job waits for its first version here, so that the job does not take the empty place for a missing disk. */
+    public void expectVersion() throws IOException {
+        DurableFiles.replace(staging.resolve(EXPECTED), new byte[0]);
+    }
+
+    public boolean expectsVersion() {
+        return Files.exists(staging.resolve(EXPECTED));
+    }
+
     /** Returns whether the hook has succeeded since the folder got its present content. */
     public boolean isAcknowledged() {
         return Files.exists(staging.resolve(ACKNOWLEDGED));
@@ -354,6 +365,7 @@ public final class FollowedFolder implements AutoCloseable {
     @Override
     public void close() throws IOException {
         if (!Files.exists(marker)
+                || expectsVersion()
                 || Files.exists(staging.resolve(CURRENT))
                 || Files.exists(staging.resolve(NEXT))
                 || !link.ownFolders().isEmpty()) {

@@ -41,6 +41,12 @@ final class OutputPath {
             throw new CtlFailure(
                     ExitCode.USAGE, "Windows cannot replace a link to a folder in one step; leave --atomic out");
         }
+        if (path.endsWith("current") && !Files.isWritable(Objects.requireNonNull(path.getParent()))) {
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    "this process may not write to " + path.getParent()
+                            + "; check the folder's owner, and whether a mount or the service's sandbox makes it read-only");
+        }
         if (Staging.locate(path, FollowedFolder.VERB).startsWith(path)
                 || !Files.isWritable(Objects.requireNonNull(path.getParent()))) {
             throw new CtlFailure(

@@ -99,6 +99,11 @@ public final class ReadSession implements AutoCloseable {
         }
     }
 
+    /** Uses the user's node, and never starts it. A kept job waits while its node is away. */
+    public void useSupervisedNode() {
+        running = OnDemandNode.supervised(own);
+    }
+
     /** The node that the last {@link #open} or {@link #connect} chose. */
     public NodeClient client() {
         return Objects.requireNonNull(client);

@@ -22,8 +22,17 @@ import org.nonos.mesh.platform.file.FileLocks;
 public record JobFolder(Path data) {
     private static final int MAX_JOBS = 64;
 
-    private Path folder() {
+    Path folder() {
         return data.resolve("jobs");
+    }
+
+    /** Returns whether a node runs that answers a {@link FirstRoundRequest}. Its {@code JobSupervisor} holds this lock. */
+    public boolean isSupervised() {
+        try (FileChannel channel = FileChannel.open(folder().resolve("supervisor/lock"), StandardOpenOption.WRITE)) {
+            return FileLocks.tryLockByte(channel, 0, false) == null;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     public void save(Job job) throws IOException {

@@ -17,6 +17,9 @@ import org.nonos.mesh.ctl.run.OwnNode;
 
 /** Tells the node how a job stands, for {@code mesh status} and the page. The job goes on whether or not a node listens. */
 public final class JobReport implements AutoCloseable {
+    /** The problem of a follow whose folder is missing begins with these words. */
+    public static final String WAITING_FOR_DISK = "the job is waiting, because ";
+
     private static final int MAX_PROBLEM_CHARS = 1_000;
 
     private final OwnNode node;
@@ -99,9 +102,14 @@ public final class JobReport implements AutoCloseable {
         }
     }
 
-    /** Deletes a kept job, and removes it from the node's lists. The node then ends the job's process. */
+    /** Deletes a kept job, and removes it from the node's lists. The job's thread then ends. */
     public static void forget(OwnNode node, String id) throws IOException {
         new JobFolder(node.data()).remove(id);
+        unlist(node, id);
+    }
+
+    /** Removes a job from the node's lists, and from the publisher's. */
+    public static void unlist(OwnNode node, String id) {
         send(node, JobApi.remove(id));
         send(node, FollowApi.removeFolder(id));
         send(node, ReportApi.signOff(id));

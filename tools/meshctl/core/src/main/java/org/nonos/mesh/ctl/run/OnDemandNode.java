@@ -56,6 +56,11 @@ public final class OnDemandNode implements AutoCloseable {
         this.own = own;
     }
 
+    /** Stands for a node that a service manager keeps running. It starts nothing and takes no lock, so one process may have several. */
+    public static OnDemandNode supervised(OwnNode own) {
+        return new OnDemandNode(own);
+    }
+
     /** Returns once the node answers. */
     public static OnDemandNode open(OwnNode own) throws IOException, InterruptedException {
         OnDemandNode node = begin(own, NodeUse.TRANSFER);

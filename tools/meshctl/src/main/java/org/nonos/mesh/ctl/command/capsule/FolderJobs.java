@@ -50,6 +50,7 @@ final class FolderJobs {
         if (!name.contains(".") && !name.startsWith("folder-")) {
             return false;
         }
+        node.preferSystemJobs();
         try (NodeClient client = node.connect()) {
             List<FollowJson> named = FollowOptions.list(client).stream()
                     .filter(it -> it.name().equals(name)
@@ -88,7 +89,7 @@ final class FolderJobs {
      * starting, or is waiting for the folder's disk.
      */
     private static Map<String, String> keptPaths(NodeOptions node, String name) throws IOException {
-        if (node.own().remote()) {
+        if (node.isElsewhere()) {
             return Map.of();
         }
         JobFolder jobs = new JobFolder(node.data);
@@ -120,8 +121,9 @@ final class FolderJobs {
         if (!new JobFolder(node.data).ids().contains(jobId) && running.containsKey(jobId)) {
             throw new CtlFailure(
                     ExitCode.FAILED,
-                    "a mesh follow command that was started without --keep writes " + PeerText.plain(running.get(jobId))
-                            + "; end it with Ctrl-C, or stop the service that runs it. If it has just been killed, give this command again in two minutes");
+                    "a mesh follow command that was started without --keep or by another user writes "
+                            + PeerText.plain(running.get(jobId))
+                            + "; end it with Ctrl-C or sudo mesh service forget, or stop the service that runs it. If it has just been killed, give this command again in two minutes");
         }
         Optional<Job> kept = new JobFolder(node.data).read(jobId);
         JobReport.forget(node.own(), jobId);

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.follow.NewReportJson;
 import org.nonos.mesh.admin.follow.ReportApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -105,13 +106,33 @@ public final class ReportOption {
         Duration every = mode.every();
         Duration betweenRuns = every == null ? BETWEEN_RUNS : every.multipliedBy(3);
         Duration silentAfter = mode.keep() ? HANDOVER : mode.once() ? betweenRuns : Duration.ZERO;
-        String shown = name != null
-                ? name
-                : HostName.get() + ":" + Path.of(job.subject()).getFileName();
         return new PublisherReports(
                 node,
                 new PublisherReports.Settings(
-                        job.id(), job.input(), shown, silentAfter, mode.once() && !mode.keep(), mode.supervised()),
+                        job.id(),
+                        job.input(),
+                        nameOf(job),
+                        silentAfter,
+                        mode.once() && !mode.keep(),
+                        mode.supervised()),
                 rollout)::during;
+    }
+
+    /** Tells the publisher why a follow cannot even open its folder. The server is shown as silent, with that reason. */
+    public void cannotWork(OwnNode node, Job job, String reason) {
+        if (report) {
+            JobReport.send(
+                    node,
+                    ReportApi.send(
+                            job.id(),
+                            new NewReportJson(
+                                    job.input(), nameOf(job), "updating", null, null, null, null, reason, 0L)));
+        }
+    }
+
+    private String nameOf(Job job) {
+        return name != null
+                ? name
+                : HostName.get() + ":" + Path.of(job.subject()).getFileName();
     }
 }

@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.command.node;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -10,14 +11,13 @@ import org.nonos.mesh.admin.node.HealthJson;
 import org.nonos.mesh.admin.node.LayerJson;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.node.StatusJson;
-import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.admin.zone.JobJson;
-import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.command.capsule.FollowOptions;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.JobText;
+import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
@@ -40,21 +40,32 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Option(
             names = "--check",
-            description = "Print only the verdict and the problems, and exit with status 1 if the node is not healthy.")
+            description =
+                    "Print only the verdict and the problems, and exit with status 1 if the node is not healthy or a kept job cannot work.")
     boolean check;
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
+        node.preferSystemJobs();
         try (NodeClient client = node.connect()) {
             Answer<StatusJson> answer = client.exchange(NodeApi.status());
-            node.show(System.out, answer, status -> print(status, client));
-            return check && !HealthJson.of(answer.value().layers()).healthy() ? ExitCode.FAILED : ExitCode.OK;
+            List<JobJson> failing = JobList.failing(node);
+            node.show(System.out, answer, status -> print(status, failing, client));
+            boolean healthy =
+                    failing.isEmpty() && HealthJson.of(answer.value().layers()).healthy();
+            return check && !healthy ? ExitCode.FAILED : ExitCode.OK;
         }
     }
 
-    private void print(StatusJson status, NodeClient client) {
+    private void print(StatusJson status, List<JobJson> failing, NodeClient client) {
         List<FindingJson> findings = HealthText.findings(status);
-        System.out.println(HealthText.headline(status));
+        System.out.println(
+                failing.isEmpty() || !HealthJson.of(status.layers()).healthy()
+                        ? HealthText.headline(status)
+                        : "The node works, but " + Plurals.count(failing.size(), "kept job fails", "kept jobs fail")
+                                + ".");
+        failing.forEach(it ->
+                System.out.println(PeerText.plain("JOB " + it.jobId() + " (" + it.subject() + "): " + it.problem())));
         findings.stream()
                 .filter(finding -> !HealthText.isNote(finding))
                 .map(HealthText::line)
@@ -66,16 +77,7 @@ public final class StatusCommand implements Callable<Integer> {
                 RealmText.print(client.send(NodeApi.realm()), System.out);
             }
             findings.stream().filter(HealthText::isNote).map(HealthText::line).forEach(System.out::println);
-            JobText.print(jobs(node), FollowOptions.listIfRunning(node), System.out);
-        }
-    }
-
-    /** None for the read-only token, a stopped node or an older one. */
-    static List<JobJson> jobs(NodeOptions node) {
-        try (NodeClient client = node.connect()) {
-            return client.list(JobApi.list()).toList();
-        } catch (CtlFailure e) {
-            return List.of();
+            JobText.print(JobList.reported(node), FollowOptions.listIfRunning(node), System.out);
         }
     }
 

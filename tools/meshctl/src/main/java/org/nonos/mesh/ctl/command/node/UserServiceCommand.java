@@ -5,14 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import org.nonos.mesh.admin.zone.JobJson;
 import org.nonos.mesh.ctl.autostart.Autostart;
 import org.nonos.mesh.ctl.autostart.ShellLaunch;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.command.capsule.FollowOptions;
-import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
@@ -73,33 +71,12 @@ public final class UserServiceCommand {
             description =
                     "Lists the jobs of mesh share --watch and mesh follow, including background jobs that have ended.")
     void jobs(@Mixin NodeOptions node) throws IOException {
-        JobFolder folder = new JobFolder(node.data);
-        Map<String, JobJson> all = new TreeMap<>();
-        for (String id : folder.ids()) {
-            all.put(
-                    id,
-                    folder.read(id)
-                            .map(it -> folder.status(it, "It does not run; mesh service install starts it."))
-                            .orElse(new JobJson(
-                                    id,
-                                    "-",
-                                    "-",
-                                    true,
-                                    "",
-                                    0,
-                                    "Its file is damaged; run the original command with --keep again.")));
-        }
-        for (JobJson reported : StatusCommand.jobs(node)) {
-            // The node may still have the last report of a kept job that has ended since.
-            if (!reported.kept()
-                    || folder.read(reported.jobId()).filter(Job::hasEnded).isEmpty()) {
-                all.put(reported.jobId(), reported);
-            }
-        }
+        node.preferSystemJobs();
+        List<JobJson> all = JobList.all(node);
         node.show(
                 System.out,
-                JsonMapper.shared().<JsonNode>valueToTree(Map.of("items", all.values())),
-                () -> JobText.print(List.copyOf(all.values()), FollowOptions.listIfRunning(node), System.out));
+                JsonMapper.shared().<JsonNode>valueToTree(Map.of("items", all)),
+                () -> JobText.print(all, FollowOptions.listIfRunning(node), System.out));
         if (all.isEmpty()) {
             System.err.println("there are no jobs; to create one, add --keep to mesh share --watch or mesh follow");
         }
@@ -118,6 +95,7 @@ public final class UserServiceCommand {
                                     "The job's id, the name that it watches or follows, or the folder that the job keeps up to date.")
                     String typed)
             throws IOException {
+        node.preferSystemJobs();
         JobFolder folder = new JobFolder(node.data);
         List<String> spellings = List.of(
                 TypedText.word(typed).toLowerCase(Locale.ROOT),
@@ -133,10 +111,10 @@ public final class UserServiceCommand {
             throw new CtlFailure(
                     ExitCode.NOT_FOUND,
                     (found.isEmpty() ? "no such job is kept" : "that name matches more than one job")
-                            + "; mesh service jobs lists the ids, and a job that is not marked as kept ends with Ctrl-C");
+                            + "; mesh service jobs lists the ids, root's jobs need sudo, and a job that is not marked as kept ends with Ctrl-C");
         }
         JobReport.forget(node.own(), found.getFirst());
-        System.out.println("forgotten; it stops within seconds");
+        System.out.println("forgotten; it stops within seconds, and so does any hook that it is running");
     }
 
     private static Autostart autostart() {

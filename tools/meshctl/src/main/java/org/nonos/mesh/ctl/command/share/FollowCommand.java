@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -29,6 +30,7 @@ import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobEnded;
+import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
@@ -105,6 +107,13 @@ public final class FollowCommand implements Callable<Integer> {
     @Mixin
     ReportOption reporting = new ReportOption();
 
+    /** A delegated first round has this option. Its value is the output as the user has typed it. */
+    @Option(names = "--first-round", hidden = true)
+    @Nullable
+    Path typedOutput;
+
+    private boolean mendable;
+    private boolean opened;
     private DialConsent consent = new DialConsent();
     private List<String> requirement = List.of();
     private boolean confirmed;
@@ -119,32 +128,89 @@ public final class FollowCommand implements Callable<Integer> {
             throw new CtlFailure(
                     ExitCode.USAGE, "--live waits for each version, so it does not go with --once or --every");
         }
+        if (job.keep) {
+            node.preferSystemJobs();
+        }
         job.check(node);
         reporting.check(node.own(), target);
         FolderTerms terms = updates.terms(Objects.requireNonNullElse(every, Duration.ZERO), node.json);
         requirement = terms.required();
         consent = dial.consent(job.supervised);
-        if (once || job.keep) {
-            job.takeOver(
-                    node,
-                    asJob(target),
-                    () -> follow(target, terms, Optional.empty(), rounds -> {
-                        confirmed = rounds.once(once);
-                        requirement = rounds.rollout().required();
-                    }));
-            if (job.keep) {
-                keep(target);
-            }
-            if (once && !confirmed) {
-                throw FolderRollout.causeOf(RolloutFailure.unconfirmed());
-            }
-            return ExitCode.OK;
+        if (isDelegated(target)) {
+            return ServiceRound.run(node, asFirstRound(target, terms));
         }
+        if (once || job.keep) {
+            followOnce(target, terms);
+        } else {
+            keepFollowing(target, terms);
+        }
+        return ExitCode.OK;
+    }
+
+    /** The first round of a shared folder may have to ask before it dials, so it stays in the terminal. */
+    private boolean isDelegated(ReadTarget target) {
+        return job.keep
+                && typedOutput == null
+                && (node.hasSystemJobs() || (target.hasLabels() && new JobFolder(node.data).isSupervised()));
+    }
+
+    private Job asFirstRound(ReadTarget target, FolderTerms terms) {
+        Job kept = asJob(target);
+        List<String> arguments = new ArrayList<>(kept.arguments());
+        arguments.addAll(List.of("--keep", "--first-round=" + output));
+        Map.of("--once", once, "--json", node.json, "--retry", updates.retry, "--drop-require", terms.dropRequirement())
+                .forEach((option, given) -> arguments.addAll(given ? List.of(option) : List.of()));
+        return new Job(kept.kind(), kept.subject(), arguments, kept.input());
+    }
+
+    private void followOnce(ReadTarget target, FolderTerms terms) throws IOException, InterruptedException {
+        checkReplacement(target);
+        job.takeOver(
+                node,
+                asJob(target),
+                () -> follow(target, terms, Optional.empty(), this::firstRound),
+                () -> Optional.of(asJob(target)).filter(_ -> mendable));
+        if (job.keep) {
+            keep(target);
+        }
+        if (once && !confirmed) {
+            throw FolderRollout.causeOf(RolloutFailure.unconfirmed());
+        }
+    }
+
+    /** A mistyped label must fail before the folder's present job is stopped, because that job may be running its hook. */
+    private void checkReplacement(ReadTarget target) throws IOException, InterruptedException {
+        if (job.keep
+                && target.hasLabels()
+                && !node.own().isStopped()
+                && new JobFolder(node.data)
+                        .read(asJob(target).id())
+                        .filter(it -> !it.hasEnded() && !it.input().equals(target.text()))
+                        .isPresent()) {
+            try (ReadSession session = new ReadSession(node.own(), target, false, false, consent)) {
+                session.chooseDirect(direct.chosen);
+                session.openFollowed(false);
+            }
+        }
+    }
+
+    private void firstRound(FollowRounds rounds) throws IOException, InterruptedException {
+        requirement = rounds.rollout().required();
+        try {
+            confirmed = rounds.once(once);
+        } catch (CtlFailure e) {
+            mendable = job.keep && rounds.awaitsRepairOf(e);
+            throw e;
+        }
+    }
+
+    private void keepFollowing(ReadTarget target, FolderTerms terms) throws IOException, InterruptedException {
         Job running = job.supervised ? job.stored(node, asJob(target).id()) : asJob(target);
         try (JobReport report = job.report(node, running)) {
             try {
                 FolderReports reports = new FolderReports(running.id(), target.name());
                 follow(target, terms, Optional.of(report), rounds -> {
+                    opened = true;
                     report.describe(() -> reports.of(rounds.rollout()));
                     report.report();
                     rounds.repeat(target, every, live, report);
@@ -157,10 +223,12 @@ public final class FollowCommand implements Callable<Integer> {
                 throw e;
             } catch (CtlFailure e) {
                 report.failed(String.valueOf(e.getMessage()));
+                if (job.supervised && !opened) {
+                    reporting.cannotWork(node.own(), running, String.valueOf(e.getMessage()));
+                }
                 throw e;
             }
         }
-        return ExitCode.OK;
     }
 
     private void keep(ReadTarget target) throws IOException {
@@ -208,7 +276,8 @@ public final class FollowCommand implements Callable<Integer> {
             }
             if (!problem.equals(announced)) {
                 announced = problem;
-                report.get().failed("the job is waiting, because " + problem);
+                report.get().failed(JobReport.WAITING_FOR_DISK + problem);
+                reporting.cannotWork(node.own(), asJob(target), problem);
                 System.err.println("warning: this command is waiting, because " + problem);
             }
             Thread.sleep(DISK_CHECK_INTERVAL);
@@ -235,10 +304,14 @@ public final class FollowCommand implements Callable<Integer> {
             disk.remember(folder);
             try {
                 folder.recover();
-                session.preferOwnNode();
+                if (job.supervised) {
+                    session.useSupervisedNode();
+                } else {
+                    session.preferOwnNode();
+                }
                 NodeFollowSource source = new NodeFollowSource(session, target, terms.unpack(), node.showsBars());
                 FollowOutput printed = new FollowOutput(
-                        output,
+                        Objects.requireNonNullElse(typedOutput, output),
                         job.supervised,
                         node.json ? Optional.of(source::lastAnswer) : Optional.empty(),
                         () -> report.ifPresent(JobReport::report),

@@ -84,6 +84,18 @@ final class FollowRounds {
         }
     }
 
+    /** Returns whether time or another release can end the failure of a first round, and if so prepares the folder for a kept job. */
+    boolean awaitsRepairOf(CtlFailure failure) throws IOException {
+        boolean mendable = ReadSession.mayPass(failure)
+                || failure.exitCode() == ExitCode.UNREACHABLE
+                || NodeRefusal.hasCode(failure, RefusalCode.LINK_EXPIRED)
+                || (rollout.followsReleases() && rollout.status().lastFailure().isPresent());
+        if (mendable) {
+            folder.expectVersion();
+        }
+        return mendable;
+    }
+
     /** Keeps the folder up to date until a failure ends the command. */
     void repeat(ReadTarget target, @Nullable Duration every, boolean live, JobReport report)
             throws IOException, InterruptedException {
@@ -218,7 +230,8 @@ final class FollowRounds {
      */
     private String handle(CtlFailure failure, Optional<Bytes32> capsule, String shown) {
         // Once the follow has worked, the owner's next version may fix any fault.
-        boolean settled = output.hasReported() || (rollout.followsReleases() && folder.hasVersion());
+        boolean settled =
+                output.hasReported() || folder.expectsVersion() || (rollout.followsReleases() && folder.hasVersion());
         boolean temporary = ReadSession.mayPass(failure)
                 || failure.exitCode() == ExitCode.UNREACHABLE
                 || failure instanceof HookFailure
@@ -228,6 +241,7 @@ final class FollowRounds {
         boolean refused = failure.exitCode() == ExitCode.DENIED || NodeRefusal.hasCode(failure, RefusalCode.DENIED);
         if (NodeRefusal.hasCode(failure, RefusalCode.LINK_WITHDRAWN)
                 || refused
+                || Thread.currentThread().isInterrupted()
                 || !folder.isAttached()
                 || !(temporary || settled)) {
             throw failure;

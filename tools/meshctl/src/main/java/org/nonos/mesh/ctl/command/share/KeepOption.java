@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.command.share;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -14,6 +15,7 @@ import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.platform.login.SystemService;
 import picocli.CommandLine.Option;
 
 /** Hands a watch or a follow over to the node's service. */
@@ -24,12 +26,12 @@ final class KeepOption {
                     "Continue in the background whenever the node is running, even after a reboot. See mesh service.")
     boolean keep;
 
-    /** The node's {@code JobSupervisor} gives this option. */
+    /** The process of the kept jobs gives this option. */
     @Option(names = "--supervised", hidden = true)
     boolean supervised;
 
     void check(NodeOptions node) {
-        if (keep && node.own().remote()) {
+        if (keep && node.isElsewhere()) {
             throw new CtlFailure(
                     ExitCode.USAGE, "--keep needs a node on this machine; leave out --url and --token-file");
         }
@@ -44,8 +46,11 @@ final class KeepOption {
     /**
      * Runs the first round of a follow. If the node keeps a job for the same folder, that job is stopped for the round, and goes on if
      * the round fails. If this process is killed meanwhile, the job stays listed with the reason for its end.
+     *
+     * @param despiteFailure returns the job to keep after a failed round, if time or another release can end that failure
      */
-    void takeOver(NodeOptions node, Job wanted, FirstRound round) throws IOException, InterruptedException {
+    void takeOver(NodeOptions node, Job wanted, FirstRound round, Supplier<Optional<Job>> despiteFailure)
+            throws IOException, InterruptedException {
         JobFolder jobs = new JobFolder(node.data);
         Optional<Job> earlier = jobs.read(wanted.id()).filter(it -> keep && !it.hasEnded());
         Optional<Job> stopped = earlier.map(
@@ -61,6 +66,10 @@ final class KeepOption {
             if (stopped.isPresent()) {
                 jobs.replace(stopped.get(), earlier.orElseThrow());
                 System.err.println("note: the job " + wanted.id() + " goes on with its earlier options");
+            } else if (keep && despiteFailure.get().isPresent()) {
+                System.err.println(
+                        "note: the first round has failed, but the job goes on trying, and takes a repaired release");
+                save(node, !node.own().isStopped(), despiteFailure.get().orElseThrow());
             } else if (keep) {
                 System.err.println(
                         "note: no job was kept, because the first round has failed; give the command again when that is fixed"
@@ -91,6 +100,11 @@ final class KeepOption {
     void save(NodeOptions node, boolean nodeRuns, Job job) throws IOException {
         NodeFolder.make(node.data);
         new JobFolder(node.data).save(job);
+        if (node.hasSystemJobs()) {
+            System.err.println("kept; it runs as root in the unit " + SystemService.JOBS_UNIT
+                    + ". sudo mesh service forget " + job.id() + " ends it");
+            return;
+        }
         System.err.println("kept; "
                 + (nodeRuns
                         ? "it runs under mesh up or the service, and mesh status shows it"
@@ -112,7 +126,7 @@ final class KeepOption {
 
     JobReport report(NodeOptions node, Job job) {
         if (supervised) {
-            // A supervisor that is killed cannot end its jobs.
+            // A node of release 0.5.0 starts a process for each job, and cannot end those when it is killed.
             ProcessHandle.current()
                     .parent()
                     .ifPresent(it -> it.onExit().thenRun(() -> System.exit(ExitCode.UNREACHABLE)));
