@@ -54,7 +54,7 @@ public final class AtomicFolder implements ReleaseFiles {
         this.link = folder.link();
         this.staging = link.staging();
         this.old = new OldReleases(link, folder.replaced(), notes);
-        this.repair = new ReleaseRepair(link, folder.replaced(), ignored, notes);
+        this.repair = new ReleaseRepair(link, folder.replaced(), ignored, old);
         this.notes = notes;
     }
 

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.UnixModes;
@@ -22,7 +21,7 @@ import org.nonos.mesh.platform.file.UnixModes;
  *
  * @param ignored matches the added files that the operator has allowed
  */
-record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, Predicate<String> ignored, Consumer<String> notes) {
+record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, Predicate<String> ignored, OldReleases old) {
 
     /** Holds the numbers of paths that were restored. */
     record Restored(int missing, int damaged) {}
@@ -75,7 +74,7 @@ record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, Predicate<String>
                 }
             }
         }
-        new OldReleases(link, replaced, notes).finishSaving(tree);
+        old.finishSaving(tree);
     }
 
     /**

@@ -104,6 +104,11 @@ public record JobFolder(Path data) {
         }
     }
 
+    /** Returns the job if it is stored and has not ended for good. */
+    public Optional<Job> readActive(String id) {
+        return read(id).filter(it -> !it.hasEnded());
+    }
+
     /** Returns whether the job's file is known to be gone. A job whose file is damaged or unreadable has not been removed. */
     public boolean isRemoved(String id) {
         return Files.notExists(folder().resolve(id + ".json"));

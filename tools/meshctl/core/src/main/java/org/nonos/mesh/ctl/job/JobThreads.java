@@ -30,7 +30,7 @@ public final class JobThreads {
     public void tick(long nowMillis) throws IOException {
         Map<String, Job> wanted = new HashMap<>();
         for (String id : folder.ids()) {
-            folder.read(id).filter(it -> !it.hasEnded()).ifPresent(it -> wanted.put(id, it));
+            folder.readActive(id).ifPresent(it -> wanted.put(id, it));
         }
         Map.copyOf(runs).forEach((id, run) -> {
             if (!run.job().equals(wanted.get(id)) || interruptedAtMillis.containsKey(id)) {

@@ -20,7 +20,7 @@ import org.nonos.mesh.platform.login.SystemService;
 final class JobList {
     private JobList() {}
 
-    static List<JobJson> all(NodeOptions node) throws IOException {
+    static List<JobJson> all(NodeOptions node, List<JobJson> reports) throws IOException {
         JobFolder folder = new JobFolder(node.data);
         Map<String, JobJson> all = new TreeMap<>();
         for (String id : folder.ids()) {
@@ -37,7 +37,7 @@ final class JobList {
                                     0,
                                     "Its file is damaged; run the original command with --keep again.")));
         }
-        for (JobJson reported : reported(node)) {
+        for (JobJson reported : reports) {
             // The node may still have the last report of a kept job that has ended since.
             if (!reported.kept()
                     || folder.read(reported.jobId()).filter(Job::hasEnded).isEmpty()) {
@@ -63,8 +63,8 @@ final class JobList {
     }
 
     /** Returns the kept jobs that cannot work. One failed lookup does not count, and neither does a file that a watch leaves out. */
-    static List<JobJson> failing(NodeOptions node) throws IOException {
-        List<JobJson> troubled = (node.isElsewhere() ? reported(node) : all(node))
+    static List<JobJson> failing(NodeOptions node, List<JobJson> reports) throws IOException {
+        List<JobJson> troubled = (node.isElsewhere() ? reports : all(node, reports))
                 .stream()
                         .filter(it -> it.kept() && !it.problem().isEmpty())
                         .filter(it -> !it.kind().equals("watch") || it.problem().equals(notRunning(node)))

@@ -49,15 +49,16 @@ public final class StatusCommand implements Callable<Integer> {
         node.preferSystemJobs();
         try (NodeClient client = node.connect()) {
             Answer<StatusJson> answer = client.exchange(NodeApi.status());
-            List<JobJson> failing = JobList.failing(node);
-            node.show(System.out, answer, status -> print(status, failing, client));
+            List<JobJson> jobs = JobList.reported(node);
+            List<JobJson> failing = JobList.failing(node, jobs);
+            node.show(System.out, answer, status -> print(status, jobs, failing, client));
             boolean healthy =
                     failing.isEmpty() && HealthJson.of(answer.value().layers()).healthy();
             return check && !healthy ? ExitCode.FAILED : ExitCode.OK;
         }
     }
 
-    private void print(StatusJson status, List<JobJson> failing, NodeClient client) {
+    private void print(StatusJson status, List<JobJson> jobs, List<JobJson> failing, NodeClient client) {
         List<FindingJson> findings = HealthText.findings(status);
         System.out.println(
                 failing.isEmpty() || !HealthJson.of(status.layers()).healthy()
@@ -77,7 +78,7 @@ public final class StatusCommand implements Callable<Integer> {
                 RealmText.print(client.send(NodeApi.realm()), System.out);
             }
             findings.stream().filter(HealthText::isNote).map(HealthText::line).forEach(System.out::println);
-            JobText.print(JobList.reported(node), FollowOptions.listIfRunning(node), System.out);
+            JobText.print(jobs, FollowOptions.listIfRunning(node), System.out);
         }
     }
 

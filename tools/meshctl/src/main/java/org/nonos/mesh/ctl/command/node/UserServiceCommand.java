@@ -72,7 +72,7 @@ public final class UserServiceCommand {
                     "Lists the jobs of mesh share --watch and mesh follow, including background jobs that have ended.")
     void jobs(@Mixin NodeOptions node) throws IOException {
         node.preferSystemJobs();
-        List<JobJson> all = JobList.all(node);
+        List<JobJson> all = JobList.all(node, JobList.reported(node));
         node.show(
                 System.out,
                 JsonMapper.shared().<JsonNode>valueToTree(Map.of("items", all)),

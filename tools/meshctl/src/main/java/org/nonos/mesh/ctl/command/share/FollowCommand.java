@@ -184,8 +184,8 @@ public final class FollowCommand implements Callable<Integer> {
                 && target.hasLabels()
                 && !node.own().isStopped()
                 && new JobFolder(node.data)
-                        .read(asJob(target).id())
-                        .filter(it -> !it.hasEnded() && !it.input().equals(target.text()))
+                        .readActive(asJob(target).id())
+                        .filter(it -> !it.input().equals(target.text()))
                         .isPresent()) {
             try (ReadSession session = new ReadSession(node.own(), target, false, false, consent)) {
                 session.chooseDirect(direct.chosen);

@@ -52,7 +52,7 @@ final class KeepOption {
     void takeOver(NodeOptions node, Job wanted, FirstRound round, Supplier<Optional<Job>> despiteFailure)
             throws IOException, InterruptedException {
         JobFolder jobs = new JobFolder(node.data);
-        Optional<Job> earlier = jobs.read(wanted.id()).filter(it -> keep && !it.hasEnded());
+        Optional<Job> earlier = jobs.readActive(wanted.id()).filter(_ -> keep);
         Optional<Job> stopped = earlier.map(
                 it -> it.end("A command that was to replace this job has not finished; give it again with --keep."));
         try {

@@ -44,10 +44,7 @@ final class ServiceRound {
                                     ? "the unit " + SystemService.JOBS_UNIT + ", and not those of this shell"
                                     : "the node, and not those of this shell. With the package's system service, sudo mesh follow gives it those of root"));
         }
-        if (new JobFolder(node.data)
-                .read(command.id())
-                .filter(it -> !it.hasEnded())
-                .isPresent()) {
+        if (new JobFolder(node.data).readActive(command.id()).isPresent()) {
             awaitReport(node, command.id(), sinceMillis, status != ExitCode.OK);
         }
         return status;

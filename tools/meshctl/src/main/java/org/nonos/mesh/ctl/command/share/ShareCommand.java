@@ -324,7 +324,7 @@ public final class ShareCommand implements Callable<Integer> {
             return Optional.empty();
         }
         JobFolder folder = new JobFolder(node.data);
-        Optional<Job> kept = folder.read(Watch.jobId(zoneName())).filter(it -> !it.hasEnded());
+        Optional<Job> kept = folder.readActive(Watch.jobId(zoneName()));
         return kept.isPresent() ? Optional.of(folder.upgrade(kept.get(), remembered)) : kept;
     }
 
