@@ -36,6 +36,7 @@
     <module>libs/capsule</module>
     <module>libs/local-api</module>
     <module>libs/admin-api</module>
+    <module>libs/install</module>
     <module>libs/service-kit</module>
     <module>discovery-service</module>
     <module>trust-service</module>
@@ -412,6 +413,11 @@
       <dependency>
         <groupId>org.nonos.mesh</groupId>
         <artifactId>mesh-unpack</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>mesh-install</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

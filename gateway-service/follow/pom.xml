@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-unpack</artifactId>
+      <artifactId>mesh-install</artifactId>
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>

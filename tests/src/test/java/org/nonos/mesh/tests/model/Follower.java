@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.install.FollowedFolder;
 
 /** A reader's folder, and which of its files are the reader's own. */
 final class Follower {

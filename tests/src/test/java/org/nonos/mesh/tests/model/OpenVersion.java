@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
-import org.nonos.mesh.ctl.get.Part;
-import org.nonos.mesh.ctl.get.Staging;
-import org.nonos.mesh.ctl.get.VersionSource;
 import org.nonos.mesh.gateway.zone.EntrySink;
 import org.nonos.mesh.gateway.zone.node.VirtualNode;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
 import org.nonos.mesh.gateway.zone.reader.Selection;
+import org.nonos.mesh.install.Part;
+import org.nonos.mesh.install.Staging;
+import org.nonos.mesh.install.VersionSource;
 import org.nonos.mesh.zone.ZoneEntry;
 import org.nonos.mesh.zone.ZoneHead;
 

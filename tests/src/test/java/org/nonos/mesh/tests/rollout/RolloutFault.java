@@ -13,6 +13,7 @@ record RolloutFault(String effect, String complaint, Mutation mutation) {
     private static final String CORE = "libs/zone/src/main/java/org/nonos/mesh/zone/rollout/";
     private static final String APPROVAL = "libs/approval/src/main/java/org/nonos/mesh/approval/";
     private static final String GATEWAY = "gateway-service/follow/src/main/java/org/nonos/mesh/gateway/";
+    private static final String INSTALLER = "libs/install/src/main/java/org/nonos/mesh/install/";
     private static final String COMMAND = "tools/meshctl/core/src/main/java/org/nonos/mesh/ctl/";
     private static final String STATE = "state-service/core/src/main/java/org/nonos/mesh/state/";
 
@@ -26,7 +27,7 @@ record RolloutFault(String effect, String complaint, Mutation mutation) {
                 new RolloutFault(
                         "the hook runs on an edited file",
                         "the hook gets exactly",
-                        new Mutation(COMMAND + "get/ReleaseFolder", "if (!causes.isEmpty())", "if (false)")),
+                        new Mutation(INSTALLER + "ReleaseFolder", "if (!causes.isEmpty())", "if (false)")),
                 new RolloutFault(
                         "a hidden site changes the state root",
                         "the roots",
@@ -96,7 +97,7 @@ record RolloutFault(String effect, String complaint, Mutation mutation) {
                 new RolloutFault(
                         "replaced files pile up beside the folder",
                         "the bytes of the installed",
-                        new Mutation(COMMAND + "get/ReleaseFolder", "folder.replaced().keepOnlyNewest();", "")),
+                        new Mutation(INSTALLER + "ReleaseFolder", "folder.replaced().keepOnlyNewest();", "")),
                 new RolloutFault(
                         "the cache has no limit",
                         "the bytes of the running and",
@@ -128,7 +129,14 @@ record RolloutFault(String effect, String complaint, Mutation mutation) {
     List<String> packages() {
         return mutation.file().startsWith(STATE)
                 ? List.of("state", "tests")
-                : List.of("zone.rollout", "approval", "gateway.follow", "gateway.service.follow", "ctl", "tests");
+                : List.of(
+                        "zone.rollout",
+                        "approval",
+                        "gateway.follow",
+                        "gateway.service.follow",
+                        "install",
+                        "ctl",
+                        "tests");
     }
 
     boolean needsThief() {

@@ -10,6 +10,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.command.site.SshCommand;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.install.InstallFailure;
 import org.nonos.mesh.platform.login.ServiceFailure;
 import org.nonos.mesh.platform.process.Processes;
 import picocli.AutoComplete;
@@ -147,7 +148,7 @@ public final class MeshCtl {
     /** Anything but a refusal or a file is a mistake of this program, whose name helps to report it. */
     private static String sentence(Exception e) {
         return switch (e) {
-            case CtlFailure _, ServiceFailure _ -> String.valueOf(e.getMessage());
+            case CtlFailure _, InstallFailure _, ServiceFailure _ -> String.valueOf(e.getMessage());
             case IOException file -> FileTrouble.sentence(file);
             case UncheckedIOException file -> FileTrouble.sentence(Objects.requireNonNull(file.getCause()));
             case InterruptedException _ -> "interrupted";

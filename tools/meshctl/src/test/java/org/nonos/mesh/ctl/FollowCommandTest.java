@@ -12,14 +12,16 @@ import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.get.DialConsent;
-import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.ctl.get.NodeVersion;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.run.OwnNode;
+import org.nonos.mesh.install.FollowedFolder;
 
 class FollowCommandTest extends WithFakeZone {
 
@@ -86,7 +88,8 @@ class FollowCommandTest extends WithFakeZone {
                     throw new IllegalStateException("crash");
                 })) {
             folder.recover();
-            assertThatThrownBy(() -> folder.update(session, session.open().value(), false))
+            ReadJson read = session.open().value();
+            assertThatThrownBy(() -> folder.update(read, new NodeVersion(session, read, false)))
                     .hasMessage("crash");
         }
         assertThat(tree(out())).containsExactly("a=2", "m=u", "z=1");

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nonos.mesh.admin.zone.SourceJson;
-import org.nonos.mesh.ctl.get.FollowedDisk;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.job.Watch;
+import org.nonos.mesh.install.FollowedDisk;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs kept jobs as the node's supervisor does. A watch that fails to end runs into the timeout. */

@@ -25,7 +25,6 @@ import org.nonos.mesh.gateway.service.proof.RequirementGuard;
 import org.nonos.mesh.gateway.service.runtime.CapsuleClient;
 import org.nonos.mesh.gateway.service.runtime.FollowedSites;
 import org.nonos.mesh.gateway.service.runtime.RunningTree;
-import org.nonos.mesh.gateway.service.volume.VolumeFolders;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.local.state.CapsuleView;
 import org.nonos.mesh.local.state.FetchRequest;

@@ -15,4 +15,11 @@ public class CtlFailure extends RuntimeException {
     public int exitCode() {
         return exitCode;
     }
+
+    /** Gives a library's failure its exit status. A failure of the command is returned as it is. */
+    public static CtlFailure of(RuntimeException thrown) {
+        return thrown instanceof CtlFailure own
+                ? own
+                : new CtlFailure(ExitCode.of(thrown), String.valueOf(thrown.getMessage()));
+    }
 }

@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.client;
 
+import org.nonos.mesh.install.InstallFailure;
 import org.nonos.mesh.platform.login.ServiceFailure;
 
 /** Exit statuses, fixed: scripts may rely on them. */
@@ -36,6 +37,13 @@ public final class ExitCode {
     public static int of(Throwable thrown) {
         return switch (thrown) {
             case CtlFailure failure -> failure.exitCode();
+            case InstallFailure failure ->
+                switch (failure.kind()) {
+                    case BLOCKED -> FAILED;
+                    case UNSUPPORTED -> USAGE;
+                    case DAMAGED -> CONFIG;
+                    case TRANSIENT -> TRY_LATER;
+                };
             case ServiceFailure failure ->
                 switch (failure.kind()) {
                     case UNAVAILABLE -> UNREACHABLE;

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.install.ScratchFolder;
 import org.nonos.mesh.protocol.backup.BackupRules;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.text.SavedText;

@@ -1,18 +1,11 @@
 package org.nonos.mesh.ctl.file;
 
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.DirectoryNotEmptyException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.platform.SystemPermissions;
+import org.nonos.mesh.install.FileText;
 
 /** What stands between a command and a file, in a sentence. */
 public final class FileTrouble {
@@ -22,46 +15,17 @@ public final class FileTrouble {
     public static CtlFailure reading(Path file, IOException e) {
         return new CtlFailure(
                 ExitCode.NOT_FOUND,
-                e instanceof NoSuchFileException ? "there is no file " + file : "cannot read " + file + ": " + why(e));
+                e instanceof NoSuchFileException
+                        ? "there is no file " + file
+                        : "cannot read " + file + ": " + FileText.why(e));
     }
 
     public static CtlFailure writing(Path file, IOException e) {
-        return new CtlFailure(ExitCode.FAILED, "cannot write " + file + ": " + why(e));
+        return new CtlFailure(ExitCode.FAILED, "cannot write " + file + ": " + FileText.why(e));
     }
 
-    /** For trouble with a file that only the exception knows. */
+    /** Describes a failure whose file only the exception knows. */
     public static String sentence(IOException e) {
-        String file = e instanceof FileSystemException named ? named.getFile() : null;
-        return file == null ? why(e) : file + ": " + why(e);
-    }
-
-    private static String why(IOException e) {
-        return switch (e) {
-            case NoSuchFileException missing -> "there is no such file or folder";
-            case AccessDeniedException denied -> "permission is denied";
-            case FileAlreadyExistsException there -> "it already exists";
-            case NotDirectoryException file -> "it is not a folder";
-            case DirectoryNotEmptyException full -> "it is a folder that is not empty";
-            case FileSystemException other -> words(other.getReason());
-            default -> words(e.getMessage());
-        };
-    }
-
-    /** The operating system's own words, where they say less than they could. */
-    private static String words(@Nullable String reason) {
-        String said = reason == null ? "" : reason.strip();
-        return switch (said.toLowerCase(Locale.ROOT)) {
-            case "" -> "the system gives no reason";
-            case "is a directory" -> "it is a folder";
-            case "not a directory" -> "a part of its path is not a folder";
-            case "permission denied" -> "permission is denied";
-            case "operation not permitted" -> "permission is denied" + SystemPermissions.fileHint();
-            case "no space left on device" -> "the disk is full";
-            case "disk quota exceeded" -> "this user's disk quota is used up";
-            case "read-only file system" -> "the file system is read-only";
-            case "file name too long" -> "the name is longer than the file system allows";
-            case "broken pipe" -> "the program that was reading it has exited";
-            default -> said;
-        };
+        return FileText.sentence(e);
     }
 }

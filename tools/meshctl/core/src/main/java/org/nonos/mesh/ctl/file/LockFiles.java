@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.file;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.nonos.mesh.install.Databases;
 
 /** Recognizes the lock, swap and state files that programs keep beside open documents. They are useless on another machine. */
 public final class LockFiles {

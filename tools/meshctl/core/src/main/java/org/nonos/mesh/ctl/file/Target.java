@@ -16,6 +16,8 @@ import java.util.zip.ZipException;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.install.FreeSpace;
+import org.nonos.mesh.install.ScratchFolder;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.platform.file.UnixGroups;

@@ -3,7 +3,7 @@ package org.nonos.mesh.ctl.file;
 import java.util.zip.ZipException;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.view.NameNotes;
+import org.nonos.mesh.install.FileText;
 import org.nonos.mesh.unpack.Unpacking;
 
 /** Tells the user how an {@link Unpacking} has ended. */
@@ -16,7 +16,7 @@ public final class UnpackNotes {
                     "note: symbolic links cannot be created here, so copies of their targets take their place");
         }
         LinkNotes.leaving(written.leavingLinks());
-        written.substitutes().forEach(NameNotes::saved);
+        written.substitutes().forEach(FileText::noteSubstitute);
     }
 
     public static CtlFailure failure(ZipException refusal) {

@@ -10,9 +10,10 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
-import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.install.FollowedFolder;
+import org.nonos.mesh.install.InstallFailure;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutDriver;
 import org.nonos.mesh.zone.rollout.RolloutEffect;
@@ -287,8 +288,8 @@ final class FolderHost implements RolloutHost {
     private <T> T call(Task<T> task) {
         try {
             return task.run();
-        } catch (CtlFailure e) {
-            throw failureOf(e, true);
+        } catch (CtlFailure | InstallFailure e) {
+            throw failureOf(CtlFailure.of(e), true);
         } catch (IOException e) {
             throw diskFailure(e);
         } catch (UncheckedIOException e) {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;

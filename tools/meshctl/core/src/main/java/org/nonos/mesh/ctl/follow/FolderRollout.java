@@ -14,8 +14,9 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.RefusalCode;
-import org.nonos.mesh.ctl.get.FollowOutcome;
-import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.install.FollowOutcome;
+import org.nonos.mesh.install.FollowedFolder;
+import org.nonos.mesh.install.InstallFailure;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.zone.Label;
@@ -167,9 +168,10 @@ public final class FolderRollout {
             host.driver.report(new RolloutInput.Sighted(sighting));
             host.catchUp();
             return read;
-        } catch (CtlFailure e) {
-            lookupFailed(e);
-            throw e;
+        } catch (CtlFailure | InstallFailure e) {
+            CtlFailure failure = CtlFailure.of(e);
+            lookupFailed(failure);
+            throw failure;
         } finally {
             host.driver.report(new RolloutInput.Recheck());
         }

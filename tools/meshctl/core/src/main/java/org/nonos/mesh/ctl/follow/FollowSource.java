@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.zone.ReadJson;
-import org.nonos.mesh.ctl.get.VersionSource;
+import org.nonos.mesh.install.VersionSource;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.ZoneAddress;
 

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.zone.rollout.Release;
 
 /** Runs a folder's hooks, and keeps reading the label meanwhile, so that a hook which hangs cannot keep a newer version out. */

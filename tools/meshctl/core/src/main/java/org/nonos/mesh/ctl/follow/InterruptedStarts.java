@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.zone.rollout.Release;
 

@@ -9,7 +9,7 @@ import org.nonos.mesh.admin.JsonEnums;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import org.nonos.mesh.approval.Companion;
-import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.Label;

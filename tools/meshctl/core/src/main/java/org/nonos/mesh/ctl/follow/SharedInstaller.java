@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.nonos.mesh.admin.zone.ReadJson;
-import org.nonos.mesh.ctl.get.FollowOutcome;
-import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.install.FollowOutcome;
+import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.rollout.Release;
 

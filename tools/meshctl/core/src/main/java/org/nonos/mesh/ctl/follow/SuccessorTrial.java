@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.install.InstallFailure;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
 
@@ -41,7 +42,7 @@ final class SuccessorTrial {
             installer.prepare(next, wanted);
             installer.discardUnless(Optional.empty());
             passed = wanted.getAsBoolean();
-        } catch (CtlFailure | IOException | UncheckedIOException e) {
+        } catch (CtlFailure | InstallFailure | IOException | UncheckedIOException e) {
             if (e instanceof CtlFailure failure
                     && FolderHost.failureOf(failure, true).kind() == RolloutFailure.Kind.TRANSIENT) {
                 forget();

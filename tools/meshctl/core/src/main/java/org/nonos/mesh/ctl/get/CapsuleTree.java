@@ -10,6 +10,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.file.UnpackNotes;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
+import org.nonos.mesh.install.Staging;
 import org.nonos.mesh.unpack.Unpacking;
 
 /**

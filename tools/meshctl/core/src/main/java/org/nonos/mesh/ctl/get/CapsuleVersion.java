@@ -14,6 +14,10 @@ import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.Target;
+import org.nonos.mesh.install.Destination;
+import org.nonos.mesh.install.Part;
+import org.nonos.mesh.install.Staging;
+import org.nonos.mesh.install.VersionSource;
 import org.nonos.mesh.zone.follow.ArchiveNames;
 
 /**

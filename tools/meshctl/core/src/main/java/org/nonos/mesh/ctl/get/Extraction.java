@@ -32,6 +32,11 @@ import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.install.BadArchive;
+import org.nonos.mesh.install.FileModes;
+import org.nonos.mesh.install.Part;
+import org.nonos.mesh.install.StagedNames;
+import org.nonos.mesh.install.Staging;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.platform.name.Substitute;
 import org.nonos.mesh.zone.ZoneEntry;
@@ -40,7 +45,7 @@ import org.nonos.mesh.zone.ZoneEntry;
  * Unpacks a read's archive into a folder that nobody else writes. Entries come in a fixed order, so the files that are there tell
  * where to resume, and no progress record can disagree with them.
  */
-final class Extraction {
+public final class Extraction {
 
     private static final int BUFFER_BYTES = 256 * 1024;
     private static final Set<OpenOption> NEW_FILE = Set.of(CREATE_NEW, WRITE);
@@ -57,16 +62,7 @@ final class Extraction {
     private long lastBytes;
     private boolean misplaced;
 
-    /** The archive breaks a rule, or does not continue what is on disk. */
-    static final class BadArchive extends CtlFailure {
-        private static final long serialVersionUID = 1;
-
-        BadArchive(String problem) {
-            super(ExitCode.FAILED, "the files were refused: " + problem + "; ask their owner to share them again");
-        }
-    }
-
-    Extraction(Staging staging, ReadJson read, Part part) throws IOException {
+    public Extraction(Staging staging, ReadJson read, Part part) throws IOException {
         this.names = new StagedNames(staging, part);
         this.read = read;
         this.part = part;
@@ -99,7 +95,7 @@ final class Extraction {
         }
     }
 
-    void unpack(InputStream rest, LongConsumer progress) throws IOException {
+    public void unpack(InputStream rest, LongConsumer progress) throws IOException {
         if (misplaced) {
             throw new BadArchive("they do not continue the earlier download");
         }

@@ -11,7 +11,11 @@ import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.RefusalCode;
-import org.nonos.mesh.ctl.view.NameNotes;
+import org.nonos.mesh.install.BadArchive;
+import org.nonos.mesh.install.FileText;
+import org.nonos.mesh.install.Part;
+import org.nonos.mesh.install.Staging;
+import org.nonos.mesh.install.VersionSource;
 import org.nonos.mesh.zone.ZoneEntry;
 import tools.jackson.core.JacksonException;
 
@@ -23,7 +27,7 @@ public record NodeVersion(ReadSession session, ReadJson read, boolean terminal) 
         try (Download download = session.client().download(ReadApi.entries(read.readId()))) {
             return Optional.of(checked(EntryJson.readAll(download.stream(), read.entries() + 1)));
         } catch (JacksonException | IllegalArgumentException e) {
-            throw new Extraction.BadArchive("the list of files is malformed");
+            throw new BadArchive("the list of files is malformed");
         } catch (CtlFailure e) {
             if (e.exitCode() == ExitCode.NOT_FOUND && NodeRefusal.hasCode(e, RefusalCode.OTHER)) {
                 return Optional.empty();
@@ -40,19 +44,19 @@ public record NodeVersion(ReadSession session, ReadJson read, boolean terminal) 
             ZoneEntry entry = new ZoneEntry(
                     listed.path(), listed.folder() ? ZoneEntry.Kind.FOLDER : ZoneEntry.Kind.FILE, listed.bytes());
             if (ZoneEntry.PATH_ORDER.compare(last, entry.path()) >= 0) {
-                throw new Extraction.BadArchive("a name is repeated or out of order");
+                throw new BadArchive("a name is repeated or out of order");
             }
             last = entry.path();
             bytes += entry.bytes();
         }
         if (entries.size() != read.entries() || bytes != read.bytes()) {
-            throw new Extraction.BadArchive("the list of files differs from what the zone announces");
+            throw new BadArchive("the list of files differs from what the zone announces");
         }
         return entries;
     }
 
     @Override
     public void download(Part part, Staging staging) throws IOException, InterruptedException {
-        new ZoneDownload(session, staging, part, terminal).run(read).forEach(NameNotes::saved);
+        new ZoneDownload(session, staging, part, terminal).run(read).forEach(FileText::noteSubstitute);
     }
 }

@@ -11,10 +11,15 @@ import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.install.BadArchive;
+import org.nonos.mesh.install.Destination;
+import org.nonos.mesh.install.FileText;
+import org.nonos.mesh.install.Part;
+import org.nonos.mesh.install.Staging;
 import org.nonos.mesh.platform.name.Substitute;
 
 /** Brings files of a read into a {@link Staging} folder, and resumes for as long as attempts make progress. */
-final class ZoneDownload {
+public final class ZoneDownload {
 
     private static final int MAX_IDLE_ATTEMPTS = 2;
 
@@ -63,7 +68,7 @@ final class ZoneDownload {
             try {
                 attempt(read, extraction);
                 return extraction.substitutes();
-            } catch (Extraction.BadArchive e) {
+            } catch (BadArchive e) {
                 // Files of an earlier attempt may have been deleted, or cut short by a power failure.
                 staging.discard();
                 if (before == 0 || startedOver) {
@@ -125,5 +130,17 @@ final class ZoneDownload {
                     "the owner has shared a new version meanwhile; run the command again to get that");
         }
         return now;
+    }
+
+    /** Downloads a zone's file or folder, and moves it into place once it is complete. */
+    public static void save(Destination destination, ReadSession session, ReadJson read, boolean terminal)
+            throws IOException, InterruptedException {
+        try (Staging staging = destination.stage()) {
+            List<Substitute> substitutes = new ZoneDownload(session, staging, Part.whole(read), terminal).run(read);
+            destination.commit(staging);
+            if (destination.isFolder()) {
+                substitutes.forEach(FileText::noteSubstitute);
+            }
+        }
     }
 }

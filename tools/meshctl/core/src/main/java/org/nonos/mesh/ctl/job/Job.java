@@ -2,9 +2,14 @@ package org.nonos.mesh.ctl.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.admin.zone.SourceJson;
+import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.protocol.wire.Hashes;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -45,6 +50,17 @@ public record Job(String kind, String subject, List<String> arguments, String in
     /** Returns the content of its file. */
     public byte[] toBytes() {
         return JsonMapper.shared().writeValueAsBytes(this);
+    }
+
+    /** Waits until nothing writes this follow's folder, and returns false if that takes more than 20 seconds. */
+    public boolean awaitFolder() throws IOException {
+        Polling polling = new Polling();
+        while (FollowedFolder.isTaken(Path.of(subject))) {
+            if (!polling.pauseWithin(Duration.ofSeconds(20))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     public boolean hasEnded() {

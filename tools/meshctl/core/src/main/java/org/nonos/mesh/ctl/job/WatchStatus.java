@@ -3,8 +3,8 @@ package org.nonos.mesh.ctl.job;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nonos.mesh.ctl.file.Databases;
 import org.nonos.mesh.ctl.publish.SkippedEntries;
+import org.nonos.mesh.install.Databases;
 
 /** Tells the terminal and the node what a watch is not sharing. A warning is printed once for as long as it applies. */
 public final class WatchStatus {

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.file.Databases;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.install.Databases;
 
 /**
  * Makes each database and its journals go out as they were at one moment, or holds all of them back.

@@ -28,8 +28,8 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.RefusalCode;
-import org.nonos.mesh.ctl.file.ScratchFolder;
 import org.nonos.mesh.ctl.view.NameNotes;
+import org.nonos.mesh.install.ScratchFolder;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** A file, a folder or a pipe's content that has passed the checks of a publication, and can be shared. */

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
-import org.nonos.mesh.ctl.file.ScratchFolder;
+import org.nonos.mesh.install.ScratchFolder;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.zone.ZoneLink;
 

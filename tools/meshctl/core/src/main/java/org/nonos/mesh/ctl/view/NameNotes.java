@@ -14,11 +14,6 @@ public final class NameNotes {
 
     private NameNotes() {}
 
-    public static void saved(Substitute it) {
-        System.err.println(PeerText.plain("note: \"" + it.path() + "\" is saved as \"" + it.localPath()
-                + "\"; on this disk " + it.reason().text()));
-    }
-
     public static void warnSender(Stream<String> paths) {
         List<Substitute> found = new ArrayList<>();
         paths.sorted(ZoneEntry.PATH_ORDER).forEach(new NameMapping(NameRules.PORTABLE, found::add)::next);

@@ -1,7 +1,6 @@
 package org.nonos.mesh.ctl.command.capsule;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,6 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
-import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobFolder;
@@ -127,7 +125,7 @@ final class FolderJobs {
         }
         Optional<Job> kept = new JobFolder(node.data).read(jobId);
         JobReport.forget(node.own(), jobId);
-        if (kept.isPresent() && !FollowedFolder.awaitFree(Path.of(kept.get().subject()))) {
+        if (kept.isPresent() && !kept.get().awaitFolder()) {
             throw new CtlFailure(
                     ExitCode.TRY_LATER,
                     "the job is no longer kept, but a process still writes its folder; look for it with ps");

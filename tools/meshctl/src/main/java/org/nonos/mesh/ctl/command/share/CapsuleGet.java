@@ -15,11 +15,11 @@ import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.command.capsule.CapsuleFetch;
 import org.nonos.mesh.ctl.command.capsule.RequireOption;
 import org.nonos.mesh.ctl.get.CapsuleTree;
-import org.nonos.mesh.ctl.get.Destination;
-import org.nonos.mesh.ctl.get.Staging;
 import org.nonos.mesh.ctl.get.ZippedFile;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.install.Destination;
+import org.nonos.mesh.install.Staging;
 import org.nonos.mesh.platform.file.UnixModes;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -24,8 +24,6 @@ import org.nonos.mesh.ctl.follow.FolderReports;
 import org.nonos.mesh.ctl.follow.FolderRollout;
 import org.nonos.mesh.ctl.follow.FolderTerms;
 import org.nonos.mesh.ctl.get.DialConsent;
-import org.nonos.mesh.ctl.get.FollowedDisk;
-import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.job.Job;
@@ -35,6 +33,9 @@ import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.install.FollowedDisk;
+import org.nonos.mesh.install.FollowedFolder;
+import org.nonos.mesh.install.InstallFailure;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.zone.DialPolicy;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
@@ -328,7 +329,7 @@ public final class FollowCommand implements Callable<Integer> {
                         .of(node.own(), asJob(target), rollout, mode)
                         .during(() -> rounds.run(new FollowRounds(folder, session, rollout, printed)));
                 return true;
-            } catch (IOException | UncheckedIOException | CtlFailure e) {
+            } catch (IOException | UncheckedIOException | CtlFailure | InstallFailure e) {
                 if (folder.isAttached()) {
                     throw e;
                 }
@@ -338,6 +339,8 @@ public final class FollowCommand implements Callable<Integer> {
             throw NodeRefusal.hasCode(e, RefusalCode.LINK_WITHDRAWN)
                     ? new JobEnded(e.getMessage() + " Following has ended; " + output + " is left as it is.")
                     : e;
+        } catch (InstallFailure e) {
+            throw CtlFailure.of(e);
         } catch (IOException e) {
             throw new CtlFailure(
                     ExitCode.FAILED,

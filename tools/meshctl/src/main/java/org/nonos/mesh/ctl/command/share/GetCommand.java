@@ -15,14 +15,15 @@ import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.command.capsule.RequireOption;
 import org.nonos.mesh.ctl.file.TextInput;
-import org.nonos.mesh.ctl.get.Destination;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.get.Withdrawal;
+import org.nonos.mesh.ctl.get.ZoneDownload;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.ZoneText;
+import org.nonos.mesh.install.Destination;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -140,7 +141,7 @@ public final class GetCommand implements Callable<Integer> {
         String unnamed = "mesh-" + Sizes.brief(String.valueOf(read.zoneId()).replace("zone:", ""));
         Destination destination =
                 to.destination(read.path().isEmpty() ? target.name().orElse(unnamed) : read.path(), folder);
-        destination.save(session, read, node.showsBars());
+        ZoneDownload.save(destination, session, read, node.showsBars());
         return destination.path();
     }
 

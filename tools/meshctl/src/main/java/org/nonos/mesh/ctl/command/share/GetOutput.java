@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.Target;
-import org.nonos.mesh.ctl.get.Destination;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.ProgressBar;
+import org.nonos.mesh.install.Destination;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The output options of {@code get}, for zones and capsules alike. */

@@ -1,14 +1,12 @@
 package org.nonos.mesh.ctl.command.share;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobEnded;
 import org.nonos.mesh.ctl.job.JobFolder;
@@ -59,7 +57,7 @@ final class KeepOption {
             if (stopped.isPresent()) {
                 warnOfDroppedOptions(earlier.orElseThrow(), wanted);
                 jobs.replace(earlier.orElseThrow(), stopped.get());
-                FollowedFolder.awaitFree(Path.of(wanted.subject()));
+                wanted.awaitFolder();
             }
             round.run();
         } catch (IOException | InterruptedException | CtlFailure e) {

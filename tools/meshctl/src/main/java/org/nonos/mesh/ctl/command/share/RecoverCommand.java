@@ -24,6 +24,7 @@ import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.get.DialConsent;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
+import org.nonos.mesh.ctl.get.ZoneDownload;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.ctl.view.PeerText;
@@ -153,7 +154,11 @@ final class RecoverCommand implements Callable<Integer> {
                         ExitCode.FAILED, path + " exists, and is left as it is; name another folder with -o");
             }
             Files.createDirectories(Objects.requireNonNull(path.getParent()));
-            new GetOutput(path, false, false, node).destination(name, !single).save(session, read, node.showsBars());
+            ZoneDownload.save(
+                    new GetOutput(path, false, false, node).destination(name, !single),
+                    session,
+                    read,
+                    node.showsBars());
             client.send(ZoneApi.setSource(
                     name, new SourceJson(List.of(path.toString()), source.excludes(), source.noTimes())));
             return path;

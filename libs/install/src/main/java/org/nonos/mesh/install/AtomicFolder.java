@@ -1,0 +1,308 @@
+package org.nonos.mesh.install;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.admin.zone.ReadJsonBuilder;
+import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.FileTrees;
+import org.nonos.mesh.platform.file.UnixGroups;
+import org.nonos.mesh.platform.file.UnixModes;
+
+/**
+ * Installs each release in a new folder, and then points a {@link ReleaseLink} at that folder. Nothing in the installed release can
+ * keep the next one out. A release with the same files as the installed one keeps its folder, so that nothing has to be restarted.
+ */
+public final class AtomicFolder implements ReleaseFiles {
+    /** @param path is the release's new folder, or nothing if the installed folder has the same files */
+    private record Staged(FileListing listing, Optional<Path> path) {}
+
+    private final FollowedFolder folder;
+    private final ReleaseFolder verifier;
+    private final ReleaseLink link;
+    private final Staging staging;
+    private final OldReleases old;
+    private final ReleaseRepair repair;
+    private final Consumer<String> notes;
+    private Optional<Staged> staged = Optional.empty();
+
+    /**
+     * @param ignored matches the added files that a repair leaves in their place
+     * @param notes is given the sentences that the user should see
+     */
+    public AtomicFolder(
+            FollowedFolder folder, ReleaseFolder verifier, Predicate<String> ignored, Consumer<String> notes) {
+        this.folder = folder;
+        this.verifier = verifier;
+        this.link = folder.link();
+        this.staging = link.staging();
+        this.old = new OldReleases(link, folder.replaced(), notes);
+        this.repair = new ReleaseRepair(link, folder.replaced(), ignored, old);
+        this.notes = notes;
+    }
+
+    @Override
+    public boolean verify(boolean thorough) throws IOException {
+        return link.target().isPresent() && verifier.verify(thorough);
+    }
+
+    @Override
+    public void stage(ReadJson read, VersionSource source) throws IOException, InterruptedException {
+        discardUnless("");
+        folder.admit(read);
+        createReleasesFolder();
+        makeRoom();
+        Path path = link.nextFolder(read.contentId());
+        try {
+            FileListing listing = download(read, source);
+            if (listing.hasSameFiles(folder.tree().listing()) && isRepairable()) {
+                staged = Optional.of(new Staged(folder.tree().listing().at(read), Optional.empty()));
+                return;
+            }
+            listing.write(link.listingOf(path));
+            repair.keepAdditions(path, List.of());
+            folder.keepState();
+            folder.beginStep();
+            staging.endDownload();
+            DurableFiles.commit(staging.content(), path);
+            staged = Optional.of(new Staged(listing, Optional.of(path)));
+        } catch (IOException | RuntimeException e) {
+            staging.discard();
+            throw e;
+        }
+    }
+
+    /** Writes a whole release into the staging folder. */
+    private FileListing download(ReadJson read, VersionSource source) throws IOException, InterruptedException {
+        LocalTree empty = new LocalTree(link.nextFolder(read.contentId()), staging, FileListing.EMPTY, new HashMap<>());
+        return new FollowPlan(empty, Map.of(), FollowPlan.Mode.RELEASE).prepare(read, source, folder::requireAttached);
+    }
+
+    @Override
+    public boolean stagePrevious(ReadJson read) throws IOException {
+        discardUnless("");
+        folder.admit(read);
+        Optional<LocalTree> previous = link.previous()
+                .filter(it -> it.startsWith(link.releases()))
+                .map(old::treeOf)
+                .filter(it -> it.listing().contentId().equals(read.contentId())
+                        && it.listing().entries().size() > 1);
+        if (previous.isEmpty() || !isIntact(previous.get().root())) {
+            return false;
+        }
+        repair.removeAdditions(previous.get());
+        FileListing listing = previous.get().listing().at(read);
+        listing.write(link.listingOf(previous.get().root()));
+        staged = Optional.of(new Staged(listing, previous.map(LocalTree::root)));
+        return true;
+    }
+
+    /** The releases get the group and the restrictions of a folder that the operator has prepared at the output path. */
+    private void createReleasesFolder() throws IOException {
+        Path releases = link.releases();
+        if (!Files.exists(releases, NOFOLLOW_LINKS) && Files.isDirectory(folder.root())) {
+            createLike(folder.root(), releases);
+        } else if (!Files.exists(releases, NOFOLLOW_LINKS)) {
+            Files.createDirectory(releases);
+        } else if (!FileTrees.isRealFolder(releases)) {
+            throw new InstallFailure(
+                    "--atomic keeps its releases in " + releases + ", which is not a folder; move it away");
+        }
+        staging.inheritGroupOf(releases);
+    }
+
+    /** A user who is not a member of a setgid folder's group gets that group only by creating something inside the folder. */
+    private static void createLike(Path model, Path path) throws IOException {
+        Files.copy(model, path, StandardCopyOption.COPY_ATTRIBUTES);
+        if (!UnixGroups.inheritedIn(model).equals(UnixGroups.inheritedIn(path))
+                && FileTrees.isRealFolder(model)
+                && Files.isWritable(model)) {
+            DurableFiles.rename(
+                    Files.createTempDirectory(model, ".mesh-scratch-", UnixModes.initial(model, UnixModes.of(model))),
+                    path);
+        }
+    }
+
+    /** On a small disk the previous release is deleted early. The node may need room for the capsule on the same disk. */
+    private void makeRoom() throws IOException {
+        old.prune(link.previous());
+        folder.replaced().prune(folder.replaced().clock().millis());
+        staging.reclaimWith(
+                _ -> {
+                    old.prune(Optional.empty());
+                    return true;
+                },
+                FollowedFolder.RESERVE_BYTES);
+        long installedBytes = folder.tree().listing().stamps().values().stream()
+                .mapToLong(stamp -> Long.parseLong(stamp.substring(0, stamp.indexOf(':'))))
+                .sum();
+        staging.makeRoom(2 * installedBytes);
+    }
+
+    /** Returns whether the installed folder differs from its release by missing or damaged files at most. */
+    private boolean isRepairable() throws IOException {
+        try {
+            verify(true);
+            return link.target().filter(FileTrees::isRealFolder).isPresent();
+        } catch (InstallFailure _) {
+            return false;
+        }
+    }
+
+    @Override
+    public Optional<Path> candidate() {
+        return staged.flatMap(Staged::path);
+    }
+
+    @Override
+    public boolean isCandidateIntact() throws IOException {
+        Path path = candidate().orElseThrow();
+        boolean intact = isIntact(path);
+        if (intact) {
+            repair.keepAdditions(path, OldReleases.localFiles(old.treeOf(path)));
+        }
+        return intact;
+    }
+
+    private boolean isIntact(Path release) throws IOException {
+        try {
+            return verifier.verify(old.treeOf(release), true);
+        } catch (InstallFailure e) {
+            notes.accept(String.valueOf(e.getMessage()));
+            return false;
+        }
+    }
+
+    @Override
+    public FollowOutcome commit() throws IOException {
+        Staged next = staged.orElseThrow();
+        staged = Optional.empty();
+        folder.requireAttached();
+        FollowOutcome outcome =
+                next.path().isPresent() ? switchTo(next.path().get(), next.listing()) : relabel(next.listing());
+        staging.discard();
+        folder.recover();
+        return outcome;
+    }
+
+    private FollowOutcome switchTo(Path path, FileListing listing) throws IOException {
+        Map<String, String> before = filesOf(folder.tree().listing());
+        Map<String, String> after = filesOf(listing);
+        Optional<Path> live = link.target();
+        List<String> left =
+                live.isPresent() && folder.hasVersion() ? OldReleases.localFiles(old.treeOf(live.get())) : List.of();
+        if (link.previous().equals(Optional.of(path))) {
+            repair.renewTimes(old.treeOf(path), folder.tree().listing());
+        }
+        link.switchTo(path, folder::beginStep)
+                .ifPresent(aside -> notes.accept("the earlier " + folder.root() + " was moved to " + aside
+                        + ", and stays there until you delete it"));
+        if (!left.isEmpty()) {
+            notes.accept("the new release lacks what was added or edited in " + live.orElseThrow() + " ("
+                    + FileText.files(left.size()) + ", such as " + FileText.plain(left.getFirst())
+                    + "); keep data and settings outside the release");
+        }
+        folder.beginStep();
+        old.prune(link.previous());
+        int common = (int) after.keySet().stream().filter(before::containsKey).count();
+        int equal = (int)
+                after.entrySet().stream().filter(before.entrySet()::contains).count();
+        return outcome(after.size() - common, common - equal, before.size() - common);
+    }
+
+    private static Map<String, String> filesOf(FileListing listing) {
+        Map<String, String> files = new HashMap<>(listing.entries());
+        files.values().removeIf(FileListing.FOLDER::equals);
+        return files;
+    }
+
+    /** Records the installed folder as this release's, and restores what is missing or damaged there. Both have the same files, so no mixture arises. */
+    private FollowOutcome relabel(FileListing listing) throws IOException {
+        LocalTree live = old.treeOf(link.target().orElseThrow());
+        ReleaseRepair.Restored restored = repair.restoreFiles(live);
+        if (restored.damaged() > 0) {
+            repair.removeAdditions(live);
+        }
+        listing.write(link.currentListing());
+        return outcome(restored.missing(), restored.damaged(), 0);
+    }
+
+    private static FollowOutcome outcome(int added, int changed, int removed) {
+        return new FollowOutcome(true, added, changed, removed, Set.of(), Set.of(), Optional.empty(), 0, Set.of());
+    }
+
+    @Override
+    public boolean restorePrevious(Optional<Predicate<String>> proved, Function<String, VersionSource> sources)
+            throws IOException, InterruptedException {
+        Optional<Path> previous = link.previous();
+        if (previous.isEmpty()) {
+            return false;
+        }
+        String capsuleId = old.treeOf(previous.get()).listing().contentId();
+        boolean permitted =
+                proved.map(it -> !capsuleId.isEmpty() && it.test(capsuleId)).orElse(true);
+        if (permitted && previous.get().startsWith(link.releases())) {
+            prepareReturn(old.treeOf(previous.get()), sources);
+        }
+        if (!permitted || (proved.isPresent() && !isIntact(previous.get()))) {
+            notes.accept(
+                    previous.get() + " is not put back, because the required proof is not known to cover its files");
+            return false;
+        }
+        link.restore(previous.get());
+        folder.recover();
+        return true;
+    }
+
+    /** The service is down at this point, so a full disk or an absent publisher must not prevent the rollback. */
+    private void prepareReturn(LocalTree tree, Function<String, VersionSource> sources)
+            throws IOException, InterruptedException {
+        discardUnless("");
+        // The usual way of making room would delete this very folder.
+        staging.reclaimWith(_ -> false, 0);
+        try {
+            repair.removeAdditions(tree);
+            repair.renewTimes(tree, folder.tree().listing());
+            String id = tree.listing().contentId();
+            ReadJson read = new ReadJsonBuilder().contentId(id).entries(1).build();
+            if (!verifier.verify(tree, true)
+                    && download(read, sources.apply(id)).hasSameFiles(tree.listing())) {
+                repair.restoreFiles(tree);
+                old.finishSaving(tree);
+            }
+        } catch (IOException | RuntimeException e) {
+            notes.accept(
+                    tree.root() + " may differ from its release: " + FileText.plain(String.valueOf(e.getMessage())));
+        }
+        staging.discard();
+    }
+
+    @Override
+    public void discardUnless(String contentId) throws IOException {
+        if (staged.filter(it -> !it.listing().contentId().equals(contentId)).isPresent()) {
+            Optional<Path> path = candidate();
+            staged = Optional.empty();
+            staging.discard();
+            if (path.isPresent() && !path.equals(link.previous())) {
+                old.delete(path.get());
+            }
+        }
+    }
+
+    @Override
+    public boolean isSingleFile() {
+        return verifier.isSingleFile();
+    }
+}

@@ -1,0 +1,200 @@
+package org.nonos.mesh.install;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
+import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.FileTrees;
+
+/**
+ * Manages the symbolic link of {@code follow --atomic}. The link alone says which release is installed, so one rename is the whole switch.
+ *
+ * <pre>
+ *   shop -&gt; shop.releases/8-5f30c827
+ *   shop.releases/7-439f8b72    is the previous release.
+ *   shop.before-mesh-1          was at the output path before the first switch.
+ * </pre>
+ *
+ * The follow's private folder has a listing for each of these folders, and the name of the previous one.
+ */
+record ReleaseLink(Path root, Staging staging) {
+    /** This file names what the output path held before the last switch. */
+    static final String PREVIOUS = "previous";
+
+    private static final String PENDING_LINK = "link";
+    private static final String ASIDE_LISTING = "set-aside.json";
+    private static final String RELEASES = ".releases";
+    private static final Pattern RELEASE_NAME = Pattern.compile("\\d{1,18}-[0-9a-f]{8}");
+
+    /** Returns the release's folder if this path is a link that a follow has made. The folder may be missing. */
+    static Optional<Path> targetOf(Path link) throws IOException {
+        return Files.isSymbolicLink(link)
+                ? Optional.of(link.resolveSibling(Files.readSymbolicLink(link)))
+                        .filter(it -> linkFor(it).equals(Optional.of(link)))
+                : Optional.empty();
+    }
+
+    /** Returns the output path to which a folder belongs, if the folder is named as a release is. */
+    static Optional<Path> linkFor(Path folder) {
+        return Optional.ofNullable(folder.getParent())
+                .filter(it -> nameOf(it).endsWith(RELEASES)
+                        && RELEASE_NAME.matcher(nameOf(folder)).matches())
+                .map(it -> it.resolveSibling(nameOf(it).substring(0, nameOf(it).length() - RELEASES.length())));
+    }
+
+    private static String nameOf(Path path) {
+        return String.valueOf(path.getFileName());
+    }
+
+    Optional<Path> target() throws IOException {
+        return targetOf(root);
+    }
+
+    /** Returns the folder that holds the releases. */
+    Path releases() {
+        return root.resolveSibling(nameOf(root) + RELEASES);
+    }
+
+    /** Returns the file that lists the content of a release's folder, or of the folder that was set aside. */
+    Path listingOf(Path folder) {
+        return staging.resolve(folder.startsWith(releases()) ? "release-" + nameOf(folder) + ".json" : ASIDE_LISTING);
+    }
+
+    /** Returns the file that lists what {@code --check} has added to a release's folder. */
+    Path additionsOf(Path folder) {
+        return staging.resolve("additions-" + nameOf(folder) + ".json");
+    }
+
+    /** Returns the file that lists what is at the output path now. */
+    Path currentListing() throws IOException {
+        return target().map(this::listingOf).orElse(staging.resolve(FollowedFolder.CURRENT));
+    }
+
+    /** Returns the folders that this follow has made. Some of them may no longer exist. */
+    List<Path> ownFolders() throws IOException {
+        return names(staging.resolve("")).stream()
+                .map(it -> it.replaceFirst("^release-(.*)\\.json$", "$1"))
+                .filter(RELEASE_NAME.asMatchPredicate())
+                .map(releases()::resolve)
+                .toList();
+    }
+
+    /** Returns a free path for a release's folder. */
+    Path nextFolder(String capsuleId) throws IOException {
+        long last = Stream.concat(names(releases()).stream(), target().map(ReleaseLink::nameOf).stream())
+                .filter(RELEASE_NAME.asMatchPredicate())
+                .mapToLong(it -> Long.parseLong(it.substring(0, it.indexOf('-'))))
+                .max()
+                .orElse(0);
+        return releases().resolve((last + 1) + "-" + capsuleId.substring(0, 8));
+    }
+
+    private static List<String> names(Path folder) throws IOException {
+        try (Stream<Path> paths = Files.list(folder)) {
+            return paths.map(ReleaseLink::nameOf).toList();
+        }
+    }
+
+    /** Returns the folder that {@link #restore} can put back. */
+    Optional<Path> previous() throws IOException {
+        Optional<Path> live = target();
+        Path file = staging.resolve(PREVIOUS);
+        return Optional.of(live.isPresent() && Files.exists(file) ? Files.readString(file) : "")
+                .filter(it -> !it.isEmpty())
+                .map(root::resolveSibling)
+                .filter(it -> Files.isDirectory(it) && !live.equals(Optional.of(it)));
+    }
+
+    /**
+     * Points the output path at a release's folder.
+     *
+     * @param beforeStep runs before each step, and throws if the switch must stop
+     * @return the new path of whatever had to make way for the link
+     */
+    Optional<Path> switchTo(Path folder, Runnable beforeStep) throws IOException {
+        Optional<Path> live = target();
+        boolean occupied = live.isEmpty() && Files.exists(root, NOFOLLOW_LINKS);
+        boolean empty = FileTrees.isRealFolder(root) && PathUtils.isEmptyDirectory(root);
+        Optional<Path> aside = occupied && !empty ? Optional.of(freeAsidePath()) : Optional.empty();
+        beforeStep.run();
+        DurableFiles.replace(
+                staging.resolve(PREVIOUS),
+                live.or(() -> aside)
+                        .map(it -> relative(it).toString())
+                        .orElse("")
+                        .getBytes(UTF_8));
+        prepareLink(folder);
+        beforeStep.run();
+        Files.deleteIfExists(staging.resolve(FollowedFolder.ACKNOWLEDGED));
+        if (live.isEmpty()) {
+            moveListing(FollowedFolder.CURRENT, ASIDE_LISTING);
+        }
+        DurableFiles.syncParent(staging.resolve(PENDING_LINK));
+        // No rename replaces a folder with a link, so the output path is missing for a moment during the first switch.
+        if (aside.isPresent()) {
+            DurableFiles.move(root, aside.get());
+        } else if (empty) {
+            Files.delete(root);
+        }
+        beforeStep.run();
+        DurableFiles.commit(staging.resolve(PENDING_LINK), root);
+        return aside;
+    }
+
+    /** Puts the previous folder back. This writes no file, so it also works on a full disk. */
+    void restore(Path previous) throws IOException {
+        if (previous.startsWith(releases())) {
+            prepareLink(previous);
+            DurableFiles.commit(staging.resolve(PENDING_LINK), root);
+        } else {
+            // If the process dies between these two renames, recover brings the link back.
+            DurableFiles.rename(root, staging.resolve(PENDING_LINK));
+            DurableFiles.commit(previous, root);
+            moveListing(ASIDE_LISTING, FollowedFolder.CURRENT);
+        }
+    }
+
+    /** Finishes a switch that was interrupted while the output path was missing, and gives any other up. */
+    void recover() throws IOException {
+        Path pending = staging.resolve(PENDING_LINK);
+        if (Files.isSymbolicLink(pending) && Files.exists(root, NOFOLLOW_LINKS)) {
+            Files.delete(pending);
+        } else if (Files.isSymbolicLink(pending)) {
+            DurableFiles.commit(pending, root);
+        }
+    }
+
+    /** The link is relative, so that it also works in a container that mounts the parent folder elsewhere. */
+    private void prepareLink(Path folder) throws IOException {
+        Files.deleteIfExists(staging.resolve(PENDING_LINK));
+        Files.createSymbolicLink(staging.resolve(PENDING_LINK), relative(folder));
+    }
+
+    private Path relative(Path folder) {
+        return Objects.requireNonNull(root.getParent()).relativize(folder);
+    }
+
+    private Path freeAsidePath() {
+        return Stream.iterate(1, number -> number + 1)
+                .map(number -> root.resolveSibling(nameOf(root) + ".before-mesh-" + number))
+                .filter(it -> !Files.exists(it, NOFOLLOW_LINKS))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void moveListing(String from, String to) throws IOException {
+        Files.deleteIfExists(staging.resolve(to));
+        if (Files.exists(staging.resolve(from))) {
+            DurableFiles.rename(staging.resolve(from), staging.resolve(to));
+        }
+    }
+}
