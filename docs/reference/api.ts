@@ -186,5 +186,6 @@ declare namespace Api {
   interface Verification { receiptId: string; system: string; standing: string; verdict: string; verifiedAtMillis: number; batchMillis: number; batchItems: number }
   interface WebMirror { url: string }
   interface Work { stage: string; done: number; total: number }
+  interface WriterMessage { version: number; message: string }
   interface Zone { zoneId: string; name?: string | null; link: string; version: string; state: string; expiresAtMillis: number; entries: number; bytes: number; addedBytes: number; retainedBytes: number; wantedCopies: number; mirrors: string[]; directories: number; sentBytes: number; totalBytes: number; hasRootKey: boolean; labels: Record<string, string>; warnings: string[]; bareLink: string; reach: string; anonymity: string; title: string; checkedAtMillis: number; changes?: Changes | null; incomplete: boolean; undelivered: boolean; lastsUntilMillis: number; labelHolders: Record<string, string>; created: boolean; patchProblem?: string | null }
 }

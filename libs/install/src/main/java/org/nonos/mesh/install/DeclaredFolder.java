@@ -51,7 +51,7 @@ public final class DeclaredFolder implements AutoCloseable {
         stagedId = "";
         deleteFoldersWithoutListings();
         ReadJson read = new ReadJsonBuilder()
-                .zoneId("")
+                .zoneId("declared")
                 .version("0")
                 .contentId(capsule.hex())
                 .entries(1)

@@ -15,7 +15,7 @@ public final class FollowTableAccess {
     }
 
     public static void carryApprovals(FollowTable table, LabelName name) {
-        table.require(name).follow().approvals().advance();
+        table.require(name).follow().judge().advance();
     }
 
     public static void sweep(FollowTable table) {

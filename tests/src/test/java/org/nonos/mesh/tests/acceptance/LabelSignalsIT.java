@@ -7,17 +7,17 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.follow.CandidateApi;
+import org.nonos.mesh.admin.follow.SignalApi;
+import org.nonos.mesh.admin.follow.SignalJson;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.ctl.get.SignalListener;
 
 /** Node 1 publishes and leaves, node 2 seeds, and node 3 hears of the move and installs the release. */
 class LabelSignalsIT {
@@ -42,24 +42,23 @@ class LabelSignalsIT {
             assertInstalls(server, "one");
             assertATimeoutMovesNothing(publisher, first);
 
-            Semaphore signals = new Semaphore(0);
-            try (var _ = SignalListener.start(
-                    () -> NodeClient.ofDataFolder(
-                            server.folder(), server.client().url().toString()),
-                    SHOP,
-                    signals::release)) {
-                seed.mesh("seed", SHOP, "--follow").done();
-                assertThat(signals.availablePermits()).isZero();
-                String third = publish(publisher, "three").id();
-                publisher.stop();
+            CompletableFuture<SignalJson> signal = CompletableFuture.supplyAsync(
+                    () -> Stream.generate(() -> server.client().send(SignalApi.await(SHOP, 0)))
+                            .filter(SignalJson::moved)
+                            .findFirst()
+                            .orElseThrow(),
+                    Thread::startVirtualThread);
+            seed.mesh("seed", SHOP, "--follow").done();
+            assertThat(signal).isNotDone();
+            String third = publish(publisher, "three").id();
+            publisher.stop();
 
-                assertThat(seed.client().send(CapsuleApi.show(third)).offered()).isTrue();
-                await().atMost(TestMesh.LIMIT).until(signals::tryAcquire);
-                assertInstalls(server, "three");
-                assertThat(server.client().list(CapsuleApi.list()))
-                        .as("signals are not listed")
-                        .hasSize(3);
-            }
+            assertThat(seed.client().send(CapsuleApi.show(third)).offered()).isTrue();
+            assertThat(signal).succeedsWithin(TestMesh.LIMIT);
+            assertInstalls(server, "three");
+            assertThat(server.client().list(CapsuleApi.list()))
+                    .as("signals are not listed")
+                    .hasSize(3);
         }
     }
 

@@ -15,7 +15,6 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.follow.FolderReports;
 import org.nonos.mesh.ctl.follow.FolderRollout;
 import org.nonos.mesh.ctl.follow.FolderTerms;
 import org.nonos.mesh.ctl.follow.HookFailure;
@@ -29,8 +28,6 @@ import org.nonos.mesh.zone.rollout.RolloutStatus;
 
 /** A real folder that a {@link FolderRollout} writes, with a hook that checks what it is given. */
 final class FolderFollower extends Follower implements FolderRollout.Listener {
-    private static final String JOB = "0000f01d";
-    private static final FolderReports REPORTS = new FolderReports(JOB, Optional.of(Publisher.NAME.text()));
 
     /** The folder's listing and the rollout's state take less than this. */
     private static final long MAX_RECORD_BYTES = 8_000;
@@ -42,6 +39,7 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
     private FolderRollout rollout;
     private Optional<Published> hooked = Optional.empty();
     private Optional<Path> edited = Optional.empty();
+    private long sessions;
     private boolean hookFails;
     private boolean hookEdits;
 
@@ -87,7 +85,12 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
             folder = Optional.of(new FollowedFolder(root, () -> Instant.ofEpochMilli(network.nowMillis()), _ -> {}));
             folder.get().recover();
             return new FolderRollout(new FolderRollout.Parts(
-                    folder.get(), new FolderSource(this), terms, this, () -> Clocks.at(network.nowMillis()), random));
+                    folder.get(),
+                    new FolderSource(this, Long.toHexString(++sessions)),
+                    terms,
+                    this,
+                    () -> Clocks.at(network.nowMillis()),
+                    random));
         });
     }
 
@@ -146,7 +149,10 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
     @Override
     void lookUp(boolean recheck) {
         try {
-            unchecked(() -> rollout.lookUp(recheck));
+            unchecked(() -> {
+                rollout.lookUp(recheck);
+                return rollout;
+            });
         } catch (CtlFailure _) {
             // The rollout's status has the failure.
         }
@@ -156,7 +162,7 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
     long advance() {
         boolean wasToEdit = hookEdits;
         long idleMillis = unchecked(rollout::work);
-        changed();
+
         if (wasToEdit && !hookEdits) {
             // The hook is tried again within a minute, which is sooner than the operator can repair the folder.
             machine.network.runUntil(() -> false, idleMillis);
@@ -178,11 +184,6 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
     @Override
     public void note(String sentence) {
         // Notes are only for the user's terminal.
-    }
-
-    @Override
-    public void changed() {
-        view.folders.put(JOB, REPORTS.of(rollout));
     }
 
     @Override

@@ -13,10 +13,14 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeRefusalAccess;
 import org.nonos.mesh.ctl.follow.FollowSource;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
+import org.nonos.mesh.gateway.follow.FollowSpec;
+import org.nonos.mesh.gateway.follow.LabelSource;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.install.Part;
 import org.nonos.mesh.install.Staging;
 import org.nonos.mesh.install.VersionSource;
+import org.nonos.mesh.install.writer.WriterReply;
+import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.tests.model.Folders;
@@ -26,7 +30,20 @@ import org.nonos.mesh.zone.rollout.RolloutFailure;
 import org.nonos.mesh.zone.rollout.Sighting;
 
 /** Gives a followed folder what the command gets through REST, from the zones and the state core of the follower's machine. */
-record FolderSource(Follower follower) implements FollowSource {
+record FolderSource(Follower follower, String sessionId) implements FollowSource {
+    /** Tells the oracle what the node's own lookups see. */
+    record Labels(Follower follower, LabelSource real) implements LabelSource {
+        @Override
+        public Lookup lookUp(FollowSpec spec, boolean recheck) {
+            return follower.readLabel(real, spec, recheck);
+        }
+
+        @Override
+        public Optional<ZoneAddress> address(FollowSpec spec) {
+            return real.address(spec);
+        }
+    }
+
     @Override
     public ReadJson read(boolean expectsNoNews) {
         Sighting seen;
@@ -65,9 +82,9 @@ record FolderSource(Follower follower) implements FollowSource {
     }
 
     @Override
-    public CapsuleJson find(String capsuleId, List<String> required) {
+    public CapsuleJson find(String capsuleId) {
         try {
-            CapsuleDescription found = follower.host.find(idOf(capsuleId), required, false);
+            CapsuleDescription found = follower.host.find(idOf(capsuleId), List.of(), false);
             return new CapsuleJson(
                     capsuleId,
                     found.name(),
@@ -91,7 +108,7 @@ record FolderSource(Follower follower) implements FollowSource {
     }
 
     @Override
-    public CapsuleFiles files(CapsuleJson capsule, Optional<String> installedId, List<String> required) {
+    public CapsuleFiles files(CapsuleJson capsule, Runnable fetch) {
         boolean tree = capsule.name().endsWith(FolderCapsule.ENDING);
         return new CapsuleFiles(tree, () -> !tree, new VersionSource() {
             @Override
@@ -102,7 +119,8 @@ record FolderSource(Follower follower) implements FollowSource {
             @Override
             public void download(Part part, Staging staging) throws IOException {
                 staging.discard();
-                String content = fetch(idOf(capsule.capsuleId()));
+                fetch.run();
+                String content = follower.machine.read(idOf(capsule.capsuleId()));
                 Map<String, String> files =
                         new TreeMap<>(tree ? Published.filesOf(content) : Map.of(capsule.name(), content));
                 for (Map.Entry<String, String> file : files.entrySet()) {
@@ -119,23 +137,23 @@ record FolderSource(Follower follower) implements FollowSource {
     }
 
     @Override
-    public ZoneAddress zone() {
-        return follower.spec(Options.DEFAULT).link().orElseThrow().address();
+    public WriterRequest.Subject subject() {
+        String target = Publisher.NAME.label().text() + "."
+                + follower.spec(Options.DEFAULT).link().orElseThrow().address().secretText();
+        return new WriterRequest.Subject(
+                "0000f01d",
+                target,
+                Optional.of(Publisher.NAME),
+                label(),
+                Optional.empty(),
+                false,
+                true,
+                Optional.empty());
     }
 
     @Override
-    public byte[] bytes(String capsuleId, int maxBytes) {
-        fetch(idOf(capsuleId));
-        return follower.host.read(idOf(capsuleId), maxBytes);
-    }
-
-    private String fetch(Bytes32 capsule) {
-        try {
-            follower.host.download(capsule, false);
-            return follower.machine.read(capsule);
-        } catch (RolloutFailure e) {
-            throw asCommandSees(e);
-        }
+    public WriterReply ask(WriterRequest request) {
+        return follower.folders.answer(sessionId, request);
     }
 
     private static Bytes32 idOf(String hex) {

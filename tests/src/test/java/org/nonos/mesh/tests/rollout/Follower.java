@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
+import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowSpec;
 import org.nonos.mesh.gateway.follow.FollowSyntax;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.follow.LabelSource;
+import org.nonos.mesh.gateway.follow.TypedLabel;
 import org.nonos.mesh.gateway.follow.ZoneLabels;
 import org.nonos.mesh.gateway.service.follow.FollowListAccess;
 import org.nonos.mesh.gateway.service.zone.FollowedLabels;
@@ -48,6 +50,7 @@ abstract class Follower {
     final RandomGenerator random;
     StateHost host;
     FollowTable table;
+    FolderTable folders;
     FollowListAccess view;
 
     private boolean labelReadable;
@@ -94,13 +97,21 @@ abstract class Follower {
         ZoneContext context = machine.newContext(random);
         host = new StateHost(machine, publisher, tally, this::runs);
         table = new FollowTable(context, this::readLabel, host, machine.zone.storage.keys(), settings);
-        view = new FollowListAccess(context, machine.zone.roles, host, table);
+        folders = new FolderTable(
+                table,
+                subject -> new FolderSource.Labels(this, new TypedLabel(machine.zone.roles, subject)),
+                _ -> (_, _, _) -> Optional.empty());
+        view = new FollowListAccess(context, machine.zone.roles, host, table, folders);
     }
 
     /** Reads the label from the real zones, and tells the oracle what the follower has seen. */
     final LabelSource.Lookup readLabel(FollowSpec spec, boolean recheck) {
+        return readLabel(new ZoneLabels(machine.zone.roles), spec, recheck);
+    }
+
+    final LabelSource.Lookup readLabel(LabelSource source, FollowSpec spec, boolean recheck) {
         labelReadable = false;
-        LabelSource.Lookup lookup = new ZoneLabels(machine.zone.roles).lookUp(spec, recheck);
+        LabelSource.Lookup lookup = source.lookUp(spec, recheck);
         oracle.saw(lookup.sighting().version(), lookup.sighting().capsule().map(publisher::release), !machine.cutOff);
         oracle.sawApproval(lookup.sighting().companion().flatMap(publisher::approvalIn));
         labelReadable = !machine.cutOff;

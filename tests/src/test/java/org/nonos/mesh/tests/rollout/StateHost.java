@@ -75,12 +75,11 @@ final class StateHost implements CapsuleHost {
     }
 
     @Override
-    public Optional<Release.Details> judge(FollowSpec spec, Bytes32 capsule) {
+    public Optional<Release.Details> describeCopy(Bytes32 capsule) {
         if (!node.holds(capsule)) {
             return Optional.empty();
         }
-        CapsuleDescription found =
-                find(capsule, spec.terms().required(), spec.terms().listed());
+        CapsuleDescription found = node.known(capsule).manifest().description();
         return Optional.of(new Release.Details(Release.Details.series("publisher", found.name()), found.version(), ""));
     }
 
@@ -117,10 +116,17 @@ final class StateHost implements CapsuleHost {
     }
 
     @Override
+    public void requireProof(FollowSpec spec, Bytes32 capsule) {
+        find(capsule, spec.terms().required(), spec.terms().listed());
+    }
+
+    @Override
+    public String kindOf(FollowSpec spec, Bytes32 capsule) {
+        return "";
+    }
+
+    @Override
     public void fetch(FollowSpec spec, Bytes32 capsule, Optional<Bytes32> running, BooleanSupplier wanted) {
-        if (!spec.terms().required().isEmpty()) {
-            find(capsule, spec.terms().required(), spec.terms().listed());
-        }
         download(capsule, spec.terms().listed());
     }
 

@@ -78,7 +78,7 @@ class FollowCommandTest extends WithFakeZone {
     }
 
     @Test
-    void anInterruptedSwitchIsFinishedWithoutTheMesh() throws IOException {
+    void anInterruptedSwitchIsFinishedWithoutTheMesh() throws Exception {
         follow(1, "a=1", "m=1", "z=1");
         Files.writeString(out().resolve("m"), "u");
         serveFolder(2, "a=2", "m=2", "z=2");

@@ -16,13 +16,13 @@ final class CandidateFetcher {
     private static final long FIRST_RETRY_MILLIS = Intervals.SECOND;
 
     private final CapsuleHost host;
-    private final NodeFollow follow;
+    private final LabelFollow follow;
     private final FollowCopies copies;
     private final Map<Bytes32, String> logged = new BoundedMap<>(64);
     private List<Bytes32> lastNeeded = List.of();
     private long retryMillis = FIRST_RETRY_MILLIS;
 
-    CandidateFetcher(CapsuleHost host, NodeFollow follow) {
+    CandidateFetcher(CapsuleHost host, LabelFollow follow) {
         this.host = host;
         this.follow = follow;
         this.copies = follow.copies();
@@ -67,7 +67,8 @@ final class CandidateFetcher {
     private boolean fetch(Bytes32 capsule, BooleanSupplier wanted) {
         String subject = "the announced capsule " + ShortId.print(capsule);
         try {
-            host.fetch(follow.approvals().admitCandidate(capsule), capsule, follow.runningCapsule(), wanted);
+            follow.judge().admitCandidate(capsule);
+            host.fetch(follow.spec(), capsule, follow.runningCapsule(), wanted);
             logOnce(capsule, "held", "keeps a copy of " + subject);
             return true;
         } catch (RolloutFailure e) {

@@ -29,8 +29,14 @@ public interface CapsuleHost {
     /** Removes a pin that a follow of release 0.4.0 has made, and deletes nothing. */
     void unpin(Bytes32 capsule);
 
-    /** Checks a capsule's proof and permissions, and returns nothing if the node does not hold it. It runs none of the capsule's code. */
-    Optional<Release.Details> judge(FollowSpec spec, Bytes32 capsule);
+    /** Fails unless the capsule has a proof under one of the names that the follow requires. It fetches no content. */
+    void requireProof(FollowSpec spec, Bytes32 capsule);
+
+    /** Returns the name and version of a capsule whose bytes the node can read, or nothing if the node does not hold it. */
+    Optional<Release.Details> describeCopy(Bytes32 capsule);
+
+    /** Checks a held capsule's permissions, and returns how it is served. It runs none of the capsule's code. */
+    String kindOf(FollowSpec spec, Bytes32 capsule);
 
     long publishedCycle(FollowSpec spec, Bytes32 capsule);
 
@@ -41,7 +47,7 @@ public interface CapsuleHost {
     byte[] read(Bytes32 capsule, int maxBytes);
 
     /**
-     * Fetches a capsule. If a proof is required, it is checked first.
+     * Fetches a capsule that has been judged.
      *
      * @param running the follow's own version, on which patches may build
      * @param wanted turns false when the fetch is to be given up

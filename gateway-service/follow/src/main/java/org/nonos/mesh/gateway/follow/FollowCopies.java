@@ -35,6 +35,7 @@ final class FollowCopies {
                     Fields.writeList(out, all, it -> out.bytes32(it.capsule()).u63(it.expiresAtMillis())),
             in -> Fields.readList(in, MAX_CANDIDATES, () -> new Candidate(in.bytes32(), in.u63())));
 
+    private final LabelFollow follow;
     private final FollowParts parts;
     private final FollowSpec spec;
     private final RolloutDriver driver;
@@ -45,11 +46,12 @@ final class FollowCopies {
     /** The newest candidate comes first. */
     private List<Candidate> candidates;
 
-    FollowCopies(FollowParts parts, FollowSpec spec, RolloutDriver driver) {
-        this.parts = parts;
-        this.spec = spec;
-        this.driver = driver;
-        this.key = FollowRow.key(spec.name());
+    FollowCopies(LabelFollow follow) {
+        this.follow = follow;
+        this.parts = follow.parts;
+        this.spec = follow.spec;
+        this.driver = follow.driver;
+        this.key = FollowRow.keyOf(follow.id);
         this.stored = parts.candidates().get(key).orElse(List.of());
         this.candidates = offersCopies() ? stored : List.of();
     }
@@ -152,12 +154,10 @@ final class FollowCopies {
         Set<Bytes32> spare = Stream.concat(
                         copies.previous().stream(), candidates.stream().map(Candidate::capsule))
                 .collect(Collectors.toSet());
-        parts.host()
-                .claim(
-                        FollowClaims.owner(spec.name().text()),
-                        needed,
-                        spare,
-                        spec.terms().listed() && driver.status().suspended().isEmpty());
+        follow.claim(
+                needed,
+                spare,
+                spec.terms().listed() && driver.status().suspended().isEmpty());
     }
 
     /** Only a lookup after a signal's end shows that the label has not moved, because the follower may have missed the move. */

@@ -16,7 +16,7 @@ import org.nonos.mesh.zone.rollout.RolloutDriver;
  * Runs the threads of a follow. They watch the label, act on signals, switch versions, and fetch candidates and approvals. None waits for another, so a
  * newer version can end a fetch that hangs.
  */
-final class FollowLoops {
+final class FollowLoops<F extends LabelFollow> {
 
     private static final int MAX_REMEMBERED_MANIFESTS = 64;
 
@@ -25,7 +25,7 @@ final class FollowLoops {
 
     private final FollowParts parts;
     private final ZoneContext context;
-    private final NodeFollow follow;
+    private final F follow;
     private final RolloutDriver driver;
     private final FollowPause pause;
     private final Sleep watcher;
@@ -41,7 +41,7 @@ final class FollowLoops {
     private Optional<LabelSource.Lookup> last = Optional.empty();
     private int quickRetriesLeft = QUICK_RETRIES;
 
-    FollowLoops(FollowParts parts, NodeFollow follow) {
+    FollowLoops(FollowParts parts, F follow) {
         this.parts = parts;
         this.context = parts.context();
         this.follow = follow;
@@ -59,7 +59,7 @@ final class FollowLoops {
         this.candidates = new CandidateFetcher(parts.host(), follow);
         this.unsubscribe = parts.inbox().subscribe(listener::wake);
         this.pause = new FollowPause(
-                null,
+                follow.every.orElse(null),
                 follow.spec().live(),
                 _ -> awaitNews(),
                 context.steadyClock(),
@@ -67,7 +67,7 @@ final class FollowLoops {
                 context.random());
     }
 
-    NodeFollow follow() {
+    F follow() {
         return follow;
     }
 
@@ -80,11 +80,21 @@ final class FollowLoops {
     }
 
     void start() {
+        startWatching();
+        repeat(() -> fetcher.forMillis(candidates.advance()));
+        repeat(() -> awaitWork(driver.advance()));
+    }
+
+    /** Starts only the threads that a folder needs. Its writer asks for each step, and it has no candidates. */
+    void startWatching() {
         repeat(this::watch);
         repeat(() -> listener.forMillis(signals.advance()));
-        repeat(() -> fetcher.forMillis(candidates.advance()));
-        repeat(() -> switcher.forMillis(driver.advance()));
-        repeat(() -> carrier.forMillis(follow.approvals().advance()));
+        repeat(() -> carrier.forMillis(follow.judge().advance()));
+    }
+
+    /** Waits for this long, or until a lookup may have brought new work. */
+    void awaitWork(long millis) {
+        switcher.forMillis(millis);
     }
 
     /** An unexpected exception reaches the executor's log, and the loop begins again a minute later. */

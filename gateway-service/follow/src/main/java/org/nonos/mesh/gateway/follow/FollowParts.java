@@ -15,4 +15,8 @@ record FollowParts(
         RowTable<List<FollowCopies.Candidate>> candidates,
         RowTable<ApprovalLedger> ledgers,
         SignalInbox inbox,
-        boolean metered) {}
+        boolean metered) {
+    FollowParts reading(LabelSource other) {
+        return new FollowParts(context, other, host, rows, candidates, ledgers, inbox, metered);
+    }
+}

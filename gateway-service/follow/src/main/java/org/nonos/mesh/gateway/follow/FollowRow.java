@@ -27,7 +27,11 @@ record FollowRow(FollowSpec spec, boolean declared, RolloutState state) {
     static final RowFormat<FollowRow> FORMAT = new RowFormat<>(FollowRow::write, FollowRow::read);
 
     static Bytes32 key(LabelName name) {
-        return Hashes.domain("follow", name.text().getBytes(UTF_8));
+        return keyOf(name.text());
+    }
+
+    static Bytes32 keyOf(String followId) {
+        return Hashes.domain("follow", followId.getBytes(UTF_8));
     }
 
     /** Returns the row with other options. What was only seeded has not been probed, so a change of the action leaves nothing running. */

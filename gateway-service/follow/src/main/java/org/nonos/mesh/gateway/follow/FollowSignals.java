@@ -10,6 +10,7 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneSignals;
 import org.nonos.mesh.zone.ZoneVersion;
+import org.nonos.mesh.zone.rollout.RolloutStatus;
 
 /**
  * Acts on the signals for one follow. It reads the label on its own thread, so a wait at a mirror that has gone silent does not hold it up.
@@ -24,7 +25,7 @@ final class FollowSignals {
 
     private final FollowParts parts;
     private final ZoneContext context;
-    private final NodeFollow follow;
+    private final LabelFollow follow;
     private final Runnable onChange;
     private Optional<ZoneSignals> reader = Optional.empty();
     private long cursor;
@@ -33,7 +34,7 @@ final class FollowSignals {
     private long dueAtMillis;
 
     /** @param onChange runs when the follow's other threads may have new work */
-    FollowSignals(FollowParts parts, NodeFollow follow, Runnable onChange) {
+    FollowSignals(FollowParts parts, LabelFollow follow, Runnable onChange) {
         this.parts = parts;
         this.context = parts.context();
         this.follow = follow;
@@ -92,6 +93,10 @@ final class FollowSignals {
     }
 
     private void moved(ZoneVersion version) {
+        // A follow with a fixed interval keeps to it, unless it may be waiting for a repair.
+        if (follow.every.isPresent() && follow.driver().status().phase() == RolloutStatus.Phase.CURRENT) {
+            return;
+        }
         long atMillis = context.steadyMillis()
                 + (follow.spec().terms().listed() ? 0 : context.jitter(SignalInbox.MAX_HIDDEN_REACTION_MILLIS));
         boolean behind = isBehind();

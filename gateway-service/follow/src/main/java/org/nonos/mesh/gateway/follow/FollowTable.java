@@ -40,7 +40,7 @@ public final class FollowTable {
      */
     public record Settings(List<FollowSpec> declared, boolean metered, boolean forOneCommand) {}
 
-    private final Map<LabelName, FollowLoops> follows = new ConcurrentHashMap<>();
+    private final Map<LabelName, FollowLoops<NodeFollow>> follows = new ConcurrentHashMap<>();
     private final FollowParts parts;
     private final FollowClaims claims;
     private final boolean dormant;
@@ -56,7 +56,7 @@ public final class FollowTable {
                 host,
                 rows,
                 tables.openConcealed("follow-candidates", FollowCopies.FORMAT),
-                tables.openConcealed("follow-approvals", FollowApprovals.FORMAT),
+                tables.openConcealed("follow-approvals", ReleaseJudge.FORMAT),
                 new SignalInbox(context.wallClock()),
                 settings.metered());
         this.claims = new FollowClaims(host, tables);
@@ -84,8 +84,8 @@ public final class FollowTable {
                 .orElseGet(() -> new FollowRow(spec, declared, RolloutState.EMPTY));
     }
 
-    private FollowLoops open(FollowRow row) {
-        FollowLoops loops = new FollowLoops(parts, new NodeFollow(parts, row));
+    private FollowLoops<NodeFollow> open(FollowRow row) {
+        FollowLoops<NodeFollow> loops = new FollowLoops<>(parts, new NodeFollow(parts, row));
         follows.put(row.spec().name(), loops);
         return loops;
     }
@@ -164,17 +164,17 @@ public final class FollowTable {
             }
             lookup = new RolloutInput.Sighted(sighting);
         } catch (ZoneFailure e) {
-            FollowLoops before = follows.get(spec.name());
+            FollowLoops<NodeFollow> before = follows.get(spec.name());
             if (before == null || !before.follow().spec().link().equals(spec.link())) {
                 throw e;
             }
-            lookup = new RolloutInput.LookupFailed(NodeFollow.ofLookup(e));
+            lookup = new RolloutInput.LookupFailed(LabelFollow.ofLookup(e));
         }
         return put(spec, dropRequirement, lookup);
     }
 
     private synchronized FollowStatus put(FollowSpec asked, boolean dropRequirement, RolloutInput lookup) {
-        Optional<FollowLoops> before = Optional.ofNullable(follows.get(asked.name()));
+        Optional<FollowLoops<NodeFollow>> before = Optional.ofNullable(follows.get(asked.name()));
         if (before.isEmpty() && follows.size() >= MAX_FOLLOWS) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,
@@ -191,7 +191,7 @@ public final class FollowTable {
         if (old.filter(it -> !spec.terms().admitsAllOf(it.spec().terms())).isPresent()) {
             parts.host().withdraw(spec.name());
         }
-        FollowLoops loops = open(row);
+        FollowLoops<NodeFollow> loops = open(row);
         loops.follow().driver().report(lookup);
         startIfRunning(loops);
         return loops.follow().status();
@@ -207,7 +207,7 @@ public final class FollowTable {
         }
     }
 
-    private void startIfRunning(FollowLoops loops) {
+    private void startIfRunning(FollowLoops<NodeFollow> loops) {
         if (running && !dormant) {
             loops.start();
         }
@@ -215,7 +215,7 @@ public final class FollowTable {
 
     public synchronized void remove(LabelName name) {
         requireUndeclared(name);
-        FollowLoops loops = require(name);
+        FollowLoops<NodeFollow> loops = require(name);
         loops.close();
         write(
                 () -> parts.rows().remove(FollowRow.key(name)),
@@ -227,7 +227,7 @@ public final class FollowTable {
 
     /** Reads the label now, and has a failed version tried again. */
     public void check(LabelName name) {
-        FollowLoops loops = require(name);
+        FollowLoops<NodeFollow> loops = require(name);
         requireAwake();
         try {
             loops.follow().watch(false);
@@ -235,6 +235,10 @@ public final class FollowTable {
             loops.follow().driver().report(new RolloutInput.Retry());
             loops.wake();
         }
+    }
+
+    FollowParts parts() {
+        return parts;
     }
 
     /** Returns the inbox from which the follows take their signals. */
@@ -271,7 +275,7 @@ public final class FollowTable {
                 .toList();
     }
 
-    FollowLoops require(LabelName name) {
+    FollowLoops<NodeFollow> require(LabelName name) {
         return Optional.ofNullable(follows.get(name))
                 .orElseThrow(() -> new ZoneFailure(
                         ZoneFailure.Reason.NOT_FOUND,
@@ -290,7 +294,7 @@ public final class FollowTable {
     }
 
     private void requireUndeclared(LabelName name) {
-        FollowLoops loops = follows.get(name);
+        FollowLoops<NodeFollow> loops = follows.get(name);
         if (loops != null && loops.follow().status().declared()) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,

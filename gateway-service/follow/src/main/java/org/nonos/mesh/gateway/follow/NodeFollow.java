@@ -4,34 +4,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.admin.ErrorCodes;
-import org.nonos.mesh.gateway.zone.Intervals;
-import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.approval.ApprovalLedger;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.protocol.core.Clocks;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.ZoneSignals;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutDriver;
 import org.nonos.mesh.zone.rollout.RolloutEffect;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
-import org.nonos.mesh.zone.rollout.RolloutHost;
-import org.nonos.mesh.zone.rollout.RolloutInput;
-import org.nonos.mesh.zone.rollout.RolloutPolicy;
 import org.nonos.mesh.zone.rollout.RolloutState;
-import org.nonos.mesh.zone.rollout.Sighting;
 
 /** One site or seed that the node follows. It does the work of its {@link RolloutDriver} with the node's zones, storage and runtime. */
-final class NodeFollow implements RolloutHost {
+final class NodeFollow extends LabelFollow {
     private static final Set<String> LAYER_FAULTS = Set.of(ErrorCodes.LAYER_UNAVAILABLE, ErrorCodes.LAYER_BUSY);
 
-    private final FollowParts parts;
-    private final CapsuleHost host;
-    private final FollowSpec spec;
     private final boolean declared;
-    private final RolloutDriver driver;
-    private final FollowCopies copies;
-    private final FollowApprovals approvals;
-    private volatile Optional<ZoneSignals> signals;
     private volatile boolean claimed;
     private boolean offered;
     private boolean activated;
@@ -40,45 +25,19 @@ final class NodeFollow implements RolloutHost {
     private Optional<RolloutFailure> starting = Optional.empty();
 
     NodeFollow(FollowParts parts, FollowRow row) {
-        ZoneContext context = parts.context();
-        this.parts = parts;
-        this.host = parts.host();
-        this.spec = row.spec();
-        this.declared = row.declared();
-        this.driver = new RolloutDriver(
+        super(
+                parts,
+                row.spec().name().text(),
+                row.spec(),
+                Optional.empty(),
                 row.state(),
-                new RolloutPolicy(spec.delay(), true, Intervals.MINUTE, RolloutPolicy.staleMillis(parts.metered())),
-                this,
-                () -> new Clocks(context.nowMillis(), 1_000 * context.steadyMillis()),
-                context.random());
-        this.copies = new FollowCopies(parts, spec, driver);
-        this.approvals = new FollowApprovals(parts, spec, driver, copies);
-        this.signals = parts.labels().signals(spec);
+                parts.ledgers().get(FollowRow.key(row.spec().name())).orElse(ApprovalLedger.EMPTY));
+        this.declared = row.declared();
     }
 
-    FollowSpec spec() {
-        return spec;
-    }
-
-    RolloutDriver driver() {
-        return driver;
-    }
-
-    FollowApprovals approvals() {
-        return approvals;
-    }
-
-    FollowCopies copies() {
-        return copies;
-    }
-
-    /** Returns the reader for the signals of the key that this follow has last seen. */
-    Optional<ZoneSignals> signals() {
-        return signals;
-    }
-
-    Optional<Bytes32> runningCapsule() {
-        return driver.status().state().running().map(Release::capsule);
+    @Override
+    void storeLedger(ApprovalLedger ledger) {
+        parts.ledgers().put(FollowRow.key(spec.name()), ledger);
     }
 
     FollowRow row() {
@@ -92,44 +51,6 @@ final class NodeFollow implements RolloutHost {
     /** Returns whether the state layer has learned which copies this follow needs. */
     boolean hasClaimed() {
         return claimed;
-    }
-
-    /** @throws ZoneFailure if the zone cannot be read, which the status then shows too */
-    LabelSource.Lookup watch(boolean recheck) {
-        try {
-            LabelSource.Lookup lookup = read(recheck);
-            driver.report(new RolloutInput.Sighted(lookup.sighting()));
-            return lookup;
-        } catch (ZoneFailure e) {
-            driver.report(new RolloutInput.LookupFailed(ofLookup(e)));
-            throw e;
-        }
-    }
-
-    @Override
-    public Sighting lookUp() {
-        try {
-            return read(false).sighting();
-        } catch (ZoneFailure e) {
-            throw ofLookup(e);
-        }
-    }
-
-    private LabelSource.Lookup read(boolean recheck) {
-        try {
-            return parts.labels().lookUp(spec, recheck);
-        } finally {
-            signals = parts.labels().signals(spec);
-        }
-    }
-
-    static RolloutFailure ofLookup(ZoneFailure failure) {
-        return new RolloutFailure(
-                failure.reason() == ZoneFailure.Reason.UNREACHABLE
-                        ? RolloutFailure.Kind.TRANSIENT
-                        : RolloutFailure.Kind.BLOCKED,
-                ErrorCodes.LINK_UNREACHABLE,
-                failure.sentence());
     }
 
     @Override
@@ -159,9 +80,7 @@ final class NodeFollow implements RolloutHost {
     }
 
     private Optional<Release.Details> judgeCopy(Release release) {
-        long approvedUntilMillis = approvals.admit(release);
-        Optional<Release.Details> details =
-                host.judge(approvals.forHost(), release.capsule()).map(it -> it.approvedUntil(approvedUntilMillis));
+        Optional<Release.Details> details = judge.admitCopy(release);
         // The copy is not offered if it was suspended, or if the follow was hidden when it fetched the copy.
         if (details.isPresent() && spec.terms().listed() && !offered) {
             host.offer(release.capsule());
@@ -182,18 +101,16 @@ final class NodeFollow implements RolloutHost {
     @Override
     public long inspect(Release release) {
         requireResumed();
-        return host.publishedCycle(spec, release.capsule());
+        return super.inspect(release);
     }
 
     @Override
     public Release.Details prepare(Release release, BooleanSupplier wanted) {
         requireResumed();
-        approvals.admitNext(release);
-        host.fetch(approvals.forHost(), release.capsule(), runningCapsule(), wanted);
+        judge.admitNext(release);
+        host.fetch(spec, release.capsule(), runningCapsule(), wanted);
         // The approvals may have expired or been replaced during the fetch.
-        long approvedUntilMillis = approvals.admit(release);
-        Release.Details details = host.judge(approvals.forHost(), release.capsule())
-                .map(it -> it.approvedUntil(approvedUntilMillis))
+        Release.Details details = judge.admitCopy(release)
                 .orElseThrow(() -> new RolloutFailure(
                         RolloutFailure.Kind.TRANSIENT,
                         ErrorCodes.CAPSULE_NOT_HELD,

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.follow;
 import java.time.Duration;
 import java.util.Optional;
 import org.nonos.mesh.capsule.CapsuleKind;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
@@ -46,12 +47,16 @@ public record PreviousVersions(FollowTable follows, CapsuleHost host, Duration l
                 && one.version().epoch() == other.version().epoch();
     }
 
-    /** A web program has no files to serve, and judging it could start a sandbox. */
+    /** A web program has no files to serve. */
     private boolean isAcceptable(FollowSpec spec, Release release) {
         try {
-            return !release.details().kind().equals(CapsuleKind.WEB.id())
-                    && host.judge(spec, release.capsule()).isPresent();
-        } catch (RolloutFailure _) {
+            if (release.details().kind().equals(CapsuleKind.WEB.id())
+                    || host.describeCopy(release.capsule()).isEmpty()) {
+                return false;
+            }
+            follows.require(spec.name()).follow().judge().admitPrevious(release.capsule());
+            return true;
+        } catch (RolloutFailure | ZoneFailure _) {
             return false;
         }
     }

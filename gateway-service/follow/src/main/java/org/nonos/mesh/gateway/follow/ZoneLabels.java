@@ -7,6 +7,7 @@ import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.reader.FoundZone;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.LabelTarget;
 import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.ZoneLink;
@@ -57,16 +58,21 @@ public record ZoneLabels(NodeRoles roles) implements LabelSource {
                 .find(zone)
                 .filter(it -> it.head().equals(found.head()))
                 .isPresent();
-        Sighting sighting = new Sighting(
-                zone,
+        return new Lookup(
+                sightingOf(found, spec.name().label(), own), () -> roles.reads().awaitNews(found, isolation));
+    }
+
+    /** @param own whether this node has signed the head, which then needs no confirmation */
+    static Sighting sightingOf(FoundZone found, Label label, boolean own) {
+        return new Sighting(
+                found.head().zone().hash(),
                 found.head().version(),
                 found.head().signedAtMillis(),
                 found.head().expiresAtMillis(),
-                found.content().labels().get(spec.name().label()) instanceof LabelTarget.Capsule(Bytes32 id)
+                found.content().labels().get(label) instanceof LabelTarget.Capsule(Bytes32 id)
                         ? Optional.of(id)
                         : Optional.empty(),
                 found.confirmed() || own,
-                Companion.in(found.content(), spec.name().label()));
-        return new Lookup(sighting, () -> roles.reads().awaitNews(found, isolation));
+                Companion.in(found.content(), label));
     }
 }

@@ -57,16 +57,21 @@ final class FakeHost implements CapsuleHost {
     }
 
     @Override
-    public Optional<Release.Details> judge(FollowSpec spec, Bytes32 capsule) {
+    public Optional<Release.Details> describeCopy(Bytes32 capsule) {
         if (!copies.contains(capsule)) {
             return Optional.empty();
         }
         beforeStep.accept("check " + capsule.hex());
-        requireProof(spec, capsule);
         return Optional.of(new Release.Details("publisher/site", "1", "site"));
     }
 
-    private void requireProof(FollowSpec spec, Bytes32 capsule) {
+    @Override
+    public String kindOf(FollowSpec spec, Bytes32 capsule) {
+        return "site";
+    }
+
+    @Override
+    public void requireProof(FollowSpec spec, Bytes32 capsule) {
         List<String> required = spec.terms().required();
         if (!required.isEmpty() && !required.contains(proofs.getOrDefault(capsule, ""))) {
             throw new RolloutFailure(RolloutFailure.Kind.REFUSED, ErrorCodes.PROOF_REQUIRED, "The proof is missing.");
@@ -80,7 +85,6 @@ final class FakeHost implements CapsuleHost {
 
     @Override
     public void fetch(FollowSpec spec, Bytes32 capsule, Optional<Bytes32> running, BooleanSupplier wanted) {
-        requireProof(spec, capsule);
         if (!copies.contains(capsule)) {
             beforeStep.accept("fetch " + capsule.hex());
             fetched.add(capsule);

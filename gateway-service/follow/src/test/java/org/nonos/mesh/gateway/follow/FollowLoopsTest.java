@@ -35,7 +35,7 @@ class FollowLoopsTest {
     private boolean offline;
     private int fullLookups;
     private int waits;
-    private FollowLoops loops;
+    private FollowLoops<NodeFollow> loops;
 
     @TempDir
     Path folder;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -216,7 +217,7 @@ class RolloutTest {
         assertThat(reports.status(reports.labelOf("stable.shop")).count(RolloutSummary.Standing.CURRENT))
                 .isOne();
 
-        reporter.end(table.statuses());
+        reporter.end(table.statuses(), Stream.empty());
         reporter.tick(table.statuses());
         assertThat(reports.status(reports.labelOf("stable.shop")).count(RolloutSummary.Standing.SILENT))
                 .isOne();

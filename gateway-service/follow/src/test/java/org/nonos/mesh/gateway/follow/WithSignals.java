@@ -86,7 +86,7 @@ abstract class WithSignals implements HolderClient {
     }
 
     void run(int seconds) {
-        FollowLoops loops = table.require(NAME);
+        FollowLoops<NodeFollow> loops = table.require(NAME);
         for (int i = 0; i < seconds; i++) {
             mesh.advance(Intervals.SECOND);
             long idleMillis = 0;

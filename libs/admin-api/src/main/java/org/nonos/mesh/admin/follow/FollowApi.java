@@ -45,4 +45,10 @@ public final class FollowApi {
     public static Call<NoContent> stop(String name) {
         return Call.delete("follows/{name}", name);
     }
+
+    /** Sends a request of a folder's writer. The writer chooses a random id for each of its sessions. */
+    public static Call<WriterMessageJson> askAsWriter(String sessionId, WriterMessageJson request) {
+        return Call.post(WriterMessageJson.class, "follows/writers/{sessionId}", sessionId)
+                .json(request);
+    }
 }

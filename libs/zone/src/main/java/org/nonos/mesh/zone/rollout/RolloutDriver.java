@@ -1,10 +1,13 @@
 package org.nonos.mesh.zone.rollout;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.core.Clocks;
@@ -22,6 +25,9 @@ public final class RolloutDriver {
     private Optional<RolloutState> unstored = Optional.empty();
     private Optional<RolloutEffect.Keep> kept = Optional.empty();
     private volatile boolean closed;
+
+    /** While another process makes a switch, this holds the newest input of each type, which the core gets after that switch. */
+    private Optional<Map<Class<?>, RolloutInput>> heldBack = Optional.empty();
 
     public RolloutDriver(
             RolloutState stored,
@@ -59,11 +65,27 @@ public final class RolloutDriver {
 
     /** Gives the core a lookup's result or a request. If the disk is full, the state is stored later, and before any switch. */
     public synchronized void report(RolloutInput input) {
+        if (heldBack.isPresent() && !(input instanceof RolloutInput.Result)) {
+            heldBack.get().remove(input.getClass());
+            heldBack.get().put(input.getClass(), input);
+            return;
+        }
         step(input);
+        heldBack.ifPresent(it -> it.values().forEach(this::step));
+        heldBack = Optional.empty();
     }
 
     /** Does one piece of work if one is due, and returns the milliseconds until it should be called again. */
     public long advance() {
+        return advance(_ -> false);
+    }
+
+    /**
+     * Does the same, but lets another process do some of the work.
+     *
+     * @param handOver returns true if it takes the work, whose result must then be given to {@link #report} before the next call
+     */
+    public long advance(Predicate<Work> handOver) {
         Optional<Work> work;
         Optional<RolloutEffect.Keep> copies;
         synchronized (this) {
@@ -74,7 +96,11 @@ public final class RolloutDriver {
             // on.
             if (work.filter(it -> it.step() == Work.Step.SWITCH || it.step() == Work.Step.ACTIVATE)
                     .isPresent()) {
-                step(perform(work.get(), Optional.empty()));
+                if (!handOver.test(work.get())) {
+                    step(perform(work.get(), Optional.empty()));
+                } else if (work.get().step() == Work.Step.SWITCH) {
+                    heldBack = Optional.of(new LinkedHashMap<>());
+                }
                 return 0;
             }
         }
@@ -83,7 +109,9 @@ public final class RolloutDriver {
         Optional<RolloutFailure> unkept =
                 copies.filter(it -> repeat || !kept.equals(Optional.of(it))).flatMap(this::keep);
         if (work.isPresent()) {
-            report(perform(work.get(), unkept));
+            if ((unkept.isPresent() && work.get().step() == Work.Step.PREPARE) || !handOver.test(work.get())) {
+                report(perform(work.get(), unkept));
+            }
             return 0;
         }
         synchronized (this) {

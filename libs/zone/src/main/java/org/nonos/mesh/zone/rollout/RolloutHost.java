@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Does the work of one follow: the gateway implements it for sites and seeds, and {@code mesh follow} for folders. Calls may block, and
+ * Does the work of one follow: the gateway implements it for labels, and {@code mesh follow} for the steps that write a folder. Calls may block, and
  * fail with a {@link RolloutFailure}.
  */
 public interface RolloutHost {

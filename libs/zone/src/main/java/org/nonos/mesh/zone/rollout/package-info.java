@@ -1,5 +1,5 @@
 /**
- * Decides which release a follower runs. The gateway uses this package for sites and seeds, and {@code mesh follow} uses it for folders.
+ * Decides which release a follower runs. The gateway uses this package for every label, and {@code mesh follow} uses it for shared folders.
  *
  * <p>{@link org.nonos.mesh.zone.rollout.RolloutCore} is a state machine without locks or IO. Each lookup of the label puts the named
  * capsule into the {@link org.nonos.mesh.zone.rollout.Backlog}, where it waits for its delay. The core then asks for one piece of

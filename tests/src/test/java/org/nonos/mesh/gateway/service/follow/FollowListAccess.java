@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.follow;
 import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.gateway.follow.CapsuleHost;
+import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.follow.ZoneLabels;
 import org.nonos.mesh.gateway.zone.ZoneContext;
@@ -13,14 +14,16 @@ import org.nonos.mesh.zone.ZoneHead;
 
 /** Wires the list of follows and its findings as {@link FollowConfiguration} does, for a test in another package. */
 public final class FollowListAccess {
-    public final FolderFollows folders;
+
     public final FollowList list;
     private final FollowFindings source;
 
-    public FollowListAccess(ZoneContext context, NodeRoles roles, CapsuleHost host, FollowTable table) {
-        folders = new FolderFollows(
+    public FollowListAccess(
+            ZoneContext context, NodeRoles roles, CapsuleHost host, FollowTable table, FolderTable writers) {
+        FolderFollows folders = new FolderFollows(
                 context,
                 host,
+                writers,
                 zone -> roles.resolver()
                         .stored(zone)
                         .map(ZoneHead::signedAtMillis)

@@ -19,7 +19,9 @@ import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.admin.follow.FollowJsonBuilder;
 import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.gateway.follow.CapsuleHost;
+import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowClaims;
+import org.nonos.mesh.gateway.follow.FollowStatus;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.zone.FollowedLabels;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -32,8 +34,8 @@ import org.nonos.mesh.zone.rollout.RolloutFailure;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
 
 /**
- * The last report of each running {@code mesh follow}. The commands store their own state and repeat their reports, so this table stores
- * nothing. It claims each folder's copies in the state layer on the command's behalf.
+ * Lists the folders whose commands report by themselves: shared folders, and labels that a command of release 0.5.0 follows. It claims
+ * their copies, and releases the copies of every folder that is listed neither here nor in the {@link FolderTable}.
  */
 public final class FolderFollows {
     private static final int MAX_FOLDERS = 256;
@@ -52,14 +54,16 @@ public final class FolderFollows {
 
     private final ZoneContext context;
     private final CapsuleHost host;
+    final FolderTable table;
     private final ToLongFunction<Bytes32> signedAtMillis;
     private final long startedAtMillis;
     private final Map<String, Entry> byJob = new ConcurrentHashMap<>();
 
     /** @param signedAtMillis returns when the newest known head of a zone was signed */
-    FolderFollows(ZoneContext context, CapsuleHost host, ToLongFunction<Bytes32> signedAtMillis) {
+    FolderFollows(ZoneContext context, CapsuleHost host, FolderTable table, ToLongFunction<Bytes32> signedAtMillis) {
         this.context = context;
         this.host = host;
+        this.table = table;
         this.signedAtMillis = signedAtMillis;
         this.startedAtMillis = context.steadyMillis();
     }
@@ -82,6 +86,7 @@ public final class FolderFollows {
                 zone.map(signedAtMillis::applyAsLong).orElse(0L),
                 context.steadyMillis());
         byJob.put(jobId, entry);
+        table.unlist(jobId);
         try {
             host.claim(entry.owner(), needed, spare, false);
         } catch (RolloutFailure e) {
@@ -122,18 +127,31 @@ public final class FolderFollows {
                         ErrorCodes.BAD_ID, "An id in the report does not have 64 hexadecimal digits."));
     }
 
-    /** This call blocks. */
+    /** Takes a folder of either kind off the list. This call blocks. */
     public synchronized void remove(String jobId) {
-        Entry ended = byJob.remove(jobId);
-        if (ended != null) {
-            release(() -> Stream.of(ended.owner()));
+        boolean listed = listedJobs().anyMatch(jobId::equals);
+        byJob.remove(jobId);
+        table.unlist(jobId);
+        if (listed) {
+            release(() -> Stream.of(FollowClaims.folderOwner(jobId)));
         }
+    }
+
+    /** Forgets the reports of a folder that the node follows from now on. Its copies stay. */
+    public void forgetReports(String jobId) {
+        byJob.remove(jobId);
+    }
+
+    private Stream<String> listedJobs() {
+        return Stream.concat(
+                byJob.keySet().stream(),
+                table.statuses().stream().flatMap(it -> it.folder().stream()).map(FollowStatus.Folder::jobId));
     }
 
     /** Releases the copies of folders that are no longer listed. This call blocks. */
     synchronized void sweep() {
         if (context.steadyMillis() - startedAtMillis > GRACE_MILLIS) {
-            Set<String> listed = byJob.values().stream().map(Entry::owner).collect(Collectors.toSet());
+            Set<String> listed = listedJobs().map(FollowClaims::folderOwner).collect(Collectors.toSet());
             release(() -> host.owners().stream().filter(it -> FollowClaims.isFolder(it) && !listed.contains(it)));
         }
     }
@@ -165,16 +183,12 @@ public final class FolderFollows {
                         Optional.empty()));
     }
 
-    /** A command that was killed stays listed as failed, because its folder is no longer updated. */
     private FollowJson view(Entry entry) {
         FollowJson it = entry.report().follow();
-        boolean silent = context.steadyMillis() - entry.atMillis() > SILENT_MILLIS;
-        String stopped = "The command that writes the folder no longer runs; start it again, or run mesh capsule stop "
-                + it.name() + ".";
-        return new FollowJsonBuilder()
+        FollowJsonBuilder reported = new FollowJsonBuilder()
                 .name(it.name())
                 .action(it.action())
-                .state(silent ? JsonEnums.text(FollowJson.State.FAILED) : it.state())
+                .state(it.state())
                 .wanted(it.wanted())
                 .running(it.running())
                 .switchAtMillis(it.switchAtMillis())
@@ -182,9 +196,8 @@ public final class FolderFollows {
                 .confirmedAtMillis(it.confirmedAtMillis())
                 .expiresAtMillis(it.expiresAtMillis())
                 .stale(it.stale())
-                .problem(silent ? Objects.requireNonNullElse(it.problem(), stopped) : it.problem())
-                .problemCode(
-                        silent ? Objects.requireNonNullElse(it.problemCode(), ErrorCodes.CONFLICT) : it.problemCode())
+                .problem(it.problem())
+                .problemCode(it.problemCode())
                 .lookupProblem(it.lookupProblem())
                 .require(it.require())
                 .suspended(it.suspended())
@@ -192,7 +205,18 @@ public final class FolderFollows {
                 .expiresSoon(
                         RolloutStatus.expiresSoon(entry.signedAtMillis(), it.expiresAtMillis(), context.nowMillis()))
                 .switches(it.switches())
-                .jobId(it.jobId())
+                .jobId(it.jobId());
+        return context.steadyMillis() - entry.atMillis() > SILENT_MILLIS ? silenced(reported) : reported.build();
+    }
+
+    /** A command that was killed stays listed as failed, because its folder is no longer updated. */
+    static FollowJson silenced(FollowJsonBuilder follow) {
+        FollowJson it = follow.build();
+        String stopped = "The command that writes the folder no longer runs; start it again, or run mesh capsule stop "
+                + it.name() + ".";
+        return follow.state(JsonEnums.text(FollowJson.State.FAILED))
+                .problem(Objects.requireNonNullElse(it.problem(), stopped))
+                .problemCode(Objects.requireNonNullElse(it.problemCode(), ErrorCodes.CONFLICT))
                 .build();
     }
 }

@@ -2,7 +2,10 @@ package org.nonos.mesh.gateway.service.follow;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Set;
+import org.nonos.mesh.admin.follow.FollowJson;
+import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowTable;
+import org.nonos.mesh.gateway.follow.TypedLabel;
 import org.nonos.mesh.gateway.follow.ZoneLabels;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.event.EventBus;
@@ -19,6 +22,7 @@ import org.nonos.mesh.gateway.signal.SignalSender;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.MeteredDefaults;
@@ -72,10 +76,24 @@ public class FollowConfiguration {
     }
 
     @Bean
-    FolderFollows gatewayFolderFollows(ZoneContext context, NodeRoles roles, NodeCapsules capsules) {
+    FolderTable gatewayFolderTable(FollowTable follows, NodeRoles roles) {
+        return new FolderTable(
+                follows,
+                subject -> new TypedLabel(roles, subject),
+                subject -> (_, report, nextInMillis) -> roles.reportSender()
+                        .submit(
+                                FollowJson.folderName(subject.jobId()),
+                                new ReportService(roles).labelOf(subject.target()),
+                                report,
+                                nextInMillis));
+    }
+
+    @Bean
+    FolderFollows gatewayFolderFollows(ZoneContext context, NodeRoles roles, NodeCapsules capsules, FolderTable table) {
         return new FolderFollows(
                 context,
                 capsules,
+                table,
                 zone -> roles.resolver()
                         .stored(zone)
                         .map(ZoneHead::signedAtMillis)

@@ -30,7 +30,7 @@ record FollowFindings(Supplier<List<FollowJson>> follows, LongSupplier wallClock
                 "GATEWAY-FOLLOW-FAILED",
                 all.stream().filter(it -> it.problem() != null).map(FollowFindings::failure),
                 "Run mesh capsule ps to see which version is running instead. If the cause is in the release, publish a repaired"
-                        + " version, or point the label at an earlier version with mesh zone set.");
+                        + " version, or go back with mesh rollout undo.");
         raise(
                 findings,
                 "GATEWAY-FOLLOW-STALE",
@@ -95,7 +95,14 @@ record FollowFindings(Supplier<List<FollowJson>> follows, LongSupplier wallClock
         return (follow.suspended() == null ? "The wanted version of " : "No version of ")
                 + follow.name()
                 + (follow.suspended() == null ? " does not run. " : " meets its terms. ")
-                + follow.problem();
+                + asSentence(String.valueOf(follow.problem()));
+    }
+
+    /** The problem of a folder is worded as the error of a command. */
+    private static String asSentence(String text) {
+        return text.isEmpty() || text.endsWith(".")
+                ? text
+                : Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".";
     }
 
     private String staleness(FollowJson follow) {

@@ -26,6 +26,7 @@ final class FollowLifecycle implements SmartLifecycle {
     private final FolderFollows folders;
     private final EventBus events;
     private final FollowedSites sites;
+    private Disposable ticks = () -> {};
     private Disposable sweeps = () -> {};
     private Disposable subscription = () -> {};
 
@@ -39,6 +40,9 @@ final class FollowLifecycle implements SmartLifecycle {
     @Override
     public void start() {
         follows.start();
+        folders.table.start();
+        ticks = Schedulers.boundedElastic()
+                .schedulePeriodically(new PeriodicTask(folders.table::tick), 1, 1, TimeUnit.SECONDS);
         if (!follows.isDormant()) {
             sweeps = Schedulers.boundedElastic()
                     .schedulePeriodically(new PeriodicTask(folders::sweep), 1, 1, TimeUnit.MINUTES);
@@ -55,7 +59,9 @@ final class FollowLifecycle implements SmartLifecycle {
     public void stop() {
         subscription.dispose();
         sweeps.dispose();
+        ticks.dispose();
         follows.stop();
+        folders.table.stop();
         sites.drain();
     }
 

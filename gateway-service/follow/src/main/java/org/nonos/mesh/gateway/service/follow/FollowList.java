@@ -47,26 +47,34 @@ public final class FollowList implements FollowedLabels {
 
     /** Returns all follows in the order of their names. A site or seed comes before the folders of the same name. */
     public List<FollowJson> all() {
-        return Stream.concat(table.statuses().stream().map(this::describe), folders.all())
+        return Stream.concat(statuses().map(this::describe), folders.all())
                 .sorted(Comparator.comparing(FollowJson::name)
                         .thenComparing(it -> Objects.requireNonNullElse(it.jobId(), "")))
                 .toList();
     }
 
+    private Stream<FollowStatus> statuses() {
+        return Stream.concat(table.statuses().stream(), folders.table.statuses().stream());
+    }
+
     public FollowJson describe(FollowStatus follow) {
+        boolean dormant = table.isDormant() && follow.folder().isEmpty();
         RolloutStatus status = follow.rollout();
         RolloutState state = status.state();
-        Optional<RolloutFailure> problem = table.isDormant() ? Optional.empty() : status.problem();
-        return new FollowJsonBuilder()
+        Optional<RolloutFailure> problem = dormant ? Optional.empty() : status.problem();
+        FollowJsonBuilder described = new FollowJsonBuilder()
                 .name(follow.name())
-                .action(follow.spec().action())
+                .action(follow.action())
                 .declared(follow.declared())
                 .listed(follow.spec().terms().listed())
-                .state(JsonEnums.text(table.isDormant() ? RolloutStatus.Phase.RESOLVING : status.phase()))
+                .state(JsonEnums.text(dormant ? RolloutStatus.Phase.RESOLVING : status.phase()))
                 .wanted(version(state.wanted()))
                 .running(version(status.running()))
                 .previous(version(state.previous()))
-                .address(addresses.apply(follow.name()).orElse(null))
+                .address(addresses
+                        .apply(follow.name())
+                        .filter(_ -> follow.folder().isEmpty())
+                        .orElse(null))
                 .switchAtMillis(status.switchAtMillis())
                 .switchedAtMillis(state.sinceMillis())
                 .confirmedAtMillis(state.seen().confirmedAtMillis())
@@ -75,7 +83,7 @@ public final class FollowList implements FollowedLabels {
                 .problem(problem.map(RolloutFailure::sentence).orElse(null))
                 .problemCode(problem.map(RolloutFailure::code).orElse(null))
                 .lookupProblem(
-                        table.isDormant()
+                        dormant
                                 ? FollowTable.DORMANT
                                 : status.lookupProblem()
                                         .map(RolloutFailure::sentence)
@@ -91,7 +99,10 @@ public final class FollowList implements FollowedLabels {
                 .direct(follow.spec().direct())
                 .listen(follow.spec().listen().map(ListenAddress::text).orElse(null))
                 .folder(follow.spec().folder().orElse(null))
-                .build();
+                .jobId(follow.folder().map(FollowStatus.Folder::jobId).orElse(null));
+        return follow.folder().filter(FollowStatus.Folder::silent).isPresent()
+                ? FolderFollows.silenced(described)
+                : described.build();
     }
 
     private static @Nullable FollowedVersionJson version(Optional<Release> release) {
@@ -106,19 +117,25 @@ public final class FollowList implements FollowedLabels {
     /** If several follows have the same label, a site or seed decides before a folder. */
     @Override
     public Optional<Followed> find(Bytes32 zoneHash, Label label) {
-        Stream<Followed> own = table.statuses().stream()
+        Stream<Followed> own = statuses()
                 .filter(it -> it.spec().name().label().equals(label))
                 .filter(it -> it.rollout().state().seen().zone().equals(zoneHash)
-                        || zones.apply(it.spec()).equals(Optional.of(zoneHash)))
+                        || (it.folder().isEmpty() && zones.apply(it.spec()).equals(Optional.of(zoneHash))))
                 .map(it -> new Followed(
                         it.name(),
                         it.rollout()
                                 .accepted()
                                 .filter(release -> release.zone().equals(zoneHash))
                                 .map(Release::capsule),
-                        table.isDormant()
-                                ? Optional.of(FollowTable.DORMANT)
-                                : it.rollout().problem().map(RolloutFailure::sentence)));
+                        problemForBrowsers(it)));
         return Stream.concat(own, folders.following(zoneHash, label)).findFirst();
+    }
+
+    /** A folder's problem may name local files, so it is left out. */
+    private Optional<String> problemForBrowsers(FollowStatus follow) {
+        return (table.isDormant()
+                        ? Optional.of(FollowTable.DORMANT)
+                        : follow.rollout().problem().map(RolloutFailure::sentence))
+                .filter(_ -> follow.folder().isEmpty());
     }
 }

@@ -92,19 +92,18 @@ final class NodeCapsules implements CapsuleHost {
     }
 
     @Override
-    public Optional<Release.Details> judge(FollowSpec spec, Bytes32 capsule) {
-        return call(() ->
-                capsules.find(capsule).filter(CapsuleView::getHeld).map(view -> judge(spec.terms(), capsule, view)));
+    public Optional<Release.Details> describeCopy(Bytes32 capsule) {
+        return call(() -> capsules.find(capsule).filter(CapsuleView::getHeld).map(view -> {
+            // The state layer compares a proof with the content before it releases a byte.
+            capsules.range(capsule, 0, 1);
+            return new Release.Details(
+                    Release.Details.series(Params.hex(view.getPublisher()), view.getName()), view.getVersion(), "");
+        }));
     }
 
-    private Release.Details judge(FollowSpec.Terms terms, Bytes32 capsule, CapsuleView view) {
-        // The state layer compares a proof with the content before it releases a byte.
-        capsules.range(capsule, 0, 1);
-        requireProof(terms, capsule);
-        return new Release.Details(
-                Release.Details.series(Params.hex(view.getPublisher()), view.getName()),
-                view.getVersion(),
-                terms.serves() ? kindOf(new Check(capsule, terms.allowed())) : "");
+    @Override
+    public String kindOf(FollowSpec spec, Bytes32 capsule) {
+        return call(() -> kindOf(new Check(capsule, spec.terms().allowed())));
     }
 
     private String kindOf(Check check) {
@@ -148,11 +147,8 @@ final class NodeCapsules implements CapsuleHost {
 
     @Override
     public void fetch(FollowSpec spec, Bytes32 capsule, Optional<Bytes32> running, BooleanSupplier wanted) {
-        run(() -> {
-            requireProof(spec.terms(), capsule);
-            startFetch(capsule, running, spec.terms().listed(), spec.direct())
-                    .ifPresent(transfer -> capsules.awaitFetch(transfer, wanted));
-        });
+        run(() -> startFetch(capsule, running, spec.terms().listed(), spec.direct())
+                .ifPresent(transfer -> capsules.awaitFetch(transfer, wanted)));
     }
 
     @Override
@@ -160,14 +156,13 @@ final class NodeCapsules implements CapsuleHost {
         run(() -> startFetch(capsule, Optional.empty(), true, false));
     }
 
-    private void requireProof(FollowSpec.Terms terms, Bytes32 capsule) {
-        if (!terms.required().isEmpty()) {
-            guard.check(
-                            capsule.hex(),
-                            terms.required(),
-                            terms.listed() ? RequirementGuard.Lookup.ANNOUNCED : RequirementGuard.Lookup.UNLISTED)
-                    .block();
-        }
+    @Override
+    public void requireProof(FollowSpec spec, Bytes32 capsule) {
+        run(() -> guard.check(
+                        capsule.hex(),
+                        spec.terms().required(),
+                        spec.terms().listed() ? RequirementGuard.Lookup.ANNOUNCED : RequirementGuard.Lookup.UNLISTED)
+                .block());
     }
 
     /** The state layer refuses to fetch a held capsule, but a listed request still makes it offer the copy. */

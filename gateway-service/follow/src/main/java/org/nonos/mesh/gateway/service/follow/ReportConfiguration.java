@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.follow;
 
+import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowReporter;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
@@ -19,7 +20,7 @@ public class ReportConfiguration {
 
     @Bean
     ReportLifecycle gatewayReportLifecycle(
-            ZoneContext context, NodeRoles roles, FollowTable follows, NodeCapsules host) {
-        return new ReportLifecycle(follows, new FollowReporter(context, roles, HostName::get, host::log));
+            ZoneContext context, NodeRoles roles, FollowTable follows, FolderTable folders, NodeCapsules host) {
+        return new ReportLifecycle(follows, folders, new FollowReporter(context, roles, HostName::get, host::log));
     }
 }

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.follow;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowReporter;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.kit.local.LocalServer;
@@ -25,11 +26,11 @@ final class ReportLifecycle implements SmartLifecycle, ApplicationListener<Conte
     private final Scheduler scheduler;
     private volatile Disposable ticks = Disposables.disposed();
 
-    ReportLifecycle(FollowTable follows, FollowReporter reporter) {
+    ReportLifecycle(FollowTable follows, FolderTable folders, FollowReporter reporter) {
         this(
                 follows::isDormant,
                 () -> reporter.tick(follows.statuses()),
-                () -> reporter.end(follows.statuses()),
+                () -> reporter.end(follows.statuses(), folders.lastReports()),
                 Schedulers.boundedElastic());
     }
 

@@ -12,9 +12,16 @@ public final class LayerUnavailable extends CtlFailure {
     private final Duration retryAfter;
 
     LayerUnavailable(AdminException.Refused refused) {
-        super(ExitCode.FAILED, String.valueOf(refused.getMessage()));
-        this.busy = RefusalCode.of(refused) == RefusalCode.LAYER_BUSY;
-        this.retryAfter = refused.retryAfter().orElse(Duration.ofSeconds(1));
+        this(
+                String.valueOf(refused.getMessage()),
+                RefusalCode.of(refused.code()) == RefusalCode.LAYER_BUSY,
+                refused.retryAfter().orElse(Duration.ofSeconds(1)));
+    }
+
+    LayerUnavailable(String sentence, boolean busy, Duration retryAfter) {
+        super(ExitCode.FAILED, sentence);
+        this.busy = busy;
+        this.retryAfter = retryAfter;
     }
 
     Duration retryAfter() {

@@ -1,7 +1,6 @@
 package org.nonos.mesh.ctl.client;
 
 import java.util.stream.Stream;
-import org.nonos.mesh.admin.AdminException;
 import org.nonos.mesh.admin.ErrorCodes;
 
 /** The {@link ErrorCodes} that commands act on. */
@@ -30,9 +29,9 @@ public enum RefusalCode {
         this.text = text;
     }
 
-    static RefusalCode of(AdminException.Refused refused) {
+    static RefusalCode of(String text) {
         return Stream.of(values())
-                .filter(code -> code.text.equals(refused.code()))
+                .filter(code -> code.text.equals(text))
                 .findFirst()
                 .orElse(OTHER);
     }

@@ -14,6 +14,7 @@ import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.install.InstallFailure;
+import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutDriver;
 import org.nonos.mesh.zone.rollout.RolloutEffect;
@@ -27,7 +28,7 @@ import org.nonos.mesh.zone.rollout.Sighting;
 
 /** Does a rollout driver's work with an {@link Installer} and the user's hooks, and translates the failures. */
 final class FolderHost implements RolloutHost {
-    private static final long RELEASE_RECHECK_MILLIS = Duration.ofMinutes(1).toMillis();
+
     /** Each lookup has the folder checked too, which is often enough for a shared folder. */
     private static final long SHARED_RECHECK_MILLIS = Duration.ofHours(6).toMillis();
 
@@ -51,12 +52,15 @@ final class FolderHost implements RolloutHost {
     }
 
     final boolean release;
-    final RolloutDriver driver;
+    final FolderDriver driver;
+    /** This is present if the folder follows a label, and is then also its driver. */
+    final Optional<NodeDriver> node;
+
     private final FolderRollout rollout;
     private final FolderRollout.Parts parts;
     private final FollowedFolder folder;
     private final Installer installer;
-    private final FolderApprovals approvals;
+
     private final HookRunner hooks;
     private final RolledBack rolledBack;
     private final InterruptedStarts starts;
@@ -74,22 +78,27 @@ final class FolderHost implements RolloutHost {
         this.hooks = new HookRunner(parts, release, this::watchLabel, "hook-process");
         this.starts = new InterruptedStarts(folder, parts.terms().hooks());
         this.rolledBack = new RolledBack(folder, parts.terms().hooks());
-        this.approvals = new FolderApprovals(parts, rollout.required(), () -> latest);
-        this.installer = release
+        // The node, and not the command, knows whether it is metered, so the command allows for the longer pauses.
+        long staleMillis = Math.max(
+                RolloutPolicy.staleMillis(true), 3 * parts.terms().every().toMillis());
+        RolloutDriver local = new RolloutDriver(
+                state,
+                new RolloutPolicy(parts.terms().delay(), false, SHARED_RECHECK_MILLIS, staleMillis),
+                this,
+                parts.clocks(),
+                parts.random());
+        this.node = release ? Optional.of(new NodeDriver(parts, this, local.status())) : Optional.empty();
+        this.driver = node.isPresent() ? node.get() : new FolderDriver.Local(local);
+        this.installer = node.isPresent()
                 ? new ReleaseInstaller(
                         parts,
-                        approvals,
+                        node.get(),
+                        !rollout.required().isEmpty(),
                         new HookRunner(parts, true, this::watchLabel, "check-process"),
                         it -> LabelReads.readOf(
                                 it, rollout.newest(), latest.seen().expiresAtMillis()))
                 : new SharedInstaller(folder, parts.source(), rollout::newest, parts.listener());
         this.trial = new SuccessorTrial(installer, parts.listener());
-        // The node, and not the command, knows whether it is metered, so the command allows for the longer pauses.
-        long staleMillis = Math.max(
-                RolloutPolicy.staleMillis(true), 3 * parts.terms().every().toMillis());
-        RolloutPolicy policy = new RolloutPolicy(
-                parts.terms().delay(), release, release ? RELEASE_RECHECK_MILLIS : SHARED_RECHECK_MILLIS, staleMillis);
-        this.driver = new RolloutDriver(state, policy, this, parts.clocks(), parts.random());
     }
 
     /** Does all the work that is due, and returns the milliseconds until more will be. */
@@ -113,17 +122,8 @@ final class FolderHost implements RolloutHost {
         return call(rollout::lookUpAgain);
     }
 
-    /** Learns the approvals that the last lookup has shown. */
-    void catchUp() {
-        approvals.catchUp();
-    }
-
     private void watchLabel() {
-        try {
-            driver.report(new RolloutInput.Sighted(lookUp()));
-        } catch (RolloutFailure _) {
-            // The hook goes on, and the regular lookup that follows it reports a lasting failure.
-        }
+        node.ifPresent(it -> it.tell(new WriterRequest.LookUp(false)));
     }
 
     @Override
@@ -138,7 +138,6 @@ final class FolderHost implements RolloutHost {
             installer.discardUnless(copies.next());
             rolledBack.forgetUnlessAmong(latest.releases());
         });
-        parts.listener().changed();
     }
 
     @Override
@@ -151,7 +150,7 @@ final class FolderHost implements RolloutHost {
 
     @Override
     public long inspect(Release waiting) {
-        return call(() -> installer.inspect(waiting));
+        throw new IllegalStateException("a shared folder has only its newest version");
     }
 
     @Override
@@ -191,7 +190,7 @@ final class FolderHost implements RolloutHost {
         if (parts.terms().hooks().exec().isPresent()
                 && !folder.isAcknowledged()
                 && call(() -> installer.admitsHook(running))) {
-            parts.listener().changed();
+
             run(() -> start(running));
         }
     }
@@ -225,7 +224,7 @@ final class FolderHost implements RolloutHost {
     private void restart(Release failed) throws IOException, InterruptedException {
         Optional<Release> restored = LabelReads.installed(folder, latest);
         driver.report(new RolloutInput.RolledBack(failed, restored));
-        parts.listener().changed();
+
         try {
             exec(restored, true);
         } catch (HookFailure e) {

@@ -49,6 +49,7 @@ record FolderMemory(boolean release, List<String> required, RolloutState state) 
         return release != other.release
                 || !required.equals(other.required)
                 || !state.seen().version().equals(other.state.seen().version())
+                || state.seen().signedAtMillis() > other.state.seen().signedAtMillis()
                 || !state.backlog().equals(other.state.backlog())
                 || !state.running().equals(other.state.running());
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.approval.PolicyName;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeRefusal;
@@ -17,19 +18,21 @@ import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.install.FollowOutcome;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.install.InstallFailure;
+import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.core.Clocks;
-import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.rollout.Backlog;
 import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutDriver;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
 import org.nonos.mesh.zone.rollout.RolloutInput;
 import org.nonos.mesh.zone.rollout.RolloutState;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
 import org.nonos.mesh.zone.rollout.Sighting;
 
-/** Keeps one folder at the version that a {@link RolloutDriver} chooses. One thread uses it, and any thread may ask for its status. */
+/**
+ * Finds out what a name stands for, and keeps one folder at its version. The node runs the follow of a label, whereas this class looks
+ * a shared folder up. One thread uses it, and any thread may ask for its status.
+ */
 public final class FolderRollout {
     /** A listener is told what the user should see. */
     public interface Listener {
@@ -38,8 +41,8 @@ public final class FolderRollout {
 
         void note(String sentence);
 
-        /** The follow is about to do work that may need other copies on the node. */
-        void changed();
+        /** The folder has turned out to follow a label, and the node is about to take the follow over. */
+        default void attaching() {}
 
         /** The folder has followed this label until now, and follows another one from now on. */
         default void left(String label) {}
@@ -74,7 +77,12 @@ public final class FolderRollout {
                 && !terms.dropRequirement()
                 && !stored.required().isEmpty();
         this.required = inherited ? stored.required() : terms.required();
-        FolderApprovals.check(required, parts.source());
+        // A thief of the first zone's key could choose the second zone of a longer name.
+        if (PolicyName.of(required).isPresent() && parts.source().label().isEmpty()) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "approvals belong to one label of one zone, so follow a name like stable.shop; mesh name add gives the zone a name");
+        }
         if (inherited) {
             parts.listener()
                     .note("the folder still requires a proof for " + String.join(" or ", required)
@@ -138,36 +146,33 @@ public final class FolderRollout {
         return host.driver.status();
     }
 
+    /** Returns whether the node runs the follow, and so reads the label by itself. */
+    public boolean isAttached() {
+        return host.node.filter(it -> it.loss().isEmpty()).isPresent();
+    }
+
+    /** Returns why the node does not run the follow of a label. The next {@link #lookUp} attaches the folder again. */
+    public Optional<CtlFailure> loss() {
+        return host.node.flatMap(NodeDriver::loss);
+    }
+
+    /** Waits for at most this long until the node has news. */
+    public void awaitNode(long millis) {
+        host.node.ifPresent(it -> it.tell(new WriterRequest.Await(millis)));
+    }
+
     /**
-     * Reads the label, and has the folder checked by the next {@link #work}.
+     * Reads the name, and has the folder checked by the next {@link #work}.
      *
-     * @throws CtlFailure if the lookup fails, which the status then shows too
+     * @throws CtlFailure if the command's own lookup fails; the status shows the failure of any lookup
      */
-    public ReadJson lookUp(boolean expectsNoNews) throws IOException, InterruptedException {
+    public void lookUp(boolean expectsNoNews) throws IOException, InterruptedException {
         try {
-            ReadJson read = parts.source().read(expectsNoNews);
-            boolean release = read.knownKind() == ReadJson.Kind.CAPSULE;
-            admit(read, release);
-            RolloutState state = status().state();
-            if (release != host.release
-                    || state.running()
-                            .filter(it -> !it.zone().equals(LabelReads.zoneOf(read)))
-                            .isPresent()) {
-                host = open(release, RolloutState.EMPTY);
+            if (isAttached()) {
+                host.node.orElseThrow().tell(new WriterRequest.LookUp(expectsNoNews));
+            } else {
+                accept(parts.source().read(expectsNoNews));
             }
-            Sighting sighting = LabelReads.sightingOf(read, parts.source().label());
-            if (release && !labelChecked) {
-                labelChecked = true;
-                adoptLabel();
-                if (sighting.companion().isPresent() && required.isEmpty()) {
-                    parts.listener()
-                            .note(
-                                    "the label carries approvals, but this folder does not check them; add --require approved:POLICY if it should");
-                }
-            }
-            host.driver.report(new RolloutInput.Sighted(sighting));
-            host.catchUp();
-            return read;
         } catch (CtlFailure | InstallFailure e) {
             CtlFailure failure = CtlFailure.of(e);
             lookupFailed(failure);
@@ -177,30 +182,70 @@ public final class FolderRollout {
         }
     }
 
+    private void accept(ReadJson read) throws IOException {
+        boolean release = read.knownKind() == ReadJson.Kind.CAPSULE;
+        admit(read, release);
+        if (release != host.release
+                || status().state()
+                        .running()
+                        .filter(it -> !it.zone().equals(LabelReads.zoneOf(read)))
+                        .isPresent()) {
+            host = open(release, RolloutState.EMPTY);
+        }
+        Sighting sighting = LabelReads.sightingOf(read, parts.source().label());
+        if (release) {
+            if (!labelChecked && sighting.companion().isPresent() && required.isEmpty()) {
+                parts.listener()
+                        .note(
+                                "the label carries approvals, but this folder does not check them; add --require approved:POLICY if it should");
+            }
+            attach();
+        }
+        host.driver.report(new RolloutInput.Sighted(sighting));
+    }
+
+    private void attach() throws IOException {
+        labelChecked = true;
+        host = open(true, status().state());
+        adoptLabel();
+        parts.listener().attaching();
+        host.node.orElseThrow().attach(required);
+    }
+
     /** The releases that wait under an earlier label must not run, because the present label may never have named them. */
     private void adoptLabel() throws IOException {
         Path file = folder.stateFile(LABEL_FILE);
-        String before = Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
-        String label = parts.source().label().map(Label::text).orElse(before);
-        if (label.equals(before)) {
+        Optional<String> before = leftLabel();
+        if (before.isEmpty() && (Files.exists(file) || parts.source().label().isEmpty())) {
             return;
         }
-        if (!before.isEmpty()) {
+        if (before.isPresent()) {
             RolloutState old = status().state();
             host = open(
                     true,
                     new RolloutState(old.seen(), Backlog.EMPTY, old.running(), old.previous(), old.sinceMillis()));
-            parts.listener().left(before);
+            parts.listener().left(before.get());
         }
         try {
             remember(new FolderMemory(true, required, status().state()));
-            DurableFiles.replace(file, label.getBytes(UTF_8));
+            DurableFiles.replace(
+                    file, parts.source().label().orElseThrow().text().getBytes(UTF_8));
         } catch (IOException _) {
             // On a full disk the update must still get to make room. The next run notices the other label again.
         }
     }
 
-    /** Reads the label in the middle of other work. */
+    /** Returns the label that the folder has followed so far, if this run follows another one. */
+    private Optional<String> leftLabel() throws IOException {
+        Path file = folder.stateFile(LABEL_FILE);
+        String before = Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
+        return parts.source()
+                .label()
+                .filter(it -> !before.isEmpty() && !it.text().equals(before))
+                .map(_ -> before);
+    }
+
+    /** Reads a shared folder's link in the middle of other work. */
     Sighting lookUpAgain() throws IOException, InterruptedException {
         ReadJson read = parts.source().read(false);
         if (host.release != (read.knownKind() == ReadJson.Kind.CAPSULE)) {
@@ -212,7 +257,7 @@ public final class FolderRollout {
     }
 
     /** Returns the last read that has succeeded. */
-    Optional<ReadJson> newest() {
+    public Optional<ReadJson> newest() {
         return newest;
     }
 
@@ -239,11 +284,24 @@ public final class FolderRollout {
                     ExitCode.TRY_LATER,
                     "only version " + read.version() + " was found, although the zone has reached " + seen.version());
         }
+        if (!release && newest.isEmpty() && parts.source().subject().reportAs().isPresent()) {
+            parts.listener()
+                    .note("--report applies only to a label that names capsules; leave it out for a shared folder");
+        }
         newest = Optional.of(read);
     }
 
     /** A label that the publisher has removed takes back whatever was waiting. */
-    private void lookupFailed(CtlFailure failure) {
+    private void lookupFailed(CtlFailure failure) throws IOException {
+        // The node goes on looking, and tells the publisher why this server waits. A mistyped label must change
+        // nothing.
+        boolean expectsRelease = host.release
+                || (!folder.hasVersion() && parts.source().subject().reportAs().isPresent() && folder.expectsVersion());
+        if (expectsRelease
+                && failure.exitCode() != ExitCode.UNREACHABLE
+                && leftLabel().isEmpty()) {
+            attach();
+        }
         RolloutState.Seen seen = status().state().seen();
         if (NodeRefusal.hasCode(failure, RefusalCode.UNKNOWN_NAME)) {
             host.driver.report(new RolloutInput.Sighted(
@@ -257,10 +315,10 @@ public final class FolderRollout {
         return host.work();
     }
 
-    /** Returns the failure as the command has caught it, or one with the same words if the core has found it. */
-    public static CtlFailure causeOf(RolloutFailure failure) {
-        return failure.getCause() instanceof CtlFailure cause
+    /** Returns a failure of the status as the command has caught it, or as a refusal of the node if the node has found it. */
+    public CtlFailure causeOf(RolloutFailure failure) {
+        return host.node.map(it -> it.originalOf(failure)).orElse(failure).getCause() instanceof CtlFailure cause
                 ? cause
-                : new CtlFailure(ExitCode.TRY_LATER, failure.sentence());
+                : NodeRefusal.of(failure.code(), failure.sentence());
     }
 }

@@ -1,14 +1,14 @@
 package org.nonos.mesh.ctl.follow;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.install.VersionSource;
+import org.nonos.mesh.install.writer.WriterReply;
+import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.zone.Label;
-import org.nonos.mesh.zone.ZoneAddress;
 
 /** What a followed folder needs from a node. Calls block, and fail with a {@link CtlFailure}. */
 public interface FollowSource {
@@ -30,18 +30,17 @@ public interface FollowSource {
     /** Returns the files of a shared folder. */
     VersionSource files(ReadJson read);
 
-    /** Describes a capsule if it has a proof under one of the names, or if there are no names. */
-    CapsuleJson find(String capsuleId, List<String> required);
+    /** Describes a capsule, and waits briefly for a manifest that is still on its way. */
+    CapsuleJson find(String capsuleId);
 
-    /** Returns the files of a capsule, which is fetched when they are needed. Patches may build on the installed capsule. */
-    CapsuleFiles files(CapsuleJson capsule, Optional<String> installedId, List<String> required);
+    /** Returns the files of a capsule, and runs the fetch when they are needed. */
+    CapsuleFiles files(CapsuleJson capsule, Runnable fetch);
 
     /** Returns the followed label if the name is one label of a zone. It asks no node. */
     Optional<Label> label();
 
-    /** Returns the address of that label's zone. */
-    ZoneAddress zone();
+    WriterRequest.Subject subject();
 
-    /** Fetches a small capsule unlisted, and returns its bytes. */
-    byte[] bytes(String capsuleId, int maxBytes);
+    /** Sends a request to the node's follow of the label. */
+    WriterReply ask(WriterRequest request);
 }

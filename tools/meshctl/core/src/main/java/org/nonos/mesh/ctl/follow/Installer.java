@@ -17,8 +17,6 @@ import org.nonos.mesh.zone.rollout.RolloutHost;
 interface Installer {
     Optional<Release.Details> judge(Release release) throws IOException, InterruptedException;
 
-    long inspect(Release release);
-
     Release.Details prepare(Release release, BooleanSupplier wanted) throws IOException, InterruptedException;
 
     void switchTo(Release release) throws IOException, InterruptedException;

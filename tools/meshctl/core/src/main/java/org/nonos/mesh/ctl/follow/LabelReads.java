@@ -53,7 +53,7 @@ final class LabelReads {
     }
 
     /** The API gives ids as texts, of which only those of zones and capsules have a known form. */
-    private static Bytes32 idOf(String text) {
+    static Bytes32 idOf(String text) {
         return Bytes32.parseHex(text.replaceFirst("^zone:", ""))
                 .asOptional()
                 .orElseGet(() -> Hashes.sha256(text.getBytes(UTF_8)));

@@ -2,7 +2,6 @@ package org.nonos.mesh.ctl.follow;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -36,8 +35,8 @@ final class ReleaseInstaller implements Installer {
     private final ReleaseFiles files;
     private final Optional<HookRunner> checker;
     private final FollowSource source;
-    private final FolderApprovals approvals;
-    private final List<String> required;
+    private final NodeDriver node;
+    private final boolean guarded;
     private final boolean unpack;
     private final FolderRollout.Listener listener;
     private final Supplier<Clocks> clocks;
@@ -46,19 +45,26 @@ final class ReleaseInstaller implements Installer {
     private boolean confirmed;
     private boolean hasTree;
 
-    /** @param reads describes a release as a read of the label */
+    /**
+     * @param guarded whether a proof or approvals are required
+     * @param reads describes a release as a read of the label
+     */
     ReleaseInstaller(
-            FolderRollout.Parts parts, FolderApprovals approvals, HookRunner hooks, Function<Release, ReadJson> reads) {
+            FolderRollout.Parts parts,
+            NodeDriver node,
+            boolean guarded,
+            HookRunner hooks,
+            Function<Release, ReadJson> reads) {
         this.folder = parts.folder();
-        ReleaseFolder inPlace = new ReleaseFolder(
-                folder, Optional.of(parts.terms().ignored()).filter(_ -> approvals.requiresAnything()));
+        ReleaseFolder inPlace =
+                new ReleaseFolder(folder, Optional.of(parts.terms().ignored()).filter(_ -> guarded));
         this.files = folder.isAtomic()
                 ? new AtomicFolder(folder, inPlace, parts.terms()::ignoresFile, parts.listener()::note)
                 : inPlace;
         this.checker = parts.terms().hooks().check().map(_ -> hooks);
         this.source = parts.source();
-        this.approvals = approvals;
-        this.required = approvals.requiredProofs();
+        this.node = node;
+        this.guarded = guarded;
         this.unpack = parts.terms().unpack();
         this.listener = parts.listener();
         this.clocks = parts.clocks();
@@ -67,13 +73,13 @@ final class ReleaseInstaller implements Installer {
 
     @Override
     public Optional<Release.Details> judge(Release release) throws IOException {
-        long approvedUntilMillis = approvals.admit(release);
+        long approvedUntilMillis = node.admit(release, false);
         Release.Details details = release.details();
         hasTree = details.kind().isEmpty()
                 ? !files.isSingleFile()
                 : details.kind().equals(TREE);
-        if (!required.isEmpty() || details.equals(Release.Details.UNKNOWN)) {
-            CapsuleJson capsule = source.find(release.capsule().hex(), required);
+        if (details.equals(Release.Details.UNKNOWN)) {
+            CapsuleJson capsule = source.find(release.capsule().hex());
             hasTree |= capsule.name().endsWith(FolderCapsule.ENDING);
             details = detailsOf(capsule, hasTree);
         }
@@ -90,26 +96,21 @@ final class ReleaseInstaller implements Installer {
     }
 
     @Override
-    public long inspect(Release release) {
-        return source.find(release.capsule().hex(), List.of()).publishedCycle();
-    }
-
-    @Override
     public Release.Details prepare(Release release, BooleanSupplier wanted) throws IOException, InterruptedException {
-        approvals.admitNext(release);
-        CapsuleJson capsule = source.find(release.capsule().hex(), required);
-        FollowSource.CapsuleFiles content =
-                source.files(capsule, folder.installed().map(FollowedFolder.Installed::contentId), required);
+
+        CapsuleJson capsule = source.find(release.capsule().hex());
+        node.admit(release, true);
+        FollowSource.CapsuleFiles content = source.files(capsule, () -> node.fetch(release.capsule()));
         if (!content.tree()) {
             checkBareFile(capsule, content);
         }
         // Only a fetch compares a capsule with its proof.
-        boolean reused = !approvals.requiresAnything() && content.tree() && files.stagePrevious(reads.apply(release));
+        boolean reused = !guarded && content.tree() && files.stagePrevious(reads.apply(release));
         if (!reused) {
             files.stage(reads.apply(release), content.files());
         }
         // The approvals may have expired during the fetch.
-        Release.Details details = detailsOf(capsule, content.tree()).approvedUntil(approvals.admit(release));
+        Release.Details details = detailsOf(capsule, content.tree()).approvedUntil(node.admit(release, true));
         if (checker.isPresent() && files.candidate().isPresent()) {
             check(new Release(release.zone(), release.version(), release.capsule(), details), wanted);
         }
@@ -190,21 +191,9 @@ final class ReleaseInstaller implements Installer {
     @Override
     public boolean restorePrevious() throws IOException, InterruptedException {
         return files.restorePrevious(
-                approvals.requiresAnything() ? Optional.of(this::isProved) : Optional.empty(),
-                id -> source.files(source.find(id, required), Optional.empty(), required)
+                guarded ? Optional.of(id -> node.mayReturnTo(LabelReads.idOf(id))) : Optional.empty(),
+                id -> source.files(source.find(id), () -> node.fetch(LabelReads.idOf(id)))
                         .files());
-    }
-
-    private boolean isProved(String capsuleId) {
-        if (required.isEmpty()) {
-            return approvals.hasAccepted(capsuleId);
-        }
-        try {
-            source.find(capsuleId, required);
-            return true;
-        } catch (CtlFailure _) {
-            return false;
-        }
     }
 
     @Override

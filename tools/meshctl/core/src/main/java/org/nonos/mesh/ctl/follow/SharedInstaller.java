@@ -34,11 +34,6 @@ record SharedInstaller(
     }
 
     @Override
-    public long inspect(Release release) {
-        throw new IllegalStateException("a shared folder has only its newest version");
-    }
-
-    @Override
     public Release.Details prepare(Release release, BooleanSupplier wanted) {
         return Release.Details.UNKNOWN;
     }

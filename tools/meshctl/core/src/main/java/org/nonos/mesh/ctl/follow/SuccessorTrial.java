@@ -37,14 +37,14 @@ final class SuccessorTrial {
         tried = Optional.of(next);
         passed = false;
         skipsLeft = SKIPPED_AFTER_REFUSAL;
-        listener.changed();
+
         try {
             installer.prepare(next, wanted);
             installer.discardUnless(Optional.empty());
             passed = wanted.getAsBoolean();
-        } catch (CtlFailure | InstallFailure | IOException | UncheckedIOException e) {
-            if (e instanceof CtlFailure failure
-                    && FolderHost.failureOf(failure, true).kind() == RolloutFailure.Kind.TRANSIENT) {
+        } catch (CtlFailure | InstallFailure | RolloutFailure | IOException | UncheckedIOException e) {
+            if ((e instanceof CtlFailure own ? FolderHost.failureOf(own, true) : e) instanceof RolloutFailure failure
+                    && failure.kind() == RolloutFailure.Kind.TRANSIENT) {
                 forget();
             } else {
                 listener.note(

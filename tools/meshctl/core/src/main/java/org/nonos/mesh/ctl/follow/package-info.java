@@ -1,9 +1,9 @@
 /**
- * Drives a rollout core for {@code mesh follow}, so that a folder obeys the same rules as the node's own sites and seeds.
- * {@code FolderRollout} reads the label through a {@code FollowSource}. {@code FolderHost} does the work that the core asks for: an
- * {@code Installer} writes the files of a release or of a shared folder, {@code HookRunner} runs the user's commands, and a release whose
- * command fails is {@code RolledBack}. {@code FolderMemory} keeps the delays and the requirement between
- * runs, and {@code FolderReports} describes the follow for the node's list.
+ * Writes the folder of {@code mesh follow}, and runs its hooks. The node runs the follow of a label, and {@code NodeDriver} takes the
+ * steps that the node hands over in a {@code WriterSession}. Only a shared folder has its rollout core here.
+ *
+ * <p>{@code FolderHost} does each step: an {@code Installer} has the files written, {@code HookRunner} runs the user's commands, and a
+ * release whose command fails is {@code RolledBack}. {@code FolderMemory} keeps the delays and the requirement between runs.
  */
 @NullMarked
 package org.nonos.mesh.ctl.follow;

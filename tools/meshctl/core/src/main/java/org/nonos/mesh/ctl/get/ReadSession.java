@@ -10,7 +10,6 @@ import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.node.StatusJson;
 import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ReadJson;
-import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.LayerUnavailable;
@@ -25,10 +24,7 @@ import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.ctl.run.TemporaryNode;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ProgressBar;
-import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.Petname;
-import org.nonos.mesh.zone.Resolution;
-import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.ZoneLink;
 
 /** Looks one target up, through the user's node if that reaches it, else through a temporary node. */
@@ -268,25 +264,6 @@ public final class ReadSession implements AutoCloseable {
         if (!note.equals(routeNote)) {
             routeNote = note;
             System.err.println(note);
-        }
-    }
-
-    /** Returns the address of the zone in which the lookup of a name with labels begins. */
-    public ZoneAddress firstZone() {
-        if (Resolution.start(target.text(), this::knownLink)
-                instanceof Decoded.Ok<Resolution>(Resolution.Pending pending)) {
-            return pending.zone().address();
-        }
-        throw new CtlFailure(
-                ExitCode.NOT_FOUND, "the node has no link under the zone's name; add it with mesh name add");
-    }
-
-    /** A name may also be that of one of the node's own zones. A temporary node knows no names, so the user's node is asked. */
-    private Optional<ZoneLink> knownLink(Petname name) {
-        try (NodeClient node = own.connector().get()) {
-            return petname(node, name)
-                    .or(() -> node.sendIfFound(ZoneApi.show(name.text()))
-                            .flatMap(it -> ZoneLink.parse(it.link()).asOptional()));
         }
     }
 

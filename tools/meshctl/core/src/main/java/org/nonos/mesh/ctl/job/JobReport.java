@@ -28,7 +28,7 @@ public final class JobReport implements AutoCloseable {
     private final Thread hook = new Thread(this::end);
     private JobJson status;
     private boolean ended;
-    private Optional<Supplier<FolderReportJson>> folder = Optional.empty();
+    private Optional<Supplier<Optional<FolderReportJson>>> folder = Optional.empty();
 
     private JobReport(OwnNode node, Job job, boolean kept) {
         this.node = node;
@@ -65,7 +65,7 @@ public final class JobReport implements AutoCloseable {
     }
 
     /** Adds a followed folder to the node's list of follows. The supplier is asked for each report, on any thread. */
-    public synchronized void describe(Supplier<FolderReportJson> report) {
+    public synchronized void describe(Supplier<Optional<FolderReportJson>> report) {
         folder = Optional.of(report);
     }
 
@@ -91,7 +91,7 @@ public final class JobReport implements AutoCloseable {
     public synchronized void report() {
         if (!ended) {
             send(node, JobApi.report(status));
-            folder.ifPresent(it -> send(node, FollowApi.reportFolder(job.id(), it.get())));
+            folder.flatMap(Supplier::get).ifPresent(it -> send(node, FollowApi.reportFolder(job.id(), it)));
         }
     }
 

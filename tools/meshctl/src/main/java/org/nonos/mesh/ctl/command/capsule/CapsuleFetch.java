@@ -3,6 +3,8 @@ package org.nonos.mesh.ctl.command.capsule;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.Call;
@@ -15,9 +17,7 @@ import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.Polling;
-import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.ctl.view.TransferProgress;
@@ -72,25 +72,32 @@ public final class CapsuleFetch {
         });
     }
 
-    /** Fetches a follow's release unlisted, unless that would take the node beyond its traffic limit. */
-    public void runForFollow(Optional<String> installedId, ProgressBar bar) {
+    /** Shows the progress of a fetch that the node's follow makes, and then describes the capsule's proof. */
+    public void watch(Runnable fetch, ProgressBar bar) {
+        CountDownLatch ended = new CountDownLatch(1);
+        Thread watcher = Thread.startVirtualThread(() -> showProgress(ended, bar));
         try {
-            run(
-                    installedId
-                            .map(base -> CapsuleApi.fetchUpdate(capsuleId, base))
-                            .orElseGet(() -> CapsuleApi.fetchWithinTrafficLimit(capsuleId)),
-                    0,
-                    bar,
-                    _ -> {});
-        } catch (NodeRefusal e) {
-            if (!NodeRefusal.hasCode(e, RefusalCode.UNKNOWN_PARAMETER)) {
-                throw e;
+            fetch.run();
+            ended.countDown();
+            watcher.join(4 * POLL_MILLIS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            watcher.interrupt();
+        }
+        proof().ifPresent(proof -> required.report(proof, err));
+    }
+
+    private void showProgress(CountDownLatch ended, ProgressBar bar) {
+        try {
+            while (!ended.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                client.list(CapsuleApi.transfers())
+                        .filter(it -> it.capsuleId().equals(capsuleId) && it.knownState() == TransferJson.State.RUNNING)
+                        .findFirst()
+                        .ifPresent(it -> TransferProgress.follow(client, it, bar));
             }
-            if (installedId.isPresent()) {
-                runForFollow(Optional.empty(), bar);
-            } else {
-                run(FetchOptions.UNLISTED, 0, bar);
-            }
+        } catch (CtlFailure | InterruptedException _) {
+            // The fetch itself reports its failure.
         }
     }
 

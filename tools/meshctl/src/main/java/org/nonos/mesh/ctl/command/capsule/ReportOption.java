@@ -1,16 +1,14 @@
 package org.nonos.mesh.ctl.command.capsule;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.follow.NewReportJson;
 import org.nonos.mesh.admin.follow.ReportApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.follow.FolderRollout;
-import org.nonos.mesh.ctl.follow.PublisherReports;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobReport;
@@ -40,12 +38,6 @@ public final class ReportOption {
             description = "With --report, use this name instead of the host name.")
     @Nullable
     String name;
-
-    /** Runs a folder's rounds, and reports on them if that is asked for. */
-    @FunctionalInterface
-    public interface Reporting {
-        void during(PublisherReports.Rounds rounds) throws IOException, InterruptedException;
-    }
 
     boolean isGiven() {
         if (name != null && !report) {
@@ -86,36 +78,15 @@ public final class ReportOption {
         return name == null ? List.of("--report") : List.of("--report", "--report-as=" + name);
     }
 
-    /**
-     * Says how the command was started.
-     *
-     * @param supervised whether the node has started the command for a kept job
-     * @param every says, together with {@code once}, how often the command is run
-     */
-    public record RunMode(
-            boolean once,
-            boolean keep,
-            boolean supervised,
-            @Nullable Duration every) {}
+    /** Returns the name under which a folder reports, if it does. */
+    public Optional<String> reportAs(Job job) {
+        return report ? Optional.of(nameOf(job)) : Optional.empty();
+    }
 
-    /** Prepares the reports of one run. */
-    public Reporting of(OwnNode node, Job job, FolderRollout rollout, RunMode mode) {
-        if (!report) {
-            return PublisherReports.Rounds::run;
-        }
-        Duration every = mode.every();
+    /** Returns how long after a run its folder counts as silent. With {@code --once}, {@code every} says how often the command is run. */
+    public static Duration silentAfter(boolean once, boolean keep, @Nullable Duration every) {
         Duration betweenRuns = every == null ? BETWEEN_RUNS : every.multipliedBy(3);
-        Duration silentAfter = mode.keep() ? HANDOVER : mode.once() ? betweenRuns : Duration.ZERO;
-        return new PublisherReports(
-                node,
-                new PublisherReports.Settings(
-                        job.id(),
-                        job.input(),
-                        nameOf(job),
-                        silentAfter,
-                        mode.once() && !mode.keep(),
-                        mode.supervised()),
-                rollout)::during;
+        return keep ? HANDOVER : once ? betweenRuns : Duration.ZERO;
     }
 
     /** Tells the publisher why a follow cannot even open its folder. The server is shown as silent, with that reason. */

@@ -36,8 +36,11 @@ import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.install.FollowedDisk;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.install.InstallFailure;
+import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.zone.DialPolicy;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.follow.LabelName;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -175,7 +178,8 @@ public final class FollowCommand implements Callable<Integer> {
             keep(target);
         }
         if (once && !confirmed) {
-            throw FolderRollout.causeOf(RolloutFailure.unconfirmed());
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER, RolloutFailure.unconfirmed().sentence());
         }
     }
 
@@ -209,12 +213,12 @@ public final class FollowCommand implements Callable<Integer> {
         Job running = job.supervised ? job.stored(node, asJob(target).id()) : asJob(target);
         try (JobReport report = job.report(node, running)) {
             try {
-                FolderReports reports = new FolderReports(running.id(), target.name());
+                FolderReports reports = new FolderReports(running.id());
                 follow(target, terms, Optional.of(report), rounds -> {
                     opened = true;
                     report.describe(() -> reports.of(rounds.rollout()));
                     report.report();
-                    rounds.repeat(target, every, live, report);
+                    rounds.repeat(every, live, report);
                 });
             } catch (JobEnded e) {
                 // The user may have kept another link for this folder since this process was started.
@@ -285,6 +289,30 @@ public final class FollowCommand implements Callable<Integer> {
         }
     }
 
+    private WriterRequest.Subject subject(ReadTarget target, boolean lasting) {
+        return new WriterRequest.Subject(
+                asJob(target).id(),
+                target.text(),
+                target.name().flatMap(it -> LabelName.parse(it).asOptional()),
+                target.onlyLabel()
+                        .or(() -> target.name()
+                                .flatMap(
+                                        it -> Label.parse(it.split("\\.", 2)[0]).asOptional())),
+                Optional.ofNullable(direct.chosen),
+                live,
+                lasting,
+                reporting.reportAs(asJob(target)));
+    }
+
+    private void lastReportFailed(String cause) {
+        System.err.println("warning: the publisher may not see this folder's state: " + cause);
+        if (!job.keep) {
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER,
+                    "the folder's update has ended, but its report has reached no other node; the same command tries again");
+        }
+    }
+
     private FollowedFolder openFolder() throws IOException {
         return updates.atomic
                 ? FollowedFolder.atomic(output, InstantSource.system())
@@ -310,11 +338,14 @@ public final class FollowCommand implements Callable<Integer> {
                 } else {
                     session.preferOwnNode();
                 }
-                NodeFollowSource source = new NodeFollowSource(session, target, terms.unpack(), node.showsBars());
+                NodeFollowSource source = new NodeFollowSource(
+                        session, target, subject(target, report.isPresent()), terms.unpack(), node.showsBars());
                 FollowOutput printed = new FollowOutput(
                         Objects.requireNonNullElse(typedOutput, output),
                         job.supervised,
                         node.json ? Optional.of(source::lastAnswer) : Optional.empty(),
+                        // This waits for a report on a shared folder, which would take the label off the list if it
+                        // came later.
                         () -> report.ifPresent(JobReport::report),
                         () -> reporting.leaveLabel(node.own(), asJob(target)));
                 FolderRollout rollout = new FolderRollout(new FolderRollout.Parts(
@@ -324,10 +355,12 @@ public final class FollowCommand implements Callable<Integer> {
                         printed,
                         () -> new Clocks(System.currentTimeMillis(), System.nanoTime() / 1_000),
                         new SecureRandom()));
-                var mode = new ReportOption.RunMode(once, job.keep, job.supervised, every);
-                reporting
-                        .of(node.own(), asJob(target), rollout, mode)
-                        .during(() -> rounds.run(new FollowRounds(folder, session, rollout, printed)));
+                source.writer()
+                        .during(
+                                () -> rounds.run(new FollowRounds(folder, session, rollout, printed)),
+                                ReportOption.silentAfter(once, job.keep, every))
+                        .filter(_ -> source.subject().reportAs().isPresent())
+                        .ifPresent(this::lastReportFailed);
                 return true;
             } catch (IOException | UncheckedIOException | CtlFailure | InstallFailure e) {
                 if (folder.isAttached()) {

@@ -32,7 +32,7 @@ final class FollowOutput implements FolderRollout.Listener {
     private final Path output;
     private final boolean logged;
     private final Optional<Supplier<ObjectNode>> json;
-    private final Runnable onChange;
+    private final Runnable onAttach;
     private final Runnable onLeave;
     private boolean reported;
     private Optional<Release> awaited = Optional.empty();
@@ -42,11 +42,11 @@ final class FollowOutput implements FolderRollout.Listener {
      * @param json is present for {@code --json}, and returns the node's last answer
      */
     FollowOutput(
-            Path output, boolean logged, Optional<Supplier<ObjectNode>> json, Runnable onChange, Runnable onLeave) {
+            Path output, boolean logged, Optional<Supplier<ObjectNode>> json, Runnable onAttach, Runnable onLeave) {
         this.output = output;
         this.logged = logged;
         this.json = json;
-        this.onChange = onChange;
+        this.onAttach = onAttach;
         this.onLeave = onLeave;
     }
 
@@ -80,8 +80,8 @@ final class FollowOutput implements FolderRollout.Listener {
     }
 
     @Override
-    public void changed() {
-        onChange.run();
+    public void attaching() {
+        onAttach.run();
     }
 
     @Override

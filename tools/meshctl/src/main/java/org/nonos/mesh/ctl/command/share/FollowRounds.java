@@ -22,8 +22,6 @@ import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.follow.FolderRollout;
 import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.ctl.get.ReadSession;
-import org.nonos.mesh.ctl.get.ReadTarget;
-import org.nonos.mesh.ctl.get.SignalListener;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -37,6 +35,8 @@ final class FollowRounds {
     /** While {@code --once} waits for a delay, it reads the label this often, in case the version is taken back. */
     private static final long WATCH_MILLIS = Duration.ofMinutes(10).toMillis();
 
+    private static final long RECONNECT_MILLIS = 3_000;
+
     private final FollowedFolder folder;
     private final ReadSession session;
     private final FolderRollout rollout;
@@ -44,10 +44,9 @@ final class FollowRounds {
     private Optional<RolloutFailure> handled = Optional.empty();
     private Optional<ReadJson> lastRead = Optional.empty();
     private String lookupWarning = "";
+    private String lossWarning = "";
     private String workWarning = "";
-    private volatile boolean metered;
-    /** This completes when the node hears that the label may have moved. Each lookup begins with a new one. */
-    private volatile CompletableFuture<Boolean> signal = new CompletableFuture<>();
+    private Optional<CtlFailure> lookupFailure = Optional.empty();
 
     FollowRounds(FollowedFolder folder, ReadSession session, FolderRollout rollout, FollowOutput output) {
         this.folder = folder;
@@ -66,19 +65,28 @@ final class FollowRounds {
      * @param waits whether to wait for a version whose delay has not ended
      */
     boolean once(boolean waits) throws IOException, InterruptedException {
-        boolean confirmed = rollout.lookUp(false).confirmed();
+        rollout.lookUp(false);
+        boolean confirmed = rollout.newest().orElseThrow().confirmed();
+        Polling sinceLookup = new Polling();
         while (true) {
             output.noteWaiting(rollout.status());
             long idleMillis = rollout.work();
             RolloutStatus status = rollout.status();
+            if (rollout.loss().isPresent()) {
+                throw rollout.loss().get();
+            }
             if (status.lastFailure().isPresent()) {
-                throw FolderRollout.causeOf(status.lastFailure().get());
+                throw rollout.causeOf(status.lastFailure().get());
             }
             if (!waits || status.switches() > 0 || status.phase() != RolloutStatus.Phase.WAITING) {
                 return confirmed;
             }
             Thread.sleep(Math.min(idleMillis, WATCH_MILLIS));
-            if (idleMillis > WATCH_MILLIS) {
+            // This notices a node that has been restarted meanwhile.
+            rollout.awaitNode(0);
+            if (sinceLookup.hasLasted(Duration.ofMillis(WATCH_MILLIS))
+                    || rollout.loss().isPresent()) {
+                sinceLookup = new Polling();
                 lookUp(true);
             }
         }
@@ -97,53 +105,76 @@ final class FollowRounds {
     }
 
     /** Keeps the folder up to date until a failure ends the command. */
-    void repeat(ReadTarget target, @Nullable Duration every, boolean live, JobReport report)
-            throws IOException, InterruptedException {
+    void repeat(@Nullable Duration every, boolean live, JobReport report) throws IOException, InterruptedException {
         FollowPause pause = new FollowPause(
                 every,
                 live,
-                readId -> workDuring(
-                        awaitNews(readId)
-                                .applyToEither(
-                                        signal.thenApply(_ -> new FollowPause.News(true, true, metered)), news -> news),
-                        report),
+                readId -> workDuring(awaitNews(readId), report),
                 new Polling()::elapsedMillis,
-                millis -> workDuring(signal.copy().completeOnTimeout(true, millis, TimeUnit.MILLISECONDS), report),
+                millis -> workDuring(
+                        new CompletableFuture<Boolean>().completeOnTimeout(true, millis, TimeUnit.MILLISECONDS),
+                        report),
                 new SecureRandom());
-        Optional<SignalListener> listener = Optional.empty();
         try {
             while (true) {
-                signal = new CompletableFuture<>();
                 lookUp(pause.expectsNoNews());
-                if (listener.isEmpty() && rollout.followsReleases()) {
-                    listener = Optional.of(
-                            SignalListener.start(session::newClient, target.text(), () -> wake(pause, every != null)));
+                boolean attached = rollout.isAttached();
+                serveNode(report);
+                if (attached
+                        || (rollout.followsReleases()
+                                && lookupFailure
+                                        .filter(it -> it.exitCode() == ExitCode.UNREACHABLE)
+                                        .isPresent())) {
+                    // Only the node is missing, and asking for it costs no other node anything.
+                    Thread.sleep(RECONNECT_MILLIS);
+                } else {
+                    pause.await(lastRead.filter(_ -> !rollout.followsReleases())
+                            .map(it ->
+                                    new FollowPause.Round(it.readId(), String.valueOf(it.version()), it.confirmed())));
                 }
-                work(report, true);
-                pause.await(lastRead.map(
-                        it -> new FollowPause.Round(it.readId(), String.valueOf(it.version()), it.confirmed())));
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
-        } finally {
-            listener.ifPresent(SignalListener::close);
         }
     }
 
-    /** A follow with a fixed interval keeps to it, unless it may be waiting for a repair. This runs on the listener's thread. */
-    private void wake(FollowPause pause, boolean fixedInterval) {
-        if (!fixedInterval || rollout.status().phase() != RolloutStatus.Phase.CURRENT) {
-            pause.expectNews();
-            signal.complete(true);
+    /** Does the work that is due, and goes on for as long as the node runs the follow. */
+    private void serveNode(JobReport report) throws IOException, InterruptedException {
+        long idleMillis = work(report, true);
+        String shown = "";
+        while (rollout.isAttached()) {
+            rollout.awaitNode(idleMillis);
+            String latest = lookupsOf(rollout.status());
+            boolean news = !latest.equals(shown);
+            if (news) {
+                shown = latest;
+                lastRead = Optional.empty();
+                lookupFailure = rollout.status().lookupProblem().map(rollout::causeOf);
+                lookupWarning = lookupFailure
+                        .map(it -> handle(it, Optional.empty(), lookupWarning))
+                        .orElse("");
+            }
+            idleMillis = work(report, news);
         }
+        if (lookupFailure.isEmpty()) {
+            rollout.loss().ifPresent(it -> lossWarning = handle(it, Optional.empty(), lossWarning));
+        }
+    }
+
+    private static String lookupsOf(RolloutStatus status) {
+        return status.state().seen().confirmedAtMillis()
+                + status.lookupProblem().map(RolloutFailure::sentence).orElse("");
     }
 
     private void lookUp(boolean expectsNoNews) throws IOException, InterruptedException {
         lastRead = Optional.empty();
         try {
-            lastRead = Optional.of(rollout.lookUp(expectsNoNews));
+            rollout.lookUp(expectsNoNews);
+            lastRead = rollout.newest();
+            lookupFailure = Optional.empty();
             lookupWarning = "";
         } catch (CtlFailure e) {
+            lookupFailure = Optional.of(e);
             lookupWarning = handle(e, Optional.empty(), lookupWarning);
         }
     }
@@ -154,8 +185,13 @@ final class FollowRounds {
         long idleMillis = rollout.work();
         RolloutStatus status = rollout.status();
         output.noteWaiting(status);
-        boolean changed = !status.lastFailure().equals(handled) || status.switches() != switches;
+        boolean changed =
+                !status.lastFailure().map(RolloutFailure::sentence).equals(handled.map(RolloutFailure::sentence))
+                        || status.switches() != switches;
         handled = status.lastFailure();
+        if (!folder.isAttached()) {
+            throw new CtlFailure(ExitCode.TRY_LATER, "the folder's disk was removed or replaced");
+        }
         if (changed || afterLookup) {
             report(status, report);
         }
@@ -166,7 +202,7 @@ final class FollowRounds {
                     .or(status.state()::running)
                     .filter(_ -> rollout.followsReleases())
                     .map(Release::capsule);
-            workWarning = handle(FolderRollout.causeOf(handled.get()), capsule, workWarning);
+            workWarning = handle(rollout.causeOf(handled.get()), capsule, workWarning);
         }
         return idleMillis;
     }
@@ -175,8 +211,11 @@ final class FollowRounds {
         Optional<RolloutFailure> failure = status.lastFailure()
                 .or(status::lookupProblem)
                 .or(() -> lastRead.filter(it -> !it.confirmed()).map(_ -> RolloutFailure.unconfirmed()));
-        if (failure.isPresent()) {
-            report.failed(String.valueOf(FolderRollout.causeOf(failure.get()).getMessage()));
+        if (rollout.loss().isPresent()) {
+            report.failed(
+                    String.valueOf(lookupFailure.or(rollout::loss).orElseThrow().getMessage()));
+        } else if (failure.isPresent()) {
+            report.failed(String.valueOf(rollout.causeOf(failure.get()).getMessage()));
         } else {
             report.succeeded(
                     status.state().running().map(it -> it.version().toString()).orElse(""));
@@ -211,7 +250,7 @@ final class FollowRounds {
                     () -> {
                         try (client) {
                             NewsJson news = client.send(ReadApi.awaitNews(readId));
-                            metered = news.metered();
+
                             return new FollowPause.News(news.newer(), news.waited(), news.metered());
                         } catch (CtlFailure _) {
                             return none;

@@ -1,7 +1,6 @@
 package org.nonos.mesh.ctl.command.share;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -10,22 +9,24 @@ import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.approval.PolicyName;
 import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.command.capsule.CapsuleFetch;
 import org.nonos.mesh.ctl.command.capsule.RequireOption;
 import org.nonos.mesh.ctl.follow.FollowSource;
+import org.nonos.mesh.ctl.follow.WriterSession;
 import org.nonos.mesh.ctl.get.CapsuleVersion;
 import org.nonos.mesh.ctl.get.NodeVersion;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.install.VersionSource;
+import org.nonos.mesh.install.writer.WriterReply;
+import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.zone.Label;
-import org.nonos.mesh.zone.ZoneAddress;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -35,11 +36,17 @@ final class NodeFollowSource implements FollowSource {
 
     private final ReadSession session;
     private final ReadTarget target;
+    private final WriterRequest.Subject subject;
+    private final WriterSession writer;
     private final boolean unpack;
+    private List<String> required = List.of();
     private final boolean showsBars;
     private ObjectNode lastAnswer = JsonMapper.shared().createObjectNode();
 
-    NodeFollowSource(ReadSession session, ReadTarget target, boolean unpack, boolean showsBars) {
+    NodeFollowSource(
+            ReadSession session, ReadTarget target, WriterRequest.Subject subject, boolean unpack, boolean showsBars) {
+        this.subject = subject;
+        this.writer = new WriterSession(session::newClient);
         this.session = session;
         this.target = target;
         this.unpack = unpack;
@@ -76,23 +83,23 @@ final class NodeFollowSource implements FollowSource {
     }
 
     @Override
-    public CapsuleJson find(String capsuleId, List<String> required) {
+    public CapsuleJson find(String capsuleId) {
         NodeClient client = session.reconnect();
         return Polling.retry(
                 MANIFEST_TIMEOUT,
                 e -> e.exitCode() == ExitCode.NOT_FOUND,
-                () -> client.send(CapsuleApi.requiring(CapsuleApi.find(capsuleId), required)));
+                () -> client.send(CapsuleApi.find(capsuleId)));
     }
 
     @Override
-    public CapsuleFiles files(CapsuleJson capsule, Optional<String> installedId, List<String> required) {
+    public CapsuleFiles files(CapsuleJson capsule, Runnable fetch) {
         NodeClient client = session.client();
         AtomicBoolean fetched = new AtomicBoolean();
         CapsuleVersion version = new CapsuleVersion(client, capsule, unpack, () -> {
             // The fetch describes the proof, which is worth reading only once.
             if (!fetched.getAndSet(true)) {
                 new CapsuleFetch(client, capsule.capsuleId(), System.err, RequireOption.of(required))
-                        .runForFollow(installedId, ProgressBar.logging(showsBars, "fetching"));
+                        .watch(fetch, ProgressBar.logging(showsBars, "fetching"));
             }
         });
         return new CapsuleFiles(version.isTree(), version::isBareArchive, version);
@@ -104,16 +111,20 @@ final class NodeFollowSource implements FollowSource {
     }
 
     @Override
-    public ZoneAddress zone() {
-        return session.firstZone();
+    public WriterRequest.Subject subject() {
+        return subject;
     }
 
     @Override
-    public byte[] bytes(String capsuleId, int maxBytes) {
-        try (Download download = session.client().download(CapsuleApi.range(capsuleId, 0, maxBytes))) {
-            return download.stream().readNBytes(maxBytes);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    public WriterReply ask(WriterRequest request) {
+        if (request instanceof WriterRequest.Attach attach
+                && PolicyName.of(attach.required()).isEmpty()) {
+            required = attach.required();
         }
+        return writer.ask(request);
+    }
+
+    WriterSession writer() {
+        return writer;
     }
 }

@@ -166,7 +166,12 @@ public final class ReadTable {
      * newer version; empty if it does not wait.
      */
     public Optional<Boolean> awaitNews(Read read) {
-        return awaitNews(read.zone(), isolationOf(read.zone()).withVanguards());
+        return awaitNews(read.zone());
+    }
+
+    /** Waits in the same way for a zone that is not open. */
+    public Optional<Boolean> awaitNews(FoundZone zone) {
+        return awaitNews(zone, isolationOf(zone).withVanguards());
     }
 
     /** Waits in the same way, over the circuits of the given isolation. */

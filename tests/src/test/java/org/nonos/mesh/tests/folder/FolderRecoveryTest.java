@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.follow;
+package org.nonos.mesh.tests.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,7 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.nonos.mesh.platform.file.FileTrees;
+import org.nonos.mesh.ctl.follow.HookFailure;
+import org.nonos.mesh.ctl.follow.UpdateHook;
 
 /** A server recovers from crashes and damage without its operator. */
 class FolderRecoveryTest extends WithFakeReleases {
@@ -83,20 +84,6 @@ class FolderRecoveryTest extends WithFakeReleases {
         assertThat(fails(NONE)).contains("--check ended with status 3");
         assertThat(hooked).containsExactly("main=migrates");
         assertThat(content()).isEqualTo("main=migrates");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"d/main=edited", "d=edited", "d/main/x=edited"})
-    void damageIsSavedAsideAndRepaired(String damage) throws Exception {
-        release("d/main=1");
-        succeeds(NONE);
-        FileTrees.delete(out().resolve("d"));
-        write(out(), damage);
-        write(out(), "app.log=line");
-        succeeds(NONE);
-        assertThat(content()).isEqualTo("d/main=1");
-        assertThat(content(work)).contains(damage, "app.log=line");
-        assertThat(hooked).hasSize(1);
     }
 
     @ParameterizedTest

@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.follow;
+package org.nonos.mesh.tests.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.follow.FollowDelay;
 

@@ -1,6 +1,5 @@
 package org.nonos.mesh.gateway.follow;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -21,8 +20,11 @@ import org.nonos.mesh.zone.rollout.RolloutDriver;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
 import org.nonos.mesh.zone.rollout.RolloutState;
 
-/** Applies the {@link ApprovalGate} of a site or seed. A listed follow also carries the label's approvals if it does not require them. */
-final class FollowApprovals implements ApprovalGate.Host {
+/**
+ * Decides whether a release meets the requirement of a site, a seed or a folder. That requirement names either proofs or a policy of
+ * approvals. A listed follow also carries the label's approvals if it does not require them.
+ */
+final class ReleaseJudge implements ApprovalGate.Host {
 
     static final RowFormat<ApprovalLedger> FORMAT = new RowFormat<>(
             (ledger, out) -> out.bytes(ledger.encode()),
@@ -30,49 +32,84 @@ final class FollowApprovals implements ApprovalGate.Host {
 
     private static final long MAX_PAUSE_MILLIS = 20 * Intervals.MINUTE;
 
+    private final LabelFollow follow;
     private final FollowParts parts;
     private final CapsuleHost host;
     private final FollowSpec spec;
     private final RolloutDriver driver;
     private final FollowCopies copies;
     private final Optional<ApprovalGate> gate;
+    private volatile ApprovalLedger ledger;
 
     // Only the thread that calls advance uses these fields.
     private Optional<Bytes32> lastCompanion = Optional.empty();
     private long retryMillis;
     private long offerAtMillis = Long.MIN_VALUE;
 
-    FollowApprovals(FollowParts parts, FollowSpec spec, RolloutDriver driver, FollowCopies copies) {
-        this.parts = parts;
-        this.host = parts.host();
-        this.spec = spec;
-        this.driver = driver;
-        this.copies = copies;
+    ReleaseJudge(LabelFollow follow, ApprovalLedger stored) {
+        this.follow = follow;
+        this.parts = follow.parts;
+        this.host = follow.host;
+        this.spec = follow.spec;
+        this.driver = follow.driver;
+        this.copies = follow.copies;
+        this.ledger = stored;
         this.gate = PolicyName.of(spec.terms().required())
-                .map(it -> new ApprovalGate(it, spec.name().label(), stored(), this));
+                .map(it -> new ApprovalGate(it, spec.name().label(), stored, this));
     }
 
-    private ApprovalLedger stored() {
-        return parts.ledgers().get(FollowRow.key(spec.name())).orElse(ApprovalLedger.EMPTY);
+    ApprovalLedger ledger() {
+        return ledger;
     }
 
-    /** Returns the follow with the requirement that the host checks, which is only that of attached proofs. */
-    FollowSpec forHost() {
-        return gate.isPresent() ? spec.requiring(List.of()) : spec;
+    void requireProof(Bytes32 capsule) {
+        if (gate.isEmpty() && !spec.terms().required().isEmpty()) {
+            host.requireProof(spec, capsule);
+        }
     }
 
     /** Returns when the release's approvals expire, or 0 if none are required. */
     long admit(Release release) {
+        requireProof(release.capsule());
+        return requireApprovals(release);
+    }
+
+    private long requireApprovals(Release release) {
         return refusing(() ->
                 gate.map(it -> it.admit(release, parts.context().nowMillis())).orElse(0L));
     }
 
-    /** Does the same for a release to which the follow is about to switch. */
+    /** Judges a release to which the follow is about to switch. */
     long admitNext(Release release) {
         if (gate.isEmpty()) {
-            stored().beforeUncheckedSwitch().ifPresent(this::store);
+            ledger.beforeUncheckedSwitch().ifPresent(this::store);
         }
         return admit(release);
+    }
+
+    /** Judges a release together with the node's copy of it, and returns nothing if there is no copy. */
+    Optional<Release.Details> admitCopy(Release release) {
+        long approvedUntilMillis = requireApprovals(release);
+        Optional<Release.Details> details = host.describeCopy(release.capsule());
+        details.ifPresent(_ -> requireProof(release.capsule()));
+        return details.map(it -> new Release.Details(
+                it.series(),
+                it.version(),
+                spec.terms().serves() ? host.kindOf(spec, release.capsule()) : "",
+                approvedUntilMillis));
+    }
+
+    /** Judges a capsule that the follow has run before. The approvals under which it ran still count. */
+    void admitPrevious(Bytes32 capsule) {
+        requireProof(capsule);
+        if (gate.filter(it -> !it.hasAccepted(capsule)).isPresent()) {
+            throw refusal("the release has not been approved here");
+        }
+    }
+
+    /** Learns the approvals that the last lookup has shown. Any thread may call this method. */
+    void catchUp() {
+        gate.ifPresent(ApprovalGate::catchUp);
     }
 
     /** Fetches the label's present companion, and returns the milliseconds until it should be called again if no lookup comes. */
@@ -110,17 +147,17 @@ final class FollowApprovals implements ApprovalGate.Host {
     }
 
     /**
-     * Returns the follow under which the host may fetch a candidate. A publisher who waits for a copy announces the companion first, so a
+     * Judges a candidate before it is fetched. A publisher who waits for a copy announces the companion first, so a
      * seed can refuse an unapproved release although the zone names neither yet.
      */
-    FollowSpec admitCandidate(Bytes32 capsule) {
+    void admitCandidate(Bytes32 capsule) {
         if (spec.terms().required().isEmpty()) {
-            return spec;
+            return;
         }
         ReleaseContent content = describe(capsule);
         if (Companion.isPlausible(content)) {
             gate.ifPresent(it -> refusing(() -> it.preview(capsule)));
-            return spec.requiring(List.of());
+            return;
         }
         Optional<Release> named =
                 state().releases().filter(it -> it.capsule().equals(capsule)).findFirst();
@@ -130,7 +167,7 @@ final class FollowApprovals implements ApprovalGate.Host {
                         .noneMatch(it -> approves(it, content))) {
             admit(named.orElseThrow(() -> refusal("no approvals were announced for it")));
         }
-        return forHost();
+        requireProof(capsule);
     }
 
     private boolean approves(Bytes32 candidate, ReleaseContent content) {
@@ -151,7 +188,7 @@ final class FollowApprovals implements ApprovalGate.Host {
         try {
             return parts.labels().address(spec).orElseThrow(RolloutFailure::unconfirmed);
         } catch (ZoneFailure e) {
-            throw NodeFollow.ofLookup(e);
+            throw follow.failureOf(e);
         }
     }
 
@@ -169,7 +206,7 @@ final class FollowApprovals implements ApprovalGate.Host {
     private void fetch(Bytes32 companion) {
         writing(copies::commit);
         host.fetch(
-                spec.requiring(List.of()),
+                spec,
                 companion,
                 Optional.empty(),
                 () -> !driver.isClosed()
@@ -179,8 +216,9 @@ final class FollowApprovals implements ApprovalGate.Host {
 
     /** The driver's lock keeps a follow that was given again from overwriting its successor's ledger. */
     @Override
-    public void store(ApprovalLedger ledger) {
-        writing(() -> driver.unlessClosed(() -> parts.ledgers().put(FollowRow.key(spec.name()), ledger)));
+    public void store(ApprovalLedger next) {
+        writing(() -> driver.unlessClosed(() -> follow.storeLedger(next)));
+        ledger = next;
     }
 
     private static void writing(BooleanSupplier change) {

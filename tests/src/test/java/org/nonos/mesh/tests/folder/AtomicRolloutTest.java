@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.follow;
+package org.nonos.mesh.tests.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.zone.rollout.RolloutStatus;

@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.follow;
+package org.nonos.mesh.tests.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.ctl.follow.HookFailure;
+import org.nonos.mesh.ctl.follow.UpdateHook;
 import org.nonos.mesh.zone.follow.FollowDelay;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
 

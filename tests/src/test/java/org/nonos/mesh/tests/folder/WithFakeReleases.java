@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.follow;
+package org.nonos.mesh.tests.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,35 +9,57 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.follow.FolderRollout;
+import org.nonos.mesh.ctl.follow.FolderTerms;
+import org.nonos.mesh.ctl.follow.FollowSource;
+import org.nonos.mesh.ctl.follow.UpdateHook;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
+import org.nonos.mesh.gateway.follow.FolderTable;
+import org.nonos.mesh.gateway.follow.FollowTable;
+import org.nonos.mesh.gateway.follow.LabelSource;
+import org.nonos.mesh.gateway.zone.InlineExecutor;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.node.VirtualMesh;
+import org.nonos.mesh.gateway.zone.node.ZoneStorage;
 import org.nonos.mesh.install.FollowOutcome;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.install.FollowedFolderAccess;
 import org.nonos.mesh.install.Part;
 import org.nonos.mesh.install.Staging;
 import org.nonos.mesh.install.VersionSource;
+import org.nonos.mesh.install.writer.WriterCodec;
+import org.nonos.mesh.install.writer.WriterReply;
+import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.simulation.VirtualTime;
+import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.Label;
-import org.nonos.mesh.zone.ZoneAddress;
+import org.nonos.mesh.zone.ZoneVersion;
 import org.nonos.mesh.zone.follow.FollowDelay;
+import org.nonos.mesh.zone.follow.LabelName;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
+import org.nonos.mesh.zone.rollout.Sighting;
 
-/** Publishes releases without a node, and installs them into a real folder. */
+/** Publishes releases without a mesh, and has a node's real follow and a command's real writer install them into a folder. */
 abstract class WithFakeReleases {
     static final List<String> KEY = List.of("key");
     static final long MINUTE = 60_000;
@@ -46,7 +68,9 @@ abstract class WithFakeReleases {
     Path work;
 
     private final Map<String, Published> capsules = new HashMap<>();
-    final Set<String> proved = new HashSet<>();
+    final FakeCapsules host = new FakeCapsules();
+    final Set<String> proved = host.proved;
+    final List<FollowerReport> reports = new ArrayList<>();
     /** Each run of the hook adds the content of the folder to this list. */
     final List<String> hooked = new ArrayList<>();
 
@@ -63,6 +87,58 @@ abstract class WithFakeReleases {
     final List<String> notes = new ArrayList<>();
     Runnable duringDownload = () -> {};
     UpdateHook afterHook = _ -> {};
+    boolean lasting = true;
+    private int sessions;
+    private ZoneStorage storage;
+    FolderTable node;
+
+    @BeforeEach
+    void startNode(@TempDir Path data) {
+        storage = new VirtualMesh(data, 1).add().storage;
+        node = newNode();
+    }
+
+    final FolderTable newNode() {
+        ZoneContext context = new ZoneContext(
+                new IdentityKey(new byte[IdentityKey.SEED_BYTES]),
+                new Realm("zones"),
+                () -> nowMillis,
+                () -> nowMillis,
+                new Random(1),
+                new InlineExecutor(new VirtualTime()),
+                _ -> {});
+        LabelSource labels = (_, _) -> new LabelSource.Lookup(
+                new Sighting(
+                        Bytes32.parseHex("0a".repeat(32)).asOptional().orElseThrow(),
+                        new ZoneVersion(1, revision),
+                        0,
+                        0,
+                        Bytes32.parseHex(label).asOptional(),
+                        true),
+                Optional::empty);
+        return new FolderTable(
+                new FollowTable(
+                        context, labels, host, storage.keys(), new FollowTable.Settings(List.of(), false, false)),
+                _ -> labels,
+                _ -> (_, report, _) -> {
+                    reports.add(report);
+                    return Optional.empty();
+                });
+    }
+
+    /** Sends a request in the newest session. Both messages pass through their JSON. */
+    final WriterReply send(WriterRequest request) {
+        sessions += request instanceof WriterRequest.Attach ? 1 : 0;
+        try {
+            WriterReply reply = node.answer(
+                    Integer.toString(sessions),
+                    WriterCodec.read(WriterCodec.write(request), WriterRequest.class)
+                            .orElseThrow());
+            return WriterCodec.read(WriterCodec.write(reply), WriterReply.class).orElseThrow();
+        } catch (ZoneFailure e) {
+            throw new CtlFailure(ExitCode.TRY_LATER, e.sentence());
+        }
+    }
 
     private record Published(String name, int number, List<String> files) {}
 
@@ -71,6 +147,7 @@ abstract class WithFakeReleases {
         String id = Hashes.sha256(new byte[] {(byte) capsules.size()}).hex();
         capsules.put(id, new Published(name, capsules.size(), List.of(files)));
         proved.add(id);
+        host.published.add(id);
         point(id);
         return id;
     }
@@ -137,17 +214,14 @@ abstract class WithFakeReleases {
         }
 
         @Override
-        public CapsuleJson find(String id, List<String> required) {
-            if (!required.isEmpty() && !proved.contains(id)) {
-                throw new CtlFailure(ExitCode.UNPROVEN, "no proof");
-            }
+        public CapsuleJson find(String id) {
             Published it = capsules.get(id);
             return new CapsuleJson(
                     id, it.name(), "", "alice", 1, 1, 1, 1, 1, "", true, 1, it.number(), List.of(), 0, false);
         }
 
         @Override
-        public CapsuleFiles files(CapsuleJson capsule, Optional<String> installedId, List<String> required) {
+        public CapsuleFiles files(CapsuleJson capsule, Runnable fetch) {
             boolean tree = unpack || capsule.name().endsWith(FolderCapsule.ENDING);
             return new CapsuleFiles(tree, () -> capsule.name().endsWith(".zip"), new VersionSource() {
                 @Override
@@ -158,6 +232,7 @@ abstract class WithFakeReleases {
                 @Override
                 public void download(Part part, Staging staging) throws IOException {
                     staging.discard();
+                    fetch.run();
                     for (String file :
                             tree ? capsules.get(capsule.capsuleId()).files() : List.of(capsule.name() + "=bytes")) {
                         write(staging.content(), file);
@@ -173,13 +248,21 @@ abstract class WithFakeReleases {
         }
 
         @Override
-        public ZoneAddress zone() {
-            throw new AssertionError("these tests have no approvals");
+        public WriterRequest.Subject subject() {
+            return new WriterRequest.Subject(
+                    "0000f01d",
+                    "stable.app",
+                    LabelName.parse("stable.app").asOptional(),
+                    followed,
+                    Optional.empty(),
+                    false,
+                    lasting,
+                    Optional.of("web"));
         }
 
         @Override
-        public byte[] bytes(String capsuleId, int maxBytes) {
-            throw new AssertionError("these tests have no approvals");
+        public WriterReply ask(WriterRequest request) {
+            return send(request);
         }
 
         @Override
@@ -189,9 +272,6 @@ abstract class WithFakeReleases {
         public void note(String sentence) {
             notes.add(sentence);
         }
-
-        @Override
-        public void changed() {}
     }
 
     RolloutStatus follow(List<String> required, boolean drop) throws IOException, InterruptedException {

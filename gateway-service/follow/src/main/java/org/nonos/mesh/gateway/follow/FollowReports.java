@@ -1,0 +1,102 @@
+package org.nonos.mesh.gateway.follow;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.zone.FollowerReport;
+import org.nonos.mesh.zone.rollout.ReportComposer;
+
+/** Sends one follow's reports to its publisher, in their order. It does nothing for a follow that does not report. */
+public final class FollowReports {
+    /** Hands a report to the mesh, and returns why no other node has it. */
+    @FunctionalInterface
+    public interface Sender {
+        Optional<String> send(FollowSpec spec, FollowerReport report, OptionalLong nextInMillis);
+    }
+
+    private final ZoneContext context;
+    private final Sender sender;
+    private final String hostName;
+    private final Consumer<String> log;
+    private final ReportComposer composer = new ReportComposer();
+    private final AtomicBoolean sending = new AtomicBoolean();
+    private final AtomicBoolean ended = new AtomicBoolean();
+    private Optional<String> logged = Optional.empty();
+
+    FollowReports(ZoneContext context, Sender sender, String hostName, Consumer<String> log) {
+        this.context = context;
+        this.sender = sender;
+        this.hostName = hostName;
+        this.log = log;
+    }
+
+    /** Submits the present status in the background, unless the last report is still on its way. */
+    void update(FollowStatus follow) {
+        if (follow.spec().reportAs().isEmpty() || ended.get()) {
+            return;
+        }
+        FollowerReport report = compose(follow);
+        if (sending.compareAndSet(false, true)) {
+            context.executor().execute(() -> {
+                try {
+                    sendAndLog(follow, report);
+                } finally {
+                    sending.set(false);
+                }
+            });
+        }
+    }
+
+    private synchronized void sendAndLog(FollowStatus follow, FollowerReport report) {
+        Optional<String> problem = ended.get() ? logged : send(follow, report, OptionalLong.empty());
+        if (!problem.equals(logged)) {
+            logged = problem;
+            log.accept(follow.name() + ": " + problem.orElse("Its reports arrive again."));
+        }
+    }
+
+    /**
+     * Sends the last report, and returns why no other node has it.
+     *
+     * @param failure is a cause of the follow's end that its status does not show
+     */
+    Optional<String> end(FollowStatus follow, long silentAfterMillis, Optional<String> failure) {
+        if (follow.spec().reportAs().isEmpty()) {
+            return Optional.empty();
+        }
+        if (ended.getAndSet(true)) {
+            return Optional.of("The node has already ended this follow's reports.");
+        }
+        FollowerReport report = compose(follow);
+        return send(
+                follow,
+                failure.map(it -> report.failed(follow.rollout().state().seen().version(), it))
+                        .orElse(report),
+                OptionalLong.of(silentAfterMillis));
+    }
+
+    /** Ends the reports without a last one. */
+    void cancel() {
+        ended.set(true);
+    }
+
+    private FollowerReport compose(FollowStatus follow) {
+        synchronized (composer) {
+            return composer.compose(
+                    follow.spec().reportAs().filter(it -> !it.isEmpty()).orElse(hostName),
+                    follow.action(),
+                    follow.rollout());
+        }
+    }
+
+    private synchronized Optional<String> send(FollowStatus follow, FollowerReport report, OptionalLong nextInMillis) {
+        try {
+            return sender.send(follow.spec(), report, nextInMillis);
+        } catch (ZoneFailure e) {
+            return Optional.of("The follow cannot report. " + e.sentence());
+        }
+    }
+}

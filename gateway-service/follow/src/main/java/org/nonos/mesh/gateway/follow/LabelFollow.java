@@ -1,0 +1,143 @@
+package org.nonos.mesh.gateway.follow;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.approval.ApprovalLedger;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ZoneSignals;
+import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.zone.rollout.RolloutDriver;
+import org.nonos.mesh.zone.rollout.RolloutFailure;
+import org.nonos.mesh.zone.rollout.RolloutHost;
+import org.nonos.mesh.zone.rollout.RolloutInput;
+import org.nonos.mesh.zone.rollout.RolloutPolicy;
+import org.nonos.mesh.zone.rollout.RolloutState;
+import org.nonos.mesh.zone.rollout.Sighting;
+
+/** Holds what all follows of a label have in common: the rollout's driver, the lookups, the judge and the copies. */
+abstract sealed class LabelFollow implements RolloutHost permits NodeFollow, FolderFollow {
+    final FollowParts parts;
+    final CapsuleHost host;
+    final FollowSpec spec;
+    /** This text tells the node's follows apart in its tables and claims. */
+    final String id;
+    /** This is present if the operator has chosen the time between lookups. */
+    final Optional<Duration> every;
+
+    final RolloutDriver driver;
+    final FollowCopies copies;
+    final ReleaseJudge judge;
+    private volatile Optional<ZoneSignals> signals;
+
+    LabelFollow(
+            FollowParts parts,
+            String id,
+            FollowSpec spec,
+            Optional<Duration> every,
+            RolloutState state,
+            ApprovalLedger ledger) {
+        ZoneContext context = parts.context();
+        long staleMillis = Math.max(
+                RolloutPolicy.staleMillis(parts.metered()),
+                3 * every.orElse(Duration.ZERO).toMillis());
+        this.parts = parts;
+        this.host = parts.host();
+        this.id = id;
+        this.spec = spec;
+        this.every = every;
+        this.driver = new RolloutDriver(
+                state,
+                new RolloutPolicy(spec.delay(), true, Intervals.MINUTE, staleMillis),
+                this,
+                () -> new Clocks(context.nowMillis(), 1_000 * context.steadyMillis()),
+                context.random());
+        this.copies = new FollowCopies(this);
+        this.judge = new ReleaseJudge(this, ledger);
+        this.signals = parts.labels().signals(spec);
+    }
+
+    abstract void storeLedger(ApprovalLedger ledger);
+
+    /** Replaces the copies that this follow has in the state layer. */
+    void claim(Set<Bytes32> needed, Set<Bytes32> spare, boolean listed) {
+        host.claim(FollowClaims.owner(id), needed, spare, listed);
+    }
+
+    @Override
+    public long inspect(Release release) {
+        return host.publishedCycle(spec, release.capsule());
+    }
+
+    FollowSpec spec() {
+        return spec;
+    }
+
+    RolloutDriver driver() {
+        return driver;
+    }
+
+    ReleaseJudge judge() {
+        return judge;
+    }
+
+    FollowCopies copies() {
+        return copies;
+    }
+
+    /** Returns the reader for the signals of the key that this follow has last seen. */
+    Optional<ZoneSignals> signals() {
+        return signals;
+    }
+
+    Optional<Bytes32> runningCapsule() {
+        return driver.status().state().running().map(Release::capsule);
+    }
+
+    /** @throws ZoneFailure if the zone cannot be read, which the status then shows too */
+    LabelSource.Lookup watch(boolean recheck) {
+        try {
+            LabelSource.Lookup lookup = read(recheck);
+            driver.report(new RolloutInput.Sighted(lookup.sighting()));
+            return lookup;
+        } catch (ZoneFailure e) {
+            driver.report(new RolloutInput.LookupFailed(failureOf(e)));
+            throw e;
+        }
+    }
+
+    @Override
+    public Sighting lookUp() {
+        try {
+            return read(false).sighting();
+        } catch (ZoneFailure e) {
+            throw failureOf(e);
+        }
+    }
+
+    private LabelSource.Lookup read(boolean recheck) {
+        try {
+            return parts.labels().lookUp(spec, recheck);
+        } finally {
+            signals = parts.labels().signals(spec);
+        }
+    }
+
+    static RolloutFailure ofLookup(ZoneFailure failure) {
+        return new RolloutFailure(
+                failure.reason() == ZoneFailure.Reason.UNREACHABLE
+                        ? RolloutFailure.Kind.TRANSIENT
+                        : RolloutFailure.Kind.BLOCKED,
+                ErrorCodes.LINK_UNREACHABLE,
+                failure.sentence());
+    }
+
+    RolloutFailure failureOf(ZoneFailure failure) {
+        return ofLookup(failure);
+    }
+}

@@ -1,0 +1,66 @@
+package org.nonos.mesh.gateway.follow;
+
+import java.util.Optional;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.reader.FoundZone;
+import org.nonos.mesh.gateway.zone.reader.LookupMode;
+import org.nonos.mesh.gateway.zone.reader.NameLookup;
+import org.nonos.mesh.gateway.zone.reader.ZoneResolver;
+import org.nonos.mesh.gateway.zone.remote.DirectChoice;
+import org.nonos.mesh.install.writer.WriterRequest;
+import org.nonos.mesh.zone.Resolution;
+import org.nonos.mesh.zone.ZoneAddress;
+import org.nonos.mesh.zone.ZoneSignals;
+import org.nonos.mesh.zone.rollout.RolloutFailure;
+
+/** Reads the label of a folder. Its name may lead through several zones, and its lookups take the route that the command has chosen. */
+public final class TypedLabel implements LabelSource {
+    private final NodeRoles roles;
+    private final WriterRequest.Subject subject;
+    private volatile Optional<ZoneSignals> signals = Optional.empty();
+
+    public TypedLabel(NodeRoles roles, WriterRequest.Subject subject) {
+        this.roles = roles;
+        this.subject = subject;
+    }
+
+    @Override
+    public Lookup lookUp(FollowSpec spec, boolean recheck) {
+        NameLookup lookup = new NameLookup(link -> roles.lookup()
+                .find(
+                        link,
+                        false,
+                        DirectChoice.of(subject.direct().orElse(null)),
+                        recheck ? LookupMode.RECHECK : LookupMode.FOLLOW));
+        Resolution.Pending name = pending(roles.resolver().start(subject.target()));
+        while (name.labels().size() > 1) {
+            name = pending(ZoneResolver.next(name, lookup.find(name.zone())));
+        }
+        FoundZone found = lookup.find(name.zone());
+        signals = Optional.of(ZoneSignals.of(name.zone().address(), found.head()));
+        return new Lookup(
+                ZoneLabels.sightingOf(found, name.labels().getFirst(), false),
+                () -> roles.reads().awaitNews(found));
+    }
+
+    /** Returns the reader for the zone that has the last label. */
+    @Override
+    public Optional<ZoneSignals> signals(FollowSpec spec) {
+        return signals;
+    }
+
+    @Override
+    public Optional<ZoneAddress> address(FollowSpec spec) {
+        return Optional.of(
+                pending(roles.resolver().start(subject.target())).zone().address());
+    }
+
+    private static Resolution.Pending pending(Resolution name) {
+        if (name instanceof Resolution.Pending pending) {
+            return pending;
+        }
+        throw new ZoneFailure(
+                ZoneFailure.Reason.UNKNOWN_NAME, RolloutFailure.noCapsule().sentence());
+    }
+}

@@ -1,0 +1,24 @@
+package org.nonos.mesh.install.writer;
+
+import java.util.Optional;
+import org.nonos.mesh.zone.rollout.RolloutFailure;
+import org.nonos.mesh.zone.rollout.RolloutStatus;
+import org.nonos.mesh.zone.rollout.Work;
+
+/**
+ * Answers a {@link WriterRequest}. The writer stores the state and the ledger with its folder before it acts on the reply.
+ *
+ * @param work is the step that the writer must take and report
+ * @param millis is the time until more work is due after {@code Advance}, and the expiry of the approvals after {@code Judge}
+ * @param failure says why the node has refused or failed to do what was asked
+ */
+public record WriterReply(
+        RolloutStatus status, byte[] ledger, Optional<Work> work, long millis, Optional<RolloutFailure> failure) {
+    /** Returns this reply, or throws its failure. */
+    public WriterReply orThrow() {
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+        return this;
+    }
+}

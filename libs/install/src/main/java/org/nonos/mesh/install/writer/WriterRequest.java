@@ -1,0 +1,86 @@
+package org.nonos.mesh.install.writer;
+
+import java.util.List;
+import java.util.Optional;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.follow.FollowDelay;
+import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.zone.rollout.RolloutInput;
+import org.nonos.mesh.zone.rollout.RolloutState;
+
+/** A folder's writer sends these requests to its node. Each is answered with a {@link WriterReply}. */
+public sealed interface WriterRequest {
+    /**
+     * Says what is followed, and how the node shows the follow.
+     *
+     * @param target is the name or link as the user has typed it
+     * @param name is present if the target is a name that may be shown
+     * @param label is the label that names the capsules, or empty if the writer does not know it
+     * @param direct is the user's choice whether lookups skip the relays
+     * @param lasting is false for a single round, which the node neither watches, lists nor keeps copies for
+     * @param reportAs is present if the publisher gets reports
+     */
+    record Subject(
+            String jobId,
+            String target,
+            Optional<LabelName> name,
+            Optional<Label> label,
+            Optional<Boolean> direct,
+            boolean live,
+            boolean lasting,
+            Optional<String> reportAs) {
+        @Override
+        public String toString() {
+            return "Subject[" + jobId + "]";
+        }
+    }
+
+    /**
+     * Begins a follow with what the folder remembers.
+     *
+     * @param everyMillis is the mean time between lookups, or 0 if the pauses adapt
+     * @param ledger is the stored ledger of approvals
+     */
+    record Attach(
+            Subject subject,
+            List<String> required,
+            FollowDelay delay,
+            long everyMillis,
+            RolloutState state,
+            byte[] ledger)
+            implements WriterRequest {}
+
+    /** Has the node take its next step, or hand that step to the writer. */
+    record Advance() implements WriterRequest {}
+
+    /** Gives the rollout's core an input, such as the result of the writer's step. */
+    record Report(RolloutInput input) implements WriterRequest {}
+
+    /** Waits up to this long for the node's next lookup. */
+    record Await(long millis) implements WriterRequest {}
+
+    /** Shows that the writer is alive. This is the only request besides {@link Detach} that may overlap with another. */
+    record Heartbeat() implements WriterRequest {}
+
+    /** Reads the label now. The status shows a failure. */
+    record LookUp(boolean expectsNoNews) implements WriterRequest {}
+
+    /** Checks a release's proof or approvals. {@code next} says whether the folder is about to switch to that release. */
+    record Judge(Release release, boolean next) implements WriterRequest {}
+
+    /** Asks whether the folder may return to a capsule that it has held before. */
+    record JudgePrevious(Bytes32 capsule) implements WriterRequest {}
+
+    /** Fetches a capsule that has been judged, and gives up when the label no longer needs it. */
+    record Fetch(Bytes32 capsule) implements WriterRequest {}
+
+    /**
+     * Ends the follow, and sends its last report.
+     *
+     * @param silentAfterMillis says how soon the publisher takes the folder for silent
+     * @param failure is present if an error of the disk has ended the writer
+     */
+    record Detach(long silentAfterMillis, Optional<String> failure) implements WriterRequest {}
+}
