@@ -66,4 +66,18 @@ public final class UnixModes {
         }
         return text.toString();
     }
+
+    /** Returns this process's umask, or the strictest usual one if a temporary folder does not show it. */
+    public static int umask() {
+        try {
+            Path folder = Files.createTempDirectory("mesh-umask");
+            try {
+                return 0077 & ~of(Files.createDirectory(folder.resolve("probe")));
+            } finally {
+                FileTrees.delete(folder);
+            }
+        } catch (IOException _) {
+            return 0077;
+        }
+    }
 }

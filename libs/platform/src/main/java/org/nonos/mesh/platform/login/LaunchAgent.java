@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.platform.SystemPermissions;
 import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.platform.process.Programs;
 
 /** The service on macOS: an agent of the user's desktop session, as in launchd.plist(5). */
@@ -71,10 +72,10 @@ final class LaunchAgent extends SupervisedService {
                   <key>RunAtLoad</key><true/>
                   <key>ProcessType</key><string>Interactive</string>
                   <key>ExitTimeOut</key><integer>30</integer>
-                  <key>Umask</key><integer>63</integer>
+                  <key>Umask</key><integer>%d</integer>
                 </dict>
                 </plist>
-                """.formatted(LABEL, arguments);
+                """.formatted(LABEL, arguments, UnixModes.umask());
     }
 
     /** launchctl fails if the agent is not loaded. */

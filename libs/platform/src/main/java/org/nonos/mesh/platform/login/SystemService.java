@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.platform.process.Programs;
 
 /**
@@ -18,16 +19,40 @@ public final class SystemService {
 
     public static final String JOBS_UNIT = "sovereign-mesh-jobs";
 
+    /** Only root can write to this folder, which has the settings and the realm key of the package's node. */
+    public static final Path SETTINGS = Path.of("/etc/sovereign-mesh");
+
     private static final String ACCOUNT = "sovereign-mesh";
     private static final Path GATEWAY = Path.of("/var/lib/sovereign-mesh/.nonos-mesh/gateway");
 
     private SystemService() {}
 
-    /** Returns whether this process is root's, on a machine where the package's node has run. */
-    public static boolean isUsableAsRoot() {
+    /** Returns whether this process is root's, on a machine that has systemd and the package. */
+    public static boolean isManageable() {
         return "root".equals(System.getProperty("user.name"))
                 && Files.isDirectory(Path.of("/run/systemd/system"))
-                && Files.exists(GATEWAY);
+                && Files.isDirectory(SETTINGS);
+    }
+
+    /** Returns whether the package's node has also run there. */
+    public static boolean isUsableAsRoot() {
+        return isManageable() && Files.exists(GATEWAY);
+    }
+
+    /** Lets the node's account read a file in {@link #SETTINGS}, which it still cannot change. */
+    public static void letNodeRead(Path file) throws IOException, InterruptedException {
+        run("chgrp", ACCOUNT, file.toString());
+        UnixModes.set(file, UnixModes.of(file) | 0040);
+    }
+
+    /** Starts the node with its present settings, now and at each boot. */
+    public static void restartNode() throws IOException, InterruptedException {
+        run("systemctl", "enable", ACCOUNT);
+        run("systemctl", "restart", ACCOUNT);
+    }
+
+    public static boolean isNodeActive() throws IOException, InterruptedException {
+        return Programs.execute(List.of("systemctl", "is-active", ACCOUNT)).status() == 0;
     }
 
     /** Reads a small file of the node's gateway with the node's own rights, because the node could make it a link to a secret of root. */
@@ -42,10 +67,14 @@ public final class SystemService {
 
     /** Starts the unit for root's jobs now and at each boot. The unit starts the node too. */
     public static void enableJobs() throws IOException, InterruptedException {
-        Programs.Result result = Programs.execute(List.of("systemctl", "enable", "--now", JOBS_UNIT));
+        run("systemctl", "enable", "--now", JOBS_UNIT);
+    }
+
+    private static void run(String... command) throws IOException, InterruptedException {
+        Programs.Result result = Programs.execute(List.of(command));
         if (result.status() != 0) {
             throw new ServiceFailure(
-                    ServiceFailure.Kind.REFUSED, "systemctl enable --now " + JOBS_UNIT + " failed: " + result.output());
+                    ServiceFailure.Kind.REFUSED, String.join(" ", command) + " failed: " + result.output());
         }
     }
 }

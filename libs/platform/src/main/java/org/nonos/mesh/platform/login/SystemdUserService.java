@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.platform.login.UserService.Installed;
 import org.nonos.mesh.platform.process.Programs;
 
@@ -96,12 +97,14 @@ public final class SystemdUserService implements UserService {
                 # Java's status after SIGTERM.
                 SuccessExitStatus=143
                 TimeoutStopSec=30
-                UMask=0077
+                # Kept follows write files as the shell that installed this service would. The data folder is private anyway.
+                UMask=%04o
                 NoNewPrivileges=yes
 
                 [Install]
                 WantedBy=default.target
-                """.formatted(DATA_KEY, launch.data().toUri(), arguments.replace("$", "$$"), environment);
+                """.formatted(
+                        DATA_KEY, launch.data().toUri(), arguments.replace("$", "$$"), environment, UnixModes.umask());
     }
 
     /** One word, as in systemd.syntax(7). A dollar sign is special in command lines only. */

@@ -20,8 +20,8 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.publish.NodeSecrets;
-import org.nonos.mesh.ctl.run.FolderSettings;
 import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.run.NodeSetup;
 import org.nonos.mesh.ctl.run.NodeUse;
 import org.nonos.mesh.ctl.run.OnDemandNode;
 import org.nonos.mesh.ctl.run.OwnNode;
@@ -80,13 +80,13 @@ public final class NodeOptions {
     private @Nullable String givenToken;
 
     public KnownSecrets secrets() {
-        return NodeSecrets.of(data, suppliedToken());
+        return NodeSecrets.of(NodeSetup.of(data).isSystem() ? SystemService.SETTINGS : data, suppliedToken());
     }
 
     public NodeClient connect() {
         return suppliedToken()
                 .map(token -> new NodeClient(url.isEmpty() ? NodeClient.DEFAULT_URL : url, token))
-                .orElseGet(() -> NodeClient.ofDataFolder(data, url));
+                .orElseGet(() -> NodeClient.ofDataFolder(NodeSetup.of(data).data(), url));
     }
 
     private Optional<String> suppliedToken() {
@@ -106,7 +106,8 @@ public final class NodeOptions {
     }
 
     public OwnNode own() {
-        return new OwnNode(data, isElsewhere() || hasSystemJobs(), this::connect);
+        NodeSetup setup = NodeSetup.of(data);
+        return new OwnNode(setup.data(), isElsewhere() || setup.isSystem(), this::connect);
     }
 
     /** Returns whether the node was named by an address or a token, so that this machine's jobs are not that node's. */
@@ -116,11 +117,8 @@ public final class NodeOptions {
 
     /** Lets root manage the jobs that use the package's node, unless root runs a node of its own or has named another. */
     public void preferSystemJobs() {
-        if (!isElsewhere()
-                && data.equals(Path.of(System.getProperty("user.home"), ".nonos-mesh"))
-                && SystemService.isUsableAsRoot()
-                && !FolderSettings.of(data).wasStartedByHand()) {
-            data = SystemService.JOBS_DATA;
+        if (!isElsewhere() && SystemService.isUsableAsRoot()) {
+            data = NodeSetup.ofService(data).data();
         }
     }
 

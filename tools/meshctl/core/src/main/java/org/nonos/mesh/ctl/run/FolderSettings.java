@@ -36,7 +36,7 @@ public record FolderSettings(Path data, List<String> lines, List<String> argumen
     /** A command creates this file before it starts a node on demand. */
     static final String COMMANDS_LOCK = "commands.lock";
 
-    private static final int MAX_FILE_BYTES = 1 << 20;
+    static final int MAX_FILE_BYTES = 1 << 20;
 
     /** The folder need not exist. */
     public static FolderSettings of(Path data) {

@@ -6,15 +6,23 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.peer.InvitedJson;
 import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.ctl.autostart.ServiceStart;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.option.ServiceOption;
+import org.nonos.mesh.ctl.run.ClosedRealm;
+import org.nonos.mesh.ctl.run.NodeSetup;
+import org.nonos.mesh.protocol.discovery.Invitation;
 import org.nonos.mesh.protocol.discovery.InvitationText;
+import org.nonos.mesh.protocol.discovery.NodeFacts;
+import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.wire.Decoded;
 import picocli.CommandLine.Command;
@@ -51,9 +59,57 @@ public final class JoinCommand implements Callable<Integer> {
             description = "Exit once the invitation is accepted, without waiting for the connection.")
     boolean noWait;
 
+    @Mixin
+    ServiceOption service = new ServiceOption();
+
+    private Optional<ClosedRealm> realm = Optional.empty();
+
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         String uri = uri(String.join(" ", invitation));
+        if (realm.isEmpty() && !service.given) {
+            return join(uri);
+        }
+        prepareNode(uri);
+        return node.withNode(_ -> join(uri));
+    }
+
+    /** The invitation is checked first, so that a bad one changes no setting. */
+    private void prepareNode(String uri) throws IOException, InterruptedException {
+        if (node.isElsewhere()) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "only a node on this machine can be given a key or a service; leave out --url and --token-file");
+        }
+        long tag = switch (Invitation.parse(uri)) {
+            case Decoded.Ok<Invitation>(Invitation it) -> it.record().facts().realmTag();
+            case Decoded.Refused<Invitation> refused ->
+                throw new CtlFailure(ExitCode.FAILED, "The invitation is not usable: " + refused.detail() + ".");
+        };
+        NodeSetup setup = service.given ? NodeSetup.ofService(node.data) : NodeSetup.of(node.data);
+        node.data = setup.data();
+        if (realm.map(it -> NodeFacts.tagOf(new Realm(it.name()))).orElseGet(setup::realmTag) != tag) {
+            throw new CtlFailure(
+                    ExitCode.CONFIG,
+                    "the invitation is to a mesh of another name; for a closed mesh, give the whole output of mesh invite --with-key, and for an open one, run mesh init --realm NAME --service first");
+        }
+        if (realm.isPresent() && !setup.isMemberOf(realm.get())) {
+            if (!service.given && !node.own().isStopped()) {
+                throw new CtlFailure(
+                        ExitCode.CONFIG,
+                        "the node must restart to enter a closed mesh; stop it first, or add --service if it runs as a service");
+            }
+            setup.enter(realm.get());
+        }
+        if (service.given) {
+            ServiceStart.start(setup);
+        } else if (node.own().isStopped()) {
+            System.err.println(
+                    "note: the node runs only for this command; mesh up or mesh service install keeps it running");
+        }
+    }
+
+    private int join(String uri) throws InterruptedException {
         try (NodeClient client = node.connect()) {
             Answer<InvitedJson> invited = client.exchange(PeerApi.accept(uri));
             node.show(
@@ -70,11 +126,12 @@ public final class JoinCommand implements Callable<Integer> {
     }
 
     /** What is no invitation and no file goes to the node as it is, which says what is wrong with it. */
-    private static String uri(String typed) {
+    private String uri(String typed) {
         if (typed.equals(STANDARD_INPUT)) {
             return read("standard input", System.in);
         }
         if (InvitationText.find(typed) instanceof Decoded.Ok<String>(String uri)) {
+            realm = ClosedRealm.find(typed);
             return uri;
         }
         return isFile(typed) ? readFile(Path.of(typed)) : typed;
@@ -88,7 +145,7 @@ public final class JoinCommand implements Callable<Integer> {
         }
     }
 
-    private static String readFile(Path file) {
+    private String readFile(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             return read(file.toString(), in);
         } catch (IOException e) {
@@ -97,13 +154,16 @@ public final class JoinCommand implements Callable<Integer> {
         }
     }
 
-    private static String read(String name, InputStream in) {
+    private String read(String name, InputStream in) {
         return switch (SavedText.decode(bytes(name, in))) {
             case Decoded.Refused<String>(String code, String detail) ->
                 throw new CtlFailure(ExitCode.FAILED, name + " " + detail);
             case Decoded.Ok<String>(String text) ->
                 switch (InvitationText.find(text)) {
-                    case Decoded.Ok<String>(String uri) -> uri;
+                    case Decoded.Ok<String>(String uri) -> {
+                        realm = ClosedRealm.find(text);
+                        yield uri;
+                    }
                     case Decoded.Refused<String>(String code, String detail) ->
                         throw new CtlFailure(
                                 ExitCode.FAILED, "The invitation in " + name + " is not usable: " + detail + ".");

@@ -7,23 +7,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.ctl.autostart.ServiceStart;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.TextInput;
+import org.nonos.mesh.ctl.option.ServiceOption;
+import org.nonos.mesh.ctl.run.ClosedRealm;
 import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.run.NodeSetup;
 import org.nonos.mesh.ctl.run.RealmKeySetting;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.process.ShellWords;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.realm.RealmKeys;
-import org.nonos.mesh.protocol.text.Quotes;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Decoded;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Prepares a data folder: settings to edit, and a passphrase for the identity key if the operator wants one. */
@@ -66,9 +71,47 @@ public final class InitCommand implements Callable<Integer> {
     @Nullable
     Path realmKeyFile;
 
+    @Mixin
+    ServiceOption service = new ServiceOption();
+
     @Override
-    public Integer call() {
+    public Integer call() throws IOException, InterruptedException {
         String name = realmName();
+        NodeSetup setup = NodeSetup.ofService(data);
+        if (service.given && setup.isSystem()) {
+            prepareSystemService(setup, name);
+        } else {
+            prepareFolder(name);
+        }
+        if (service.given) {
+            ServiceStart.start(setup);
+        }
+        String next = service.given
+                ? (setup.isSystem() ? "sudo " : "") + "mesh invite"
+                        + (setup.keyFile().isPresent() ? " --with-key" : "")
+                : "mesh up";
+        System.out.println("prepared " + (service.given ? "the service" : data) + "; next: " + next
+                + (data.endsWith(".nonos-mesh") ? "" : " --data " + inShell(data.toString())));
+        return ExitCode.OK;
+    }
+
+    /** The confined node cannot read a key in somebody's home folder, so it gets a copy. */
+    private void prepareSystemService(NodeSetup setup, String name) throws IOException, InterruptedException {
+        if (askPassphrase) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "--ask-passphrase does not apply to the system service; set mesh.gateway.passphrase-file in its settings instead");
+        }
+        if (realmKeyFile != null) {
+            setup.enter(ClosedRealm.read(name, keyFile().orElseThrow()));
+        } else if (newRealmKey) {
+            setup.enter(new ClosedRealm(name, List.of(RealmKeys.generate(new SecureRandom()))));
+        } else {
+            setup.enter(name);
+        }
+    }
+
+    private void prepareFolder(String name) {
         Path settings = data.resolve("mesh.properties");
         if (Files.exists(settings)) {
             throw new CtlFailure(ExitCode.CONFIG, settings + " already exists; edit it, or choose another --data");
@@ -80,7 +123,7 @@ public final class InitCommand implements Callable<Integer> {
             if (newRealmKey) {
                 write(keyFile.orElseThrow(), RealmKeys.generate(new SecureRandom()) + "\n");
             }
-            String keyLine = keyFile.map(it -> RealmKeys.SETTING + "=" + written(it.toString()))
+            String keyLine = keyFile.map(it -> RealmKeys.SETTING + "=" + NodeSetup.written(it.toString()))
                     .orElse("#" + RealmKeys.SETTING + "=");
             write(settings, """
                     # Settings of this node. docs/reference in the source tree lists every key.
@@ -90,7 +133,7 @@ public final class InitCommand implements Callable<Integer> {
                     # Where other nodes reach this one; "host:port", several with commas. Empty: found out by itself.
                     #mesh.gateway.advertised-endpoints=
                     # A file that holds the passphrase of the identity key.
-                    %s""".formatted(written(name), keyLine, passphraseLine));
+                    %s""".formatted(NodeSetup.written(name), keyLine, passphraseLine));
         } catch (IOException e) {
             throw new CtlFailure(ExitCode.CONFIG, "cannot prepare " + data + ": " + NodeFolder.reason(e));
         }
@@ -98,9 +141,6 @@ public final class InitCommand implements Callable<Integer> {
             System.out.println(
                     "made the realm key " + keyFile.orElseThrow() + "; copy it to the other machines in private");
         }
-        System.out.println("prepared " + data + "; next: mesh up"
-                + (data.endsWith(".nonos-mesh") ? "" : " --data " + inShell(data.toString())));
-        return ExitCode.OK;
     }
 
     private Optional<Path> keyFile() {
@@ -137,13 +177,6 @@ public final class InitCommand implements Callable<Integer> {
         }
     }
 
-    /** So that the settings file says it again: a backslash escapes there, and a # may begin a comment. */
-    private static String written(String value) {
-        String escaped = value.replace("\\", "\\\\");
-        String quote = value.contains("\"") ? "'" : "\"";
-        return value.indexOf('#') < 0 && Quotes.closing(value) < 0 ? escaped : quote + escaped + quote;
-    }
-
     private static String inShell(String path) {
         return path.matches("[\\w@%+=:,./-]+") ? path : ShellWords.quote(path);
     }
@@ -161,7 +194,8 @@ public final class InitCommand implements Callable<Integer> {
         write(file, new String(first));
         Arrays.fill(first, '\0');
         Arrays.fill(second, '\0');
-        return "mesh.gateway.passphrase-file=" + written(file.toAbsolutePath().toString()) + "\n";
+        return "mesh.gateway.passphrase-file="
+                + NodeSetup.written(file.toAbsolutePath().toString()) + "\n";
     }
 
     private static void write(Path file, String text) throws IOException {

@@ -33,6 +33,7 @@ import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.install.FollowedDisk;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.install.InstallFailure;
@@ -52,7 +53,8 @@ import picocli.CommandLine.Parameters;
         name = "follow",
         mixinStandardHelpOptions = true,
         description = "Keeps a folder at the newest version of a name or link, until Ctrl-C.",
-        footerHeading = "%nExamples:%n",
+        footerHeading =
+                "%nThese options apply only to releases, and not to shared folders:%n  --atomic, --check, --retry, --unpack   install and try a release%n  --require, --drop-require, --ignore    demand a proof or approvals%n  --report, --report-as                  tell the publisher%n%nmesh capsule ps lists the follows, and mesh capsule stop ends a kept one.%n%nExamples:%n",
         footer = {
             "  mesh follow alice -o photos --every 1h",
             "  mesh follow stable.shop -o /opt/shop --atomic --exec 'systemctl restart shop'"
@@ -116,6 +118,10 @@ public final class FollowCommand implements Callable<Integer> {
     @Nullable
     Path typedOutput;
 
+    /** A delegated first round has this option if its output is copied to a terminal. */
+    @Option(names = "--show-bars", hidden = true)
+    boolean showsBars;
+
     private boolean mendable;
     private boolean opened;
     private DialConsent consent = new DialConsent();
@@ -140,7 +146,8 @@ public final class FollowCommand implements Callable<Integer> {
         FolderTerms terms = updates.terms(Objects.requireNonNullElse(every, Duration.ZERO), node.json);
         requirement = terms.required();
         consent = dial.consent(job.supervised);
-        if (isDelegated(target)) {
+        if (isDelegated()) {
+            askBeforeDialling(target);
             return ServiceRound.run(node, asFirstRound(target, terms));
         }
         if (once || job.keep) {
@@ -151,18 +158,25 @@ public final class FollowCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** The first round of a shared folder may have to ask before it dials, so it stays in the terminal. */
-    private boolean isDelegated(ReadTarget target) {
-        return job.keep
-                && typedOutput == null
-                && (node.hasSystemJobs() || (target.hasLabels() && new JobFolder(node.data).isSupervised()));
+    private boolean isDelegated() {
+        return job.keep && typedOutput == null && (node.hasSystemJobs() || new JobFolder(node.data).isSupervised());
     }
 
     private Job asFirstRound(ReadTarget target, FolderTerms terms) {
         Job kept = asJob(target);
         List<String> arguments = new ArrayList<>(kept.arguments());
         arguments.addAll(List.of("--keep", "--first-round=" + output));
-        Map.of("--once", once, "--json", node.json, "--retry", updates.retry, "--drop-require", terms.dropRequirement())
+        Map.of(
+                        "--show-bars",
+                        node.showsBars(),
+                        "--once",
+                        once,
+                        "--json",
+                        node.json,
+                        "--retry",
+                        updates.retry,
+                        "--drop-require",
+                        terms.dropRequirement())
                 .forEach((option, given) -> arguments.addAll(given ? List.of(option) : List.of()));
         return new Job(kept.kind(), kept.subject(), arguments, kept.input());
     }
@@ -192,10 +206,27 @@ public final class FollowCommand implements Callable<Integer> {
                         .readActive(asJob(target).id())
                         .filter(it -> !it.input().equals(target.text()))
                         .isPresent()) {
-            try (ReadSession session = new ReadSession(node.own(), target, false, false, consent)) {
-                session.chooseDirect(direct.chosen);
-                session.openFollowed(false);
+            lookUp(target);
+        }
+    }
+
+    /** The service has no terminal, so a lookup that may have to ask the user is made here first. The job remembers the answer. */
+    private void askBeforeDialling(ReadTarget target) throws IOException, InterruptedException {
+        if (!target.hasLabels() && !node.hasSystemJobs() && Terminal.isInteractive()) {
+            try {
+                lookUp(target);
+            } catch (CtlFailure e) {
+                if (!ReadSession.mayPass(e)) {
+                    throw e;
+                }
             }
+        }
+    }
+
+    private void lookUp(ReadTarget target) throws IOException, InterruptedException {
+        try (ReadSession session = new ReadSession(node.own(), target, false, false, consent)) {
+            session.chooseDirect(direct.chosen);
+            session.openFollowed(false);
         }
     }
 
@@ -339,7 +370,11 @@ public final class FollowCommand implements Callable<Integer> {
                     session.preferOwnNode();
                 }
                 NodeFollowSource source = new NodeFollowSource(
-                        session, target, subject(target, report.isPresent()), terms.unpack(), node.showsBars());
+                        session,
+                        target,
+                        subject(target, report.isPresent()),
+                        terms.unpack(),
+                        showsBars || node.showsBars());
                 FollowOutput printed = new FollowOutput(
                         Objects.requireNonNullElse(typedOutput, output),
                         job.supervised,

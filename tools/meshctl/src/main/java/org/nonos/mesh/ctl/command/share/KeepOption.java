@@ -13,6 +13,7 @@ import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.run.NodeSetup;
 import org.nonos.mesh.platform.login.SystemService;
 import picocli.CommandLine.Option;
 
@@ -29,6 +30,9 @@ final class KeepOption {
     boolean supervised;
 
     void check(NodeOptions node) {
+        if (keep) {
+            node.data = NodeSetup.of(node.data).data();
+        }
         if (keep && node.isElsewhere()) {
             throw new CtlFailure(
                     ExitCode.USAGE, "--keep needs a node on this machine; leave out --url and --token-file");
