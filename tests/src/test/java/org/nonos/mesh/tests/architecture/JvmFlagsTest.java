@@ -59,7 +59,7 @@ class JvmFlagsTest {
 
     @Test
     void aPackageHasTheFilesThatItsLauncherReads() {
-        String read = Pattern.compile("@\\$root/docker/(\\w+)-options")
+        String read = Pattern.compile("\\$root/docker/(\\w+)-options")
                 .matcher(SourceTree.read(SourceTree.ROOT.resolve("mesh")))
                 .results()
                 .map(file -> file.group(1))

@@ -29,15 +29,18 @@ final class OldGarbage {
     static void watch() {
         ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getName().equals("Tenured Gen"))
-                .map(pool -> new OldGarbage(() -> pool.getUsage().getUsed(), System::gc))
-                .forEach(garbage -> Thread.ofVirtual().name("mesh-old-garbage").start(garbage::lookForever));
+                .forEach(pool -> Thread.ofVirtual()
+                        .name("mesh-old-garbage")
+                        .start(() -> new OldGarbage(() -> pool.getUsage().getUsed(), System::gc)
+                                .lookForever(new IdleHeap(pool::getUsage, IdleHeap::collectTightly))));
     }
 
-    private void lookForever() {
+    private void lookForever(IdleHeap idle) {
         try {
             while (true) {
                 Thread.sleep(PERIOD);
                 look();
+                idle.look();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
