@@ -35,7 +35,7 @@ public final class FileModes {
             }
         } catch (FileSystemException e) {
             // FAT has no modes, and the files are wanted there too.
-            System.err.println("warning: cannot restrict who reads " + FileText.plain(FileText.sentence(e)));
+            InstallNotes.add("warning: cannot restrict who reads " + FileText.plain(FileText.sentence(e)));
         }
     }
 

@@ -32,7 +32,7 @@ public final class FileText {
     }
 
     public static void noteSubstitute(Substitute it) {
-        System.err.println(plain("note: \"" + it.path() + "\" is saved as \"" + it.localPath() + "\"; on this disk "
+        InstallNotes.add(plain("note: \"" + it.path() + "\" is saved as \"" + it.localPath() + "\"; on this disk "
                 + it.reason().text()));
     }
 

@@ -88,7 +88,7 @@ public final class FollowedDisk {
                 unstored = Optional.empty();
             }
         } catch (IOException e) {
-            System.err.println("warning: a later run will not notice if the disk of " + output
+            InstallNotes.add("warning: a later run will not notice if the disk of " + output
                     + " is missing, because this one cannot write " + FileText.sentence(e));
         }
     }

@@ -103,7 +103,7 @@ record ReplacedFiles(Path folder, InstantSource clock, long maxBytes) {
         if (found < bytes) {
             return false;
         }
-        System.err.println("note: the disk is nearly full, so the oldest copies of replaced files are deleted from "
+        InstallNotes.add("note: the disk is nearly full, so the oldest copies of replaced files are deleted from "
                 + folder + " (" + FileText.files(chosen.size()) + ", " + ByteSizes.format(found) + ")");
         chosen.addAll(emptied);
         for (Path path : chosen) {

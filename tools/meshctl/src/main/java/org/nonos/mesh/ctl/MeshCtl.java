@@ -11,6 +11,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.command.site.SshCommand;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.install.InstallFailure;
+import org.nonos.mesh.install.InstallNotes;
 import org.nonos.mesh.platform.login.ServiceFailure;
 import org.nonos.mesh.platform.process.Processes;
 import picocli.AutoComplete;
@@ -87,6 +88,7 @@ public final class MeshCtl {
      * The commands {@code up}, {@code demo}, {@code ssh} and {@code connect} need a process of their own.
      */
     public static int run(String... args) {
+        InstallNotes.sendTo(note -> System.err.println(note));
         CommandLine line = new CommandLine(new MeshCtl());
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::render);
         needed(args).forEach(command -> line.addSubcommand(narrowed(command, args)));
