@@ -1,19 +1,19 @@
 # shellcheck shell=bash
-# The four lines of the README's sharing example, run as a reader would paste them.
+# The four lines of the manual's sharing example, run as a reader would paste them.
 #
 #   TICKET=$(story_run 1 on_server)
 #   story_run 2 as_alice
 #   LINK=$(story_run 3 as_alice)       # shares photos/ in the runner's current directory
 #   story_run 4 as_bob
 
-story_readme=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../README.md")
+story_page=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../docs/examples.md")
 
 # story_line N: prints that line of the example, without its prompt and comment.
 story_line() {
   local lines
-  mapfile -t lines < <(sed -n '/^## Send a private folder/,/^## / { s/ *#.*//; s/^[a-z]*[$] //p; }' "$story_readme")
+  mapfile -t lines < <(sed -n '/^## Send a private folder/,/^## / { s/ *#.*//; s/^[a-z]*[$] //p; }' "$story_page")
   if [[ ${#lines[@]} != 4 || $1 != [1-4] || ${lines[$1 - 1]} != 'mesh '* ]]; then
-    echo "error: no line $1: the sharing example of $story_readme must be four mesh commands" >&2
+    echo "error: no line $1: the sharing example of $story_page must be four mesh commands" >&2
     return 1
   fi
   echo "${lines[$1 - 1]}"

@@ -27,12 +27,14 @@ declare namespace Api {
   /** Maps each other fixed path to the type of its answer. */
   interface Answers {
     'bans': Page<Ban>;
+    'beacons': Beacons;
     'ceremony': Ceremonies;
     'circuits': Page<Circuit>;
     'denied': DenyList;
     'doctor': Diagnosis;
     'fees': Fees;
     'follows': Page<Follow>;
+    'gossip': Gossip;
     'market': Market;
     'overlay': Overlay;
     'patches/progress': PatchProgress;
@@ -58,6 +60,8 @@ declare namespace Api {
   interface Approvals { approvals?: string[] | null }
   interface AttachedProof { state: string; name?: string | null; system?: string | null; trusted: boolean; contentHash?: string | null; inputs: string[]; journal?: string | null; problem?: string | null }
   interface Ban { onionAddress: string }
+  interface Beacon { onionAddress: string; identityKey: string; endpoints: string[]; capabilities: string[]; storageClass: number; bandwidthClass: number; claimedScore: number; sequence: number; issuedAtMillis: number; lifetimeSeconds: number }
+  interface Beacons { intervalMillis: number; reason: string; total: number; heard: Beacon[] }
   interface Bill { billId: string; peer: string; incoming: boolean; state: string; units: number; amount: number; method: string; currency: string; request: string; madeAtMillis: number }
   interface Broadcast { what: string; port: string; symbolsSent: number; symbolsNeeded: number; passMillis: number; leftMillis: number }
   interface Cancellation { undone: boolean; exposed: boolean; confirmed: boolean }
@@ -92,6 +96,9 @@ declare namespace Api {
   interface FollowedVersion { capsuleId: string; version: string; revision: number; approvalExpiresAtMillis: number }
   interface ForgetServers { servers?: string[] | null; silent?: boolean | null }
   interface ForgottenServers { servers: RolloutServer[] }
+  interface Gossip { lanes: GossipLane[]; peers: GossipPeer[]; pendingItems: number; queuedReceipts: number; wantedItems: number }
+  interface GossipLane { number: number; name: string; kinds: string[]; weight: number; queuedBytes: number; received: number; duplicates: number; refused: number }
+  interface GossipPeer { onionAddress: string; tier: number; fastLane: boolean; delayMillis: number; reason: string; eager: boolean; queuedBytes: number; backoffMillis: number }
   interface Grant { grantId: string; kind: string; note: string; quotaBytes: number; usedBytes: number; zones: number; webBytes: number; webSentBytes: number }
   interface History { versions: KeptVersion[]; keptDays: number; budgetBytes: number; storedBytes: number }
   interface Invitation { uri?: string | null; warning?: string | null; qrCode?: string | null }

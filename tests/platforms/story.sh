@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The README's four lines on loopback, in the new folder $work. The data folders are server, alice and bob there.
+# The sharing example's four lines on loopback, in the new folder $work. The data folders are server, alice and bob there.
 source tests/story.sh
 work=$(mktemp -d)
 cp -r docs "$work/photos"

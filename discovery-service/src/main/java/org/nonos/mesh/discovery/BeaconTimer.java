@@ -100,6 +100,19 @@ final class BeaconTimer {
         return intervalMillis;
     }
 
+    /** Explains the present interval to the operator. */
+    String reason() {
+        String atCeiling = ceilingMillis < timing.maxMillis()
+                ? "The interval stays short, because this node has fewer links than it wants."
+                : "The interval is at its maximum, because nothing has changed for a while.";
+        return (intervalMillis < ceilingMillis
+                        ? "The interval is still doubling, because this node or a neighbour has recently started or changed."
+                        : atCeiling)
+                + (silencedRuns > 0
+                        ? " This node skipped its last multicast beacon, because enough neighbours that know it had sent theirs."
+                        : "");
+    }
+
     private void begin(long nowMillis, int domainNodes) {
         startedAtMillis = nowMillis;
         decided = false;

@@ -18,6 +18,7 @@ import org.nonos.mesh.protocol.core.LayerCore;
  */
 public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryEffect> {
 
+    private final DiscoverySettings settings;
     private final SelfStatement self;
     private final RecordTable table;
     private final RememberedPeers remembered;
@@ -36,6 +37,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
 
     public DiscoveryCore(DiscoverySettings settings, RandomGenerator random, DiscoveryMemory memory) {
         DiscoveryLimits limits = settings.limits();
+        this.settings = settings;
         this.self = new SelfStatement(settings, memory.reservedTo());
         this.table = new RecordTable(limits);
         this.remembered = new RememberedPeers(limits.maxRememberedPeers(), memory.peers());
@@ -122,6 +124,8 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
             case DiscoveryInput.SavingTraffic it -> self.saveTraffic(it.saving());
             case DiscoveryInput.OpenMirror it -> self.openMirror(it.open());
             case DiscoveryInput.AskStatus it -> out.add(new DiscoveryEffect.StatusAnswer(it.ask(), status(now)));
+            case DiscoveryInput.AskBeacons it ->
+                out.add(new DiscoveryEffect.BeaconsAnswer(it.ask(), BeaconSnapshot.of(settings, timer, table)));
             case DiscoveryInput.RecordSigned it -> ownRecord.signed(it.record(), out);
             case DiscoveryInput.RecordUnsigned it -> ownRecord.unsigned(now);
             case DiscoveryInput.OfChannel it -> {

@@ -153,4 +153,6 @@ public sealed interface DiscoveryEffect {
         DIAL,
         DIAL_FAILED
     }
+
+    record BeaconsAnswer(Ask<BeaconSnapshot> to, BeaconSnapshot answer) implements Answer<BeaconSnapshot> {}
 }

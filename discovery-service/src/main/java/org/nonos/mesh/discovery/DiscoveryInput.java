@@ -118,4 +118,6 @@ public sealed interface DiscoveryInput {
     record InvitationSigned(Ask<Decoded<String>> ask, String uri) implements OfChannel {}
 
     record InvitationUnsigned(Ask<Decoded<String>> ask) implements OfChannel {}
+
+    record AskBeacons(Ask<BeaconSnapshot> ask) implements DiscoveryInput, Question {}
 }

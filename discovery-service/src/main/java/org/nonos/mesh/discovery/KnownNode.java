@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -73,6 +74,10 @@ final class KnownNode {
     @Nullable
     NodeRecord record() {
         return record;
+    }
+
+    Optional<BeaconSnapshot.Heard> newestBeacon() {
+        return Optional.ofNullable(beacon).map(it -> new BeaconSnapshot.Heard(it, score));
     }
 
     boolean heardByBeacon() {

@@ -115,6 +115,8 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
                 pacing.reserved().reserveFor(storers.established());
             }
             case GossipInput.TrustLost _ -> trust.forgetTiers();
+            case GossipInput.AskSnapshot(var ask) ->
+                out.add(new GossipEffect.SnapshotAnswer(ask, GossipSnapshot.of(peers, trust, pending, wants, now)));
             case GossipInput.ReportDue _ -> out.add(new GossipEffect.Report(report()));
             case GossipInput.RingsChanged _ -> peers.all().forEach(peer -> intake.ringsChanged(peer, now, out));
             case GossipInput.Tick _ -> {}

@@ -86,4 +86,7 @@ public sealed interface GossipEffect {
 
     /** To trust, which pays for it: the peer was the first with a receipt that verified. */
     record BroughtReceipt(NodeId peer) implements GossipEffect {}
+
+    record SnapshotAnswer(Ask<GossipSnapshot> to, GossipSnapshot answer)
+            implements GossipEffect, Answered<GossipSnapshot> {}
 }

@@ -3,6 +3,7 @@ package org.nonos.mesh.gossip;
 import java.util.List;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.FromAfar;
+import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.Storers;
@@ -51,4 +52,6 @@ public sealed interface GossipInput {
 
     /** All links are gone at once: the gateway is not attached. */
     record Detached() implements GossipInput {}
+
+    record AskSnapshot(Ask<GossipSnapshot> ask) implements GossipInput, Question {}
 }

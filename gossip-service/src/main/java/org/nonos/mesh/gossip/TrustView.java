@@ -73,4 +73,22 @@ final class TrustView {
     long delayMillis(NodeId node) {
         return isFast(node) ? 0 : limits.delayMillis(tier(node));
     }
+
+    String reasonForDelay(NodeId node, long nowMillis) {
+        if (isFast(node)) {
+            return "The peer is trusted, and this node has verified a receipt from it.";
+        }
+        if (isDisproved(node, nowMillis)) {
+            return "The peer has sent an invalid proof within the last ten minutes.";
+        }
+        if (tier(node) <= WORST_FAST_TIER) {
+            return "The peer is trusted, and its first verified receipt will open the fast lane.";
+        }
+        if (isWellTrusted(node)) {
+            return "The peer is trusted, but the fast lane needs a higher score.";
+        }
+        return tier(node) > limits.unknownTier()
+                ? "The peer has shown more bad than good behaviour."
+                : "The peer has not earned this node's trust yet.";
+    }
 }

@@ -33,6 +33,10 @@ final class WeightedLanes<T> {
         }
     }
 
+    static int weight(int lane) {
+        return WEIGHTS[lane];
+    }
+
     void add(int lane, T entry) {
         queues.get(lane).addLast(entry);
         entries++;

@@ -162,6 +162,7 @@ final class GossipNetwork {
                 }
                 case GossipEffect.Refused(String reason) -> refusals.merge(reason, 1, Integer::sum);
                 case GossipEffect.Report(GossipReport newest) -> report = newest;
+                case GossipEffect.SnapshotAnswer answer -> answer.deliver();
             }
         }
 

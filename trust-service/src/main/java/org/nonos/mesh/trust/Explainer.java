@@ -26,10 +26,17 @@ final class Explainer {
             double added,
             Map<EvidenceClass, Aggregate> seen,
             Map<EvidenceClass, Reputation> reputations,
-            int issuers) {
+            int issuers,
+            double trustedFrom) {
         List<Explanation.ClassPart> parts = new ArrayList<>();
         List<String> reasons = new ArrayList<>();
         reasons.add(verdict(score, seen.isEmpty()));
+        if (score.tier() == TrustScore.UNKNOWN_TIER) {
+            reasons.add(
+                    "A node earns trust at a score of " + number(trustedFrom, 3) + ", so "
+                            + number(trustedFrom - score.score(), 3)
+                            + " is still missing. The score grows while its link stays up, and when it is the first to bring valid items. With the default settings, that takes some hours.");
+        }
         reputations.forEach((evidenceClass, reputation) -> {
             parts.add(new Explanation.ClassPart(
                     evidenceClass, reputation.alpha(), reputation.beta(), reputation.mean(), reputation.lowerBound()));
@@ -80,7 +87,7 @@ final class Explainer {
             case UNSCORED ->
                 score.tier() > TrustScore.UNKNOWN_TIER
                         ? "Not trusted: this node has observed more bad than good behaviour, but not enough to distrust it."
-                        : "Not trusted yet: its score is only " + number(score.score(), 3)
+                        : "It has earned a score of only " + number(score.score(), 3)
                                 + ", because this node has seen too little verified work from it.";
         };
     }
@@ -103,10 +110,13 @@ final class Explainer {
                 + String.format(Locale.ROOT, what, tally.positives(), tally.negatives())
                 + "; with age they count as "
                 + number(reputation.good(), 1) + " for and " + number(reputation.bad(), 1)
-                + " against (a loss weighs " + number(policy.lossWeight(), 0) + "), adding "
-                + number(Scoring.contribution(policy, reputation), 3) + " of at most "
-                + number(policy.share(), 2)
-                + (policy == ClassPolicy.GOSSIP ? ", but no more than uptime and relaying do." : ".");
+                + " against (a loss weighs " + number(policy.lossWeight(), 0)
+                + (policy.share() == 0
+                        ? "). Valid proofs add nothing to the score, because anybody can make them."
+                        : "), adding "
+                                + number(Scoring.contribution(policy, reputation), 3) + " of at most "
+                                + number(policy.share(), 2)
+                                + (policy == ClassPolicy.GOSSIP ? ", but no more than uptime and relaying do." : "."));
     }
 
     private static String number(double value, int digits) {

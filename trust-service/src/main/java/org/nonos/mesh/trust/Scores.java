@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
@@ -29,6 +30,7 @@ final class Scores {
     private final EvidenceSet evidence;
     private final IndirectTrust indirect;
     private final Scoring scoring;
+    private final StartingStanding standing;
 
     /** By this node's own observations. */
     private final Map<NodeId, TrustScore> current = new HashMap<>();
@@ -53,6 +55,7 @@ final class Scores {
         this.evidence = evidence;
         this.indirect = indirect;
         this.scoring = scoring;
+        this.standing = new StartingStanding(observations);
     }
 
     /** Of what the disk held: nobody needs to be told. */
@@ -113,8 +116,18 @@ final class Scores {
         indirect.tick(me, current, now).forEach(node -> tell(node, out));
     }
 
+    StartingStanding standing() {
+        return standing;
+    }
+
+    void linkChanged(NodeId peer, boolean up, Step out) {
+        if (up ? standing.linkUp(peer) : standing.linkDown(peer)) {
+            tell(peer, out);
+        }
+    }
+
     private void tell(NodeId subject, Step out) {
-        TrustScore now = of(subject);
+        TrustScore now = standing.applyTo(of(subject));
         TrustScore before = announced.getOrDefault(subject, TrustScore.unknown(subject));
         if (now.worthTelling(before) || now.score() == 0 && before.score() > 0) {
             out.add(new TrustEffect.ScoreChanged(now));
@@ -122,7 +135,7 @@ final class Scores {
         } else {
             announced.putIfAbsent(subject, before);
         }
-        if (now.score() == 0 && !current.containsKey(subject)) {
+        if (now.score() == 0 && !now.granted() && !current.containsKey(subject)) {
             announced.remove(subject);
         }
     }
@@ -175,7 +188,7 @@ final class Scores {
     List<TrustScore> all(Set<NodeId> linked) {
         Set<NodeId> nodes = new HashSet<>(announced.keySet());
         nodes.addAll(linked);
-        return nodes.stream().sorted().map(this::of).toList();
+        return nodes.stream().sorted().map(this::of).map(standing::applyTo).toList();
     }
 
     int count(TrustLevel verdict) {
@@ -195,6 +208,13 @@ final class Scores {
         TrustScore direct = score(subject, wallMillis);
         Map<EvidenceClass, Reputation> reputations = new EnumMap<>(EvidenceClass.class);
         reputations.putAll(observations.reputations(subject, wallMillis));
-        return Explainer.explain(direct, indirect.added(direct), observations.of(subject), reputations, issuers);
+        Explanation earned = Explainer.explain(
+                direct, indirect.added(direct), observations.of(subject), reputations, issuers, scoring.trustedFrom());
+        return new Explanation(
+                standing.applyTo(earned.score()),
+                earned.classes(),
+                Stream.concat(standing.explain(direct).stream(), earned.reasons().stream())
+                        .toList(),
+                issuers);
     }
 }

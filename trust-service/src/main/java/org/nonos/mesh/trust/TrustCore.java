@@ -1,6 +1,7 @@
 package org.nonos.mesh.trust;
 
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Clocks;
@@ -169,16 +170,20 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
                 linkUp(peer, now.steadyMillis(), out);
                 probes.linkedFrom(peer, address);
             }
+            case TrustInput.StandingGranted(Set<NodeId> named, boolean closed) ->
+                scores.standing().grantTo(named, closed);
             case TrustInput.Verified(VerifiedNodes nodes) -> {
                 probes.countNetworks(!nodes.isEmpty());
                 rings.verified(nodes);
             }
             case TrustInput.LinkDown(NodeId peer, boolean orderly) -> {
                 probes.linkDown(peer, orderly, now.steadyMillis());
+                scores.linkChanged(peer, false, out);
                 reconciler.linkDown(peer);
                 ringExchange.linkDown(peer);
             }
             case TrustInput.Detached() -> {
+                scores.standing().peers().forEach(peer -> scores.linkChanged(peer, false, out));
                 probes.forget();
                 reconciler.clear();
                 ringExchange.clear();
@@ -224,6 +229,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         if (reconciler.linkUp(peer, steadyMillis)) {
             ringExchange.linkUp(peer, steadyMillis);
             rings.linked(steadyMillis);
+            scores.linkChanged(peer, true, out);
         } else {
             out.refused("links-full");
         }

@@ -1,6 +1,7 @@
 package org.nonos.mesh.trust;
 
 import java.util.List;
+import java.util.Set;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.FromAfar;
 import org.nonos.mesh.protocol.core.Question;
@@ -32,6 +33,13 @@ public sealed interface TrustInput extends TrustLayerInput {
             this(peer, "");
         }
     }
+
+    /**
+     * Says whose links get a starting standing from now on.
+     *
+     * @param closed whether every linked peer has proved a realm key
+     */
+    record StandingGranted(Set<NodeId> named, boolean closed) implements TrustInput {}
 
     /** Whose addresses routing has verified. */
     record Verified(VerifiedNodes nodes) implements TrustInput {}

@@ -8,8 +8,9 @@ import org.nonos.mesh.protocol.trust.TrustLevel;
  *
  * @param score 0 (nothing known, or distrusted) to 1
  * @param tier 0 to 3: trusted, best first; 4: nothing known; 5 and 6: more bad than good; 7: distrusted
+ * @param granted whether the node is trusted only because of its {@link StartingStanding}
  */
-public record TrustScore(NodeId node, TrustLevel verdict, double score, int tier) {
+public record TrustScore(NodeId node, TrustLevel verdict, double score, int tier, boolean granted) {
 
     public static final int UNKNOWN_TIER = 4;
     public static final int WORST_TIER = 7;
@@ -23,6 +24,11 @@ public record TrustScore(NodeId node, TrustLevel verdict, double score, int tier
         }
     }
 
+    /** Describes a score that rests on observations alone. */
+    public TrustScore(NodeId node, TrustLevel verdict, double score, int tier) {
+        this(node, verdict, score, tier, false);
+    }
+
     public static TrustScore unknown(NodeId node) {
         return new TrustScore(node, TrustLevel.UNSCORED, 0, UNKNOWN_TIER);
     }
@@ -34,6 +40,9 @@ public record TrustScore(NodeId node, TrustLevel verdict, double score, int tier
 
     /** Whether watchers of the other score should hear of this one. */
     public boolean worthTelling(TrustScore before) {
-        return verdict != before.verdict || tier != before.tier || Math.abs(score - before.score) > ANNOUNCED_CHANGE;
+        return verdict != before.verdict
+                || granted != before.granted
+                || tier != before.tier
+                || Math.abs(score - before.score) > ANNOUNCED_CHANGE;
     }
 }

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import org.nonos.mesh.discovery.DiscoveryInput;
 import org.nonos.mesh.discovery.DiscoveryStatus;
 import org.nonos.mesh.discovery.NodeView;
+import org.nonos.mesh.local.discovery.BeaconsView;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.HeardAnswer;
 import org.nonos.mesh.local.discovery.HeardRecords;
@@ -178,6 +179,11 @@ final class DiscoveryRpc extends DiscoveryGrpc.DiscoveryImplBase {
                 ask -> new DiscoveryInput.Heard(records, request.getByHand(), ask),
                 usable -> reply(
                         response, HeardAnswer.newBuilder().setUsable(usable).build()));
+    }
+
+    @Override
+    public void beacons(Empty request, StreamObserver<BeaconsView> response) {
+        ask(response, DiscoveryInput.AskBeacons::new, beacons -> reply(response, RecordViews.ofBeacons(beacons)));
     }
 
     @Override

@@ -2,16 +2,21 @@ package org.nonos.mesh.discovery.service;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.discovery.BeaconSnapshot;
 import org.nonos.mesh.discovery.NodeView;
+import org.nonos.mesh.local.discovery.BeaconsView;
 import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.local.discovery.RecordChange;
+import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.discovery.ProofKey;
+import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -64,6 +69,32 @@ final class RecordViews {
         setAnchor(out, anchor, anchor == null ? null : anchor.previous());
         setProofKey(out, record.proofKey());
         return out.build();
+    }
+
+    static BeaconsView ofBeacons(BeaconSnapshot snapshot) {
+        BeaconsView.Builder view = BeaconsView.newBuilder()
+                .setIntervalMillis(snapshot.intervalMillis())
+                .setReason(snapshot.reason())
+                .setTotal(snapshot.total());
+        for (BeaconSnapshot.Heard heard : snapshot.heard()) {
+            NodeFacts facts = heard.beacon().facts();
+            Stamp stamp = heard.beacon().stamp();
+            view.addHeard(BeaconsView.Heard.newBuilder()
+                    .setNodeId(bytes(facts.nodeId().key()))
+                    .addAllEndpoints(
+                            facts.endpoints().stream().map(Endpoint::text).toList())
+                    .addAllCapabilities(Stream.of(Capability.values())
+                            .filter(it -> it.in(facts.capabilities()))
+                            .map(Capability::id)
+                            .toList())
+                    .setStorageClass(facts.storageClass())
+                    .setBandwidthClass(facts.bandwidthClass())
+                    .setClaimedScore(heard.score().value())
+                    .setSequence(stamp.sequence())
+                    .setIssuedAtMillis(stamp.issuedAtMillis())
+                    .setLifetimeSeconds(stamp.lifetimeSeconds()));
+        }
+        return view.build();
     }
 
     private static void setProofKey(NodeRecordView.Builder out, @Nullable ProofKey proofKey) {

@@ -71,6 +71,13 @@ final class GossipMetrics {
         }
     }
 
+    long total(GossipEffect.Counter counter, int lane) {
+        return counters.getOrDefault(counter, Map.of()).entrySet().stream()
+                .filter(it -> it.getKey().lane() == lane)
+                .mapToLong(it -> (long) it.getValue().count())
+                .sum();
+    }
+
     void delivered(GossipKind kind, long latencyMillis) {
         Timer latency = latencies.get(kind);
         if (latency != null) {
@@ -109,7 +116,7 @@ final class GossipMetrics {
         return Integer.toString(kind.lane());
     }
 
-    private static String name(GossipKind kind) {
+    static String name(GossipKind kind) {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

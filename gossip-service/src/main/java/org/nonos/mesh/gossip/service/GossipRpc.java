@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
+import org.nonos.mesh.local.gossip.GossipView;
 import org.nonos.mesh.local.gossip.PublishResponse;
 import org.nonos.mesh.local.gossip.SubscribeRequest;
 import org.nonos.mesh.local.gossip.VerificationRequest;
@@ -72,6 +73,20 @@ final class GossipRpc extends GossipGrpc.GossipImplBase {
                 .setBatchMicros(fact.batchMicros())
                 .setBatchItems(fact.batchItems())
                 .build();
+    }
+
+    @Override
+    public void describe(Empty request, StreamObserver<GossipView> observer) {
+        runtime.view().whenComplete((view, failure) -> {
+            if (failure != null) {
+                observer.onError(Status.UNAVAILABLE
+                        .withDescription("The gossip layer is overloaded.")
+                        .asRuntimeException());
+            } else {
+                observer.onNext(view);
+                observer.onCompleted();
+            }
+        });
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.nonos.mesh.gossip.GossipCore;
 import org.nonos.mesh.gossip.GossipEffect;
 import org.nonos.mesh.gossip.GossipInput;
 import org.nonos.mesh.gossip.GossipReport;
+import org.nonos.mesh.gossip.GossipSnapshot;
 import org.nonos.mesh.gossip.ItemVerifiers;
 import org.nonos.mesh.kit.gateway.GatewayAttachment;
 import org.nonos.mesh.kit.health.Findings;
@@ -17,6 +18,7 @@ import org.nonos.mesh.kit.local.TrustClient;
 import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.kit.loop.CoreLoop;
 import org.nonos.mesh.kit.loop.LayerLoop;
+import org.nonos.mesh.local.gossip.GossipView;
 import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.local.trust.TrustScore;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
@@ -135,6 +137,7 @@ final class GossipRuntime implements AutoCloseable {
             case GossipEffect.Verify verify -> verifiers.verify(verify);
             case GossipEffect.Deliver delivery -> deliver(delivery);
             case GossipEffect.Published answer -> answer.deliver();
+            case GossipEffect.SnapshotAnswer answer -> answer.deliver();
             case GossipEffect.Penalise(var peer, String reason, int weight) -> gateway.penalise(peer, reason, weight);
             case GossipEffect.BroughtReceipt(var peer) -> trust.brought(peer);
             case GossipEffect.Observe(var subject, var seen, int positive, int negative, String reason) ->
@@ -171,6 +174,11 @@ final class GossipRuntime implements AutoCloseable {
 
     private static boolean recent(long atMillis, long now, long spanMillis) {
         return atMillis != Long.MIN_VALUE && now - atMillis < spanMillis;
+    }
+
+    CompletableFuture<GossipView> view() {
+        return loop.<GossipSnapshot>ask(GossipInput.AskSnapshot::new, publishPatienceMillis)
+                .thenApply(it -> GossipViews.of(it, metrics));
     }
 
     LayerStatus status() {

@@ -14,6 +14,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.node.GossipJson;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.node.RealmMemberJson;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -42,6 +43,7 @@ class ClosedMeshIT {
 
             Files.writeString(keyFile(1), newKey + "\n" + oldKey);
             commandsNameTheirReaders(operator);
+            thePublisherIsHeardAndInTheFastLane(removed, operator);
             awaitOtherMember(operator, "lacking");
             statusAndMetricsShowTheLack(operator, removed);
 
@@ -68,6 +70,20 @@ class ClosedMeshIT {
                         .err())
                 .contains("without the realm key");
         assertThat(node.mesh("receive", work.resolve("frames")).err()).contains("a file proves no realm key");
+    }
+
+    private static void thePublisherIsHeardAndInTheFastLane(TestNode node, TestNode publisher) {
+        await().atMost(TestMesh.LIMIT).untilAsserted(() -> {
+            GossipJson gossip = node.client().send(NodeApi.gossip());
+            assertThat(gossip.peers()).singleElement().matches(it -> it.fastLane() && it.delayMillis() == 0);
+            assertThat(gossip.lanes().getFirst().received()).isPositive();
+        });
+        // One beacon in either direction is enough for a link.
+        assertThat(node.mesh("peers", "beacons").done()
+                        + publisher.mesh("peers", "beacons").done())
+                .contains("beacons of 1 other node", "relay store gossip");
+        assertThat(node.mesh("peers", "gossip").done()).contains("fast lane");
+        assertThat(node.mesh("trust", TestMesh.address(publisher)).done()).contains("this closed mesh's key");
     }
 
     private static void statusAndMetricsShowTheLack(TestNode node, TestNode lacking) {

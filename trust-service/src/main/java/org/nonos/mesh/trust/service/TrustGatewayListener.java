@@ -1,5 +1,6 @@
 package org.nonos.mesh.trust.service;
 
+import java.util.Set;
 import java.util.function.Consumer;
 import org.nonos.mesh.kit.gateway.GatewayListener;
 import org.nonos.mesh.kit.health.Findings;
@@ -18,8 +19,10 @@ final class TrustGatewayListener implements GatewayListener {
 
     private final Consumer<TrustLayerInput> core;
     private final Findings findings;
+    private final Set<NodeId> named;
 
-    TrustGatewayListener(Consumer<TrustLayerInput> core, Findings findings) {
+    TrustGatewayListener(Consumer<TrustLayerInput> core, Findings findings, Set<NodeId> named) {
+        this.named = named;
         this.core = core;
         this.findings = findings;
     }
@@ -28,6 +31,7 @@ final class TrustGatewayListener implements GatewayListener {
     public void onAttached(IdentityResponse identity) {
         findings.clear(TrustFindings.DETACHED.code());
         core.accept(new TrustInput.Detached());
+        core.accept(new TrustInput.StandingGranted(named, identity.getClosed()));
         if (NodeId.decode(identity.getNodeId().toByteArray()) instanceof Decoded.Ok<NodeId>(NodeId self)) {
             core.accept(new TrustInput.Identified(self));
         }

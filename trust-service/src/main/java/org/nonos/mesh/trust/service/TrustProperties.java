@@ -1,7 +1,12 @@
 package org.nonos.mesh.trust.service;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.proof.RealmTag;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.trust.TrustSettings;
@@ -19,6 +24,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param lossGrace within which a lost link may come back without a negative
  * @param reconcileInterval between two summaries to one peer
  * @param trustedFrom the score from which a node is trusted
+ * @param namedPeers the addresses of nodes that are trusted from the start of their links
  * @param inputQueue inputs that may wait for the core, 64 to 65536; more frames are refused
  * @param limits bounds of the protocol
  */
@@ -30,6 +36,7 @@ public record TrustProperties(
         @DefaultValue("30s") Duration lossGrace,
         @DefaultValue("10s") Duration reconcileInterval,
         @DefaultValue("0.05") double trustedFrom,
+        @DefaultValue List<String> namedPeers,
         @DefaultValue("4096") int inputQueue,
         @NestedConfigurationProperty @DefaultValue TrustLimitSettings limits,
         @NestedConfigurationProperty @DefaultValue FeeProperties fees,
@@ -46,6 +53,7 @@ public record TrustProperties(
                 lossGrace,
                 reconcileInterval,
                 trustedFrom);
+        nodesOf(namedPeers);
         limits.toLimits();
         fees.toSettings(settlement);
     }
@@ -75,5 +83,22 @@ public record TrustProperties(
                 reconcileInterval.toMillis(),
                 trustedFrom,
                 cycles);
+    }
+
+    Set<NodeId> namedNodes() {
+        return nodesOf(namedPeers);
+    }
+
+    private static Set<NodeId> nodesOf(List<String> typed) {
+        return typed.stream()
+                .flatMap(it -> Stream.of(it.split("[\\s,;]+")))
+                .filter(it -> !it.isEmpty())
+                .map(
+                        it -> NodeId.parse(it)
+                                .asOptional()
+                                .orElseThrow(
+                                        () -> new IllegalArgumentException(
+                                                "mesh.trust.named-peers has an entry that is no node's whole address; mesh status prints that address on each node")))
+                .collect(Collectors.toSet());
     }
 }

@@ -33,6 +33,7 @@ final class TrustProtos {
                         })
                 .setScore(score.score())
                 .setTier(score.tier())
+                .setGranted(score.granted())
                 .build();
     }
 

@@ -118,7 +118,8 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustLayerEffec
                 TrustFindings.OVERLOADED,
                 signer,
                 TrustFindings.UNSIGNED);
-        this.gateway = new GatewayAttachment(Layer.TRUST, channels, new TrustGatewayListener(this::tell, findings));
+        this.gateway = new GatewayAttachment(
+                Layer.TRUST, channels, new TrustGatewayListener(this::tell, findings, properties.namedNodes()));
         this.gossip = new GossipClient(channels);
         this.gossiped = gossip.subscribe(
                 GossipKind.deliveredTo(Layer.TRUST),

@@ -24,6 +24,16 @@ public final class NodeApi {
         return Call.get(RealmJson.class, "realm");
     }
 
+    /** Returns the beacons that this node has heard, and the reason for its own interval. */
+    public static Call<BeaconsJson> beacons() {
+        return Call.get(BeaconsJson.class, "beacons");
+    }
+
+    /** Returns gossip's lanes and queues, and each peer's delay with its reason. */
+    public static Call<GossipJson> gossip() {
+        return Call.get(GossipJson.class, "gossip");
+    }
+
     /** The state roots, and which peers agree. */
     public static Call<RootsJson> roots() {
         return Call.get(RootsJson.class, "state");

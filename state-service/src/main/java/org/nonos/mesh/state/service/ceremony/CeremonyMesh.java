@@ -138,7 +138,7 @@ public record CeremonyMesh(StateRuntime runtime, LocalChannels channels) {
                 .scores(Empty.getDefaultInstance())
                 .getScoresList()
                 .stream()
-                .filter(score -> score.getVerdict() == TrustVerdict.TRUSTED)
+                .filter(score -> score.getVerdict() == TrustVerdict.TRUSTED && !score.getGranted())
                 .flatMap(score -> NodeId.decode(score.getNodeId().toByteArray()).asOptional().stream())
                 .collect(Collectors.toSet());
     }

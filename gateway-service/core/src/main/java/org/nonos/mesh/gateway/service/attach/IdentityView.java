@@ -13,6 +13,7 @@ public record IdentityView(NodeId nodeId, Links links) {
                 .setNodeId(ByteString.copyFrom(nodeId.toArray()))
                 .setOnionAddress(nodeId.onionAddress().text())
                 .addAllEndpoints(links.endpoints())
+                .setClosed(links.gate().isClosed())
                 .setHidden(links.isHidden())
                 .build();
     }

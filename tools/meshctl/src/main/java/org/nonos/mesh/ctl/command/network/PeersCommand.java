@@ -2,12 +2,14 @@ package org.nonos.mesh.ctl.command.network;
 
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.admin.trust.TrustJson;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.LayerText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
@@ -128,5 +130,21 @@ public final class PeersCommand implements Callable<Integer> {
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "NODE", description = "The node's onion address.") String other) {
         return node.change("unpinned", PeerApi.unpin(other.strip()));
+    }
+
+    @Command(
+            name = "beacons",
+            mixinStandardHelpOptions = true,
+            description = "Shows the beacons that this node has heard, and how often it sends its own.")
+    int beacons(@Mixin NodeOptions node) {
+        return node.ask(NodeApi.beacons(), it -> LayerText.printBeacons(it, System.out));
+    }
+
+    @Command(
+            name = "gossip",
+            mixinStandardHelpOptions = true,
+            description = "Shows the lanes of gossip, and why each peer's items are delayed.")
+    int gossip(@Mixin NodeOptions node) {
+        return node.ask(NodeApi.gossip(), it -> LayerText.printGossip(it, System.out));
     }
 }
