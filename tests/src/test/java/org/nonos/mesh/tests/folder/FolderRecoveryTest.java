@@ -146,4 +146,13 @@ class FolderRecoveryTest extends WithFakeReleases {
         afterHook = _ -> {};
         succeeds(NONE);
     }
+
+    @Test
+    void aFailedFirstReleaseIsNotStartedAgainBeforeItsRepair() throws Exception {
+        release("main=bad");
+        fails(NONE);
+        release("main=2");
+        succeeds(NONE);
+        assertThat(hooked).containsExactly("main=bad", "main=2");
+    }
 }

@@ -2,8 +2,13 @@ package org.nonos.mesh.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.nonos.mesh.ctl.job.Job;
+import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.job.JobReport;
 
 /** The first line of {@code mesh status} tells a person how the node is, and the exit status of {@code --check} tells a script. */
@@ -52,5 +57,15 @@ class StatusCheckTest extends WithFakeNode {
                 .on("GET jobs?limit=200", 200, """
                 {"items":[{"jobId":"0123abcd","kind":"follow","kept":true,"problem":"%s"}]}""".formatted(problem));
         assertThat(mesh("status", "--check").status()).isEqualTo(status);
+    }
+
+    @Test
+    void aFollowThatHasEndedFailsTheCheckUntilItIsForgotten() throws IOException {
+        node.on("GET status", 200, "{\"links\":2,\"layers\":[]}");
+        Job job = new Job("follow", "app", List.of(), "stable.app").end("The link is withdrawn.");
+        new JobFolder(data).save(job);
+        assertThat(mesh("status", "--check").status()).isOne();
+        mesh("service", "forget", job.id());
+        assertThat(mesh("status", "--check").status()).isZero();
     }
 }

@@ -181,7 +181,7 @@ final class FolderHost implements RolloutHost {
         RolloutStatus status = driver.status();
         if (hasSuccessor(Optional.of(running))
                 && status.lastFailure().isEmpty()
-                && (!folder.isAtomic() || hooks.wasSuperseded())) {
+                && (!folder.isAtomic() || hooks.wasSuperseded() || call(() -> starts.hasFailed(running)))) {
             return;
         }
         if (status.state().backlog().waiting().isEmpty()) {
@@ -200,11 +200,14 @@ final class FolderHost implements RolloutHost {
         trial.forget();
         try {
             if (givenUp) {
-                throw new HookFailure("was interrupted twice, by a crash or a reboot");
+                throw new HookFailure("was interrupted twice, by a crash, a reboot or a restart of its service");
             }
             exec(Optional.of(running), false);
         } catch (HookFailure e) {
             if (!installer.restorePrevious()) {
+                if (folder.isAtomic() && !givenUp) {
+                    starts.fail(running);
+                }
                 throw new HookFailure("the folder has the new version, but the command of --exec " + e.getMessage()
                         + (givenUp
                                 ? "; publish a repair, or give the same mesh follow command with --retry"
@@ -233,7 +236,9 @@ final class FolderHost implements RolloutHost {
     }
 
     private void exec(Optional<Release> present, boolean rollback) throws IOException, InterruptedException {
-        present.filter(_ -> release).ifPresent(starts::begin);
+        if (release && present.isPresent()) {
+            starts.begin(present.get());
+        }
         try {
             hooks.exec(present, rollback, () -> hasCheckedSuccessor(present));
         } catch (HookFailure | InterruptedException e) {

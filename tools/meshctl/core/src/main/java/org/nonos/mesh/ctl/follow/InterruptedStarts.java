@@ -15,6 +15,7 @@ import org.nonos.mesh.zone.rollout.Release;
  */
 final class InterruptedStarts {
     private static final int MAX_STARTS = 2;
+    private static final String FAILED = "failed ";
 
     private final Path file;
     private final String hook;
@@ -33,13 +34,29 @@ final class InterruptedStarts {
     }
 
     /** Records a start durably, before the hook runs. */
-    void begin(Release release) {
+    void begin(Release release) throws IOException {
+        write((lineOf(release) + "\n").repeat(count(release) + 1));
+    }
+
+    /** Replaces the count with the fact that the hook has failed for a release which stays installed. */
+    void fail(Release release) {
+        write(FAILED + lineOf(release));
+    }
+
+    boolean hasFailed(Release release) throws IOException {
+        return read().equals(FAILED + lineOf(release));
+    }
+
+    private void write(String text) {
         try {
-            DurableFiles.replace(
-                    file, (lineOf(release) + "\n").repeat(count(release) + 1).getBytes(UTF_8));
+            DurableFiles.replace(file, text.getBytes(UTF_8));
         } catch (IOException _) {
             // A full disk must not keep a service from being started.
         }
+    }
+
+    private String read() throws IOException {
+        return Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
     }
 
     void clear() throws IOException {
@@ -47,8 +64,7 @@ final class InterruptedStarts {
     }
 
     private int count(Release release) throws IOException {
-        String stored = Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
-        return (int) stored.lines().filter(lineOf(release)::equals).count();
+        return (int) read().lines().filter(lineOf(release)::equals).count();
     }
 
     private String lineOf(Release release) {

@@ -65,10 +65,15 @@ public final class WriterSession {
      * Keeps the session alive while the rounds run, and returns why its last report has not arrived.
      *
      * @param silentAfter says how long after this run the publisher takes the folder for silent
+     * @param onSignal runs after the last report if a signal ends the process
      */
-    public Optional<String> during(Rounds rounds, Duration silentAfter) throws IOException, InterruptedException {
+    public Optional<String> during(Rounds rounds, Duration silentAfter, Runnable onSignal)
+            throws IOException, InterruptedException {
         Thread heartbeat = Thread.startVirtualThread(this::beat);
-        Thread hook = new Thread(() -> detachBriefly(Duration.ZERO));
+        Thread hook = new Thread(() -> {
+            detachBriefly(Duration.ZERO);
+            onSignal.run();
+        });
         Runtime.getRuntime().addShutdownHook(hook);
         Optional<String> diskFailure = Optional.empty();
         Optional<String> unsent = Optional.empty();

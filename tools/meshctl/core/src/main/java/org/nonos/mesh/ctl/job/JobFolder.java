@@ -18,7 +18,7 @@ import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileLocks;
 
-/** The kept jobs of a data folder: {@code jobs/ID.json}, and {@code ID.ok} with the version and the time of the last success. */
+/** The kept jobs of a data folder: {@code jobs/ID.json}, and {@code ID.ok} with the version and the time of the last success. While a follow fails, {@code ID.problem} says why. */
 public record JobFolder(Path data) {
     private static final int MAX_JOBS = 64;
 
@@ -42,6 +42,7 @@ public record JobFolder(Path data) {
                     "this node keeps " + MAX_JOBS + " watches and follows; end one with mesh service forget");
         }
         NodeFolder.make(folder());
+        storeProblem(job.id(), "");
         write(job, () -> true);
     }
 
@@ -117,6 +118,28 @@ public record JobFolder(Path data) {
     public void remove(String id) throws IOException {
         locked(() -> Files.deleteIfExists(folder().resolve(id + ".json")));
         Files.deleteIfExists(folder().resolve(id + ".ok"));
+        storeProblem(id, "");
+    }
+
+    /** A restart must not make a failing job look healthy until its first round has ended. */
+    void storeProblem(String id, String problem) {
+        try {
+            if (problem.isEmpty()) {
+                Files.deleteIfExists(folder().resolve(id + ".problem"));
+            } else if (!isRemoved(id)) {
+                Files.writeString(folder().resolve(id + ".problem"), problem);
+            }
+        } catch (IOException _) {
+            // The running job still reports the truth.
+        }
+    }
+
+    String storedProblem(String id) {
+        try {
+            return Files.readString(folder().resolve(id + ".problem"));
+        } catch (IOException _) {
+            return "";
+        }
     }
 
     void succeeded(Job job, String version) {

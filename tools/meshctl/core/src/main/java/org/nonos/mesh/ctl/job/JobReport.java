@@ -34,7 +34,7 @@ public final class JobReport implements AutoCloseable {
         this.node = node;
         this.job = job;
         this.status = kept
-                ? new JobFolder(node.data()).status(job, "")
+                ? new JobFolder(node.data()).status(job, new JobFolder(node.data()).storedProblem(job.id()))
                 : new JobJson(job.id(), job.kind(), job.subject(), false, "", 0, "");
     }
 
@@ -77,6 +77,7 @@ public final class JobReport implements AutoCloseable {
     }
 
     private void set(String version, long succeededAtMillis, String problem) {
+        String before = status.problem();
         status = new JobJson(
                 job.id(),
                 job.kind(),
@@ -85,6 +86,12 @@ public final class JobReport implements AutoCloseable {
                 version,
                 succeededAtMillis,
                 problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_CHARS)));
+        if (status.kept()
+                && job.kind().equals("follow")
+                && !before.equals(status.problem())
+                && !Thread.currentThread().isInterrupted()) {
+            new JobFolder(node.data()).storeProblem(job.id(), status.problem());
+        }
         report();
     }
 

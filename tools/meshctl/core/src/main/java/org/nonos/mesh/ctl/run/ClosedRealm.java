@@ -22,6 +22,8 @@ import org.nonos.mesh.protocol.realm.RealmKeys;
  */
 public record ClosedRealm(String name, List<String> keys) {
     private static final String HEADING = "Keep the following lines secret.";
+    /** Mail wraps a key's line, so this pattern is applied to the text without its spaces. */
+    private static final Pattern KEY = Pattern.compile("realm-key:(\\p{XDigit}{64}|[A-Za-z0-9+/]{43}=)");
 
     public static ClosedRealm read(String name, Path keyFile) {
         return new ClosedRealm(
@@ -36,7 +38,11 @@ public record ClosedRealm(String name, List<String> keys) {
     /** Returns nothing if the text is a plain invitation. */
     public static Optional<ClosedRealm> find(String pasted) {
         List<String> names = values("realm", pasted);
-        List<String> keys = values("realm-key", pasted);
+        List<String> keys = KEY.matcher(pasted.replaceAll("[\\s\\h>]", ""))
+                .results()
+                .map(it -> it.group(1))
+                .distinct()
+                .toList();
         List<String> ids = values("realm-key-id", pasted);
         if (!pasted.contains(HEADING) && keys.isEmpty() && ids.isEmpty()) {
             return Optional.empty();

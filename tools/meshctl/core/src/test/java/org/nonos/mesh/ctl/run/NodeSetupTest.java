@@ -25,6 +25,8 @@ class NodeSetupTest {
     void theKeySurvivesAQuotingMailButNoCut() {
         String text = SHOP.secretText();
         assertThat(ClosedRealm.find("> " + text.replace("\n", " \r\n> "))).contains(SHOP);
+        assertThat(ClosedRealm.find("`" + text.replaceAll("(.{72})", "$1\r\n") + "`"))
+                .contains(SHOP);
         assertThat(ClosedRealm.find("realm: a word in a mail")).isEmpty();
         for (int length = text.indexOf('\n'); length < text.length(); length++) {
             String cut = text.substring(0, length);

@@ -68,6 +68,10 @@ public final class JoinCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         String uri = uri(String.join(" ", invitation));
         if (realm.isEmpty() && !service.given) {
+            if (!node.own().remote() && !node.own().exists()) {
+                System.err.println(
+                        "note: this invitation has no realm key; if its mesh is closed, give every line of mesh invite --with-key instead");
+            }
             return join(uri);
         }
         prepareNode(uri);

@@ -62,11 +62,13 @@ final class JobList {
         }
     }
 
-    /** Returns the kept jobs that cannot work. One failed lookup does not count, and neither does a file that a watch leaves out. */
+    /** Returns the kept jobs that cannot work, including follows that have ended. One failed lookup does not count, and neither does a file that a watch leaves out. */
     static List<JobJson> failing(NodeOptions node, List<JobJson> reports) throws IOException {
+        List<String> stored = node.isElsewhere() ? List.of() : new JobFolder(node.data).ids();
         List<JobJson> troubled = (node.isElsewhere() ? reports : all(node, reports))
                 .stream()
-                        .filter(it -> it.kept() && !it.problem().isEmpty())
+                        .filter(it -> (it.kept() || (it.kind().equals("follow") && stored.contains(it.jobId())))
+                                && !it.problem().isEmpty())
                         .filter(it -> !it.kind().equals("watch") || it.problem().equals(notRunning(node)))
                         .toList();
         List<FollowJson> follows = troubled.isEmpty() ? List.of() : FollowOptions.listIfRunning(node);

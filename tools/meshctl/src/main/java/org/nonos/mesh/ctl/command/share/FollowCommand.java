@@ -379,9 +379,7 @@ public final class FollowCommand implements Callable<Integer> {
                         Objects.requireNonNullElse(typedOutput, output),
                         job.supervised,
                         node.json ? Optional.of(source::lastAnswer) : Optional.empty(),
-                        // This waits for a report on a shared folder, which would take the label off the list if it
-                        // came later.
-                        () -> report.ifPresent(JobReport::report),
+                        report,
                         () -> reporting.leaveLabel(node.own(), asJob(target)));
                 FolderRollout rollout = new FolderRollout(new FolderRollout.Parts(
                         folder,
@@ -393,7 +391,8 @@ public final class FollowCommand implements Callable<Integer> {
                 source.writer()
                         .during(
                                 () -> rounds.run(new FollowRounds(folder, session, rollout, printed)),
-                                ReportOption.silentAfter(once, job.keep, every))
+                                ReportOption.silentAfter(once, job.keep, every),
+                                () -> job.abandon(node, asJob(target)))
                         .filter(_ -> source.subject().reportAs().isPresent())
                         .ifPresent(this::lastReportFailed);
                 return true;

@@ -11,6 +11,7 @@ import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.follow.FolderRollout;
 import org.nonos.mesh.ctl.follow.HookFailure;
+import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.view.ChangeText;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
@@ -32,7 +33,7 @@ final class FollowOutput implements FolderRollout.Listener {
     private final Path output;
     private final boolean logged;
     private final Optional<Supplier<ObjectNode>> json;
-    private final Runnable onAttach;
+    private final Optional<JobReport> report;
     private final Runnable onLeave;
     private boolean reported;
     private Optional<Release> awaited = Optional.empty();
@@ -42,11 +43,15 @@ final class FollowOutput implements FolderRollout.Listener {
      * @param json is present for {@code --json}, and returns the node's last answer
      */
     FollowOutput(
-            Path output, boolean logged, Optional<Supplier<ObjectNode>> json, Runnable onAttach, Runnable onLeave) {
+            Path output,
+            boolean logged,
+            Optional<Supplier<ObjectNode>> json,
+            Optional<JobReport> report,
+            Runnable onLeave) {
         this.output = output;
         this.logged = logged;
         this.json = json;
-        this.onAttach = onAttach;
+        this.report = report;
         this.onLeave = onLeave;
     }
 
@@ -60,6 +65,10 @@ final class FollowOutput implements FolderRollout.Listener {
         if (outcome.unwritable().isEmpty() && (outcome.updated() || !reported)) {
             System.out.println(
                     json.map(it -> toJson(it.get(), read, outcome)).orElseGet(() -> time() + describe(read, outcome)));
+        }
+        if (outcome.updated() && outcome.unwritable().isEmpty()) {
+            // The last problem concerned the version that has just been replaced.
+            report.ifPresent(it -> it.failed(""));
         }
         noteAdopted(outcome.adopted());
         if (outcome.moved() > 0) {
@@ -81,7 +90,8 @@ final class FollowOutput implements FolderRollout.Listener {
 
     @Override
     public void attaching() {
-        onAttach.run();
+        // This waits for a report on a shared folder, which would take the label off the list if it came later.
+        report.ifPresent(JobReport::report);
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.follow.ReportApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.job.Job;
@@ -76,10 +77,17 @@ final class KeepOption {
                 System.err.println(
                         "note: no job was kept, because the first round has failed; give the command again when that is fixed"
                                 + (has(wanted, "--report")
-                                        ? ", or have the publisher remove its report with mesh rollout forget"
+                                        ? ". If mesh rollout status lists this folder, mesh rollout forget removes it"
                                         : ""));
             }
             throw e;
+        }
+    }
+
+    /** Signs off a first round that Ctrl-C has ended, whose report would keep every later rollout from completing. */
+    void abandon(NodeOptions node, Job wanted) {
+        if (keep && new JobFolder(node.data).isRemoved(wanted.id())) {
+            JobReport.send(node.own(), ReportApi.signOff(wanted.id()));
         }
     }
 

@@ -29,7 +29,15 @@ final class ServiceRound {
             SystemService.enableJobs();
         }
         long sinceMillis = System.currentTimeMillis();
-        int status = FirstRoundRequest.run(new JobFolder(node.data), command);
+        Thread interrupted = new Thread(() -> System.err.println(
+                "note: the first round was interrupted, so this job is not kept; give the command again"));
+        Runtime.getRuntime().addShutdownHook(interrupted);
+        int status;
+        try {
+            status = FirstRoundRequest.run(new JobFolder(node.data), command);
+        } finally {
+            Runtime.getRuntime().removeShutdownHook(interrupted);
+        }
         if (status == ExitCode.OK && Files.notExists(Path.of(command.subject()))) {
             JobReport.forget(node.own(), command.id());
             throw new CtlFailure(
