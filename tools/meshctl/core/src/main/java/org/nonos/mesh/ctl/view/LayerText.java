@@ -22,7 +22,9 @@ public final class LayerText {
                         Sizes.brief(it.onionAddress()),
                         ZoneText.time(it.issuedAtMillis()),
                         Sizes.bytes((long) Math.scalb(1.0, 20 + it.storageClass())),
-                        Sizes.bytes((long) Math.scalb(125.0, it.bandwidthClass())) + "/s",
+                        it.bandwidthClass() == 0
+                                ? "-"
+                                : Sizes.bytes((long) Math.scalb(125.0, it.bandwidthClass())) + "/s",
                         String.format(Locale.ROOT, "%.2f", it.claimedScore()),
                         String.join(" ", it.capabilities())));
         if (!table.isEmpty()) {
