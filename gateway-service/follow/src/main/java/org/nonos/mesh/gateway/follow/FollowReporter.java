@@ -73,7 +73,7 @@ public final class FollowReporter {
     }
 
     private synchronized Stream<Runnable> lastReport(FollowStatus follow) {
-        return Stream.ofNullable(reporting.get(PREFIX + follow.name()))
+        return Optional.ofNullable(reporting.get(PREFIX + follow.name())).stream()
                 .map(it -> () -> it.end(follow, 0, Optional.empty()));
     }
 
