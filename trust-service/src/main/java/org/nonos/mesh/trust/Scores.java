@@ -197,6 +197,18 @@ final class Scores {
                 .count();
     }
 
+    /** Counts the peers that have a starting standing, and have not been observed yet. */
+    int unobservedPeers() {
+        return (int) standing.peers().stream()
+                .filter(it -> observations.of(it).isEmpty())
+                .count();
+    }
+
+    /** Returns 0 if there are no nodes. */
+    double mean(Set<NodeId> nodes) {
+        return nodes.stream().mapToDouble(it -> of(it).score()).average().orElse(0);
+    }
+
     Explanation explain(NodeId subject, long wallMillis) {
         NodeId me = self.id();
         int issuers = me == null

@@ -256,7 +256,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     private TrustState state(long steadyMillis) {
         NodeId me = self.id();
         return new TrustState(
-                observations.size(),
+                observations.size() + scores.unobservedPeers(),
                 scores.count(TrustLevel.DISTRUSTED),
                 scores.count(TrustLevel.TRUSTED),
                 evidence.issuers(),
@@ -266,6 +266,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
                 me != null && evidence.of(me).stream().anyMatch(slot -> slot instanceof EvidenceSlot.Contradicted),
                 unreadable,
                 evidence.root(),
-                rings.figures());
+                rings.figures(),
+                scores.mean(reconciler.linked()));
     }
 }

@@ -6,7 +6,7 @@ import org.nonos.mesh.trust.ring.RingFigures;
 /**
  * Figures of the whole layer, for the operator.
  *
- * @param observed nodes that this node has observations of
+ * @param observed nodes that this node has observations of, or has given a starting standing
  * @param distrusted of these
  * @param trusted of these
  * @param issuers nodes whose evidence is held
@@ -15,6 +15,7 @@ import org.nonos.mesh.trust.ring.RingFigures;
  * @param issuersFull evidence of further issuers is refused
  * @param ownContradicted another node signs with this node's key
  * @param unreadable stored rows that could not be read at the start
+ * @param meanPeerScore is the mean score of the linked peers
  */
 public record TrustState(
         int observed,
@@ -27,4 +28,5 @@ public record TrustState(
         boolean ownContradicted,
         int unreadable,
         Bytes32 root,
-        RingFigures rings) {}
+        RingFigures rings,
+        double meanPeerScore) {}

@@ -17,7 +17,7 @@ import org.nonos.mesh.trust.ring.RingFigures;
 final class TrustMetrics {
 
     private static final TrustState EMPTY =
-            new TrustState(0, 0, 0, 0, 0, 0, false, false, 0, Bytes32.ZERO, RingFigures.NONE);
+            new TrustState(0, 0, 0, 0, 0, 0, false, false, 0, Bytes32.ZERO, RingFigures.NONE, 0);
 
     private final Map<EvidenceClass, Counter> positives = new EnumMap<>(EvidenceClass.class);
     private final Map<EvidenceClass, Counter> negatives = new EnumMap<>(EvidenceClass.class);
@@ -51,6 +51,7 @@ final class TrustMetrics {
                 "mesh.trust.ring.keys",
                 "Nodes whose proof key is known",
                 all -> all.rings().keys());
+        gauge(registry, "mesh.trust.peer.score", "The mean score of the linked peers", TrustState::meanPeerScore);
         rings(registry, "accepted", all -> all.rings().accepted());
         rings(registry, "waiting", all -> all.rings().waiting());
         verdict(registry, "trusted", TrustState::trusted);
