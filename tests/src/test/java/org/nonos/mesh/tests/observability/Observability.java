@@ -99,6 +99,7 @@ public final class Observability {
     private static String withoutVariables(String expression, String rateWindow) {
         return expression
                 .replace("$__rate_interval", rateWindow)
+                .replace("$__range", rateWindow)
                 .replace("$node", ".*")
                 .replace("$namespace", ".*");
     }

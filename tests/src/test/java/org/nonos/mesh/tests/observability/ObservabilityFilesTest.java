@@ -144,7 +144,7 @@ class ObservabilityFilesTest {
                 assertThat(panel.path("description").asString("")).as(where).isNotEmpty();
                 assertThat(panel.path("datasource").path("uid").asString(""))
                         .as(where)
-                        .isEqualTo("prometheus");
+                        .isEqualTo("${datasource}");
                 assertThat(panel.path("fieldConfig")
                                 .path("defaults")
                                 .path("unit")
@@ -251,6 +251,17 @@ class ObservabilityFilesTest {
                         .doesNotContainPattern(
                                 "\\b(up|(jvm|process|http_server)_\\w+)\\b(?!\\{application=\"sovereign-mesh\")")
                         .doesNotContainPattern("(by|on) \\((?!namespace)[^)]*node"));
+    }
+
+    @Test
+    void eachDashboardOpensWithQuestionsAndNoGraphHasALineForEachNode() {
+        for (Path file : Observability.dashboardFiles()) {
+            List<JsonNode> panels = Observability.panels(Observability.dashboard(file));
+            assertThat(panels.subList(0, 4))
+                    .as("%s", file)
+                    .allMatch(it -> it.path("title").asString().endsWith("?"));
+            assertThat(panels.toString()).as("%s", file).doesNotContain("{{node}}");
+        }
     }
 
     private static List<JsonNode> alerts() {
