@@ -135,7 +135,7 @@ declare namespace Api {
   interface PatchProgress { finished: boolean; queued: boolean; doneBytes: number; totalBytes: number; problem?: string | null }
   interface Path { path: string[]; state: string }
   interface Peer { onionAddress: string; shortName: string; linked: boolean; inbound?: boolean | null; postQuantum?: boolean | null; remoteAddress?: string | null; rttMillis?: number | null; bytesIn?: number | null; bytesOut?: number | null; circuits?: number | null; penalty?: number | null; endpoints: string[]; channel: string; heardAtMillis: number; trust: Trust }
-  interface PeerRoot { onionAddress: string; root: string; agrees: boolean; heardAtMillis: number }
+  interface PeerRoot { onionAddress: string; root: string; agrees: boolean; heardAtMillis: number; difference: string }
   interface Pin { onionAddress: string; keyHash: string; source: string; refusedLinks: number }
   interface PlannedRelease { ticket?: number | null; bytes?: number | null; files?: number | null; retain?: number | null; allowShrink?: boolean | null; allowOlder?: boolean | null }
   interface Preparation { stage: string; loadedBytes: number; totalBytes: number }

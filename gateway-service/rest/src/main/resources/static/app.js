@@ -21,12 +21,19 @@ const VIEWS = [
   { hash: '#operator', title: 'Operator', View: OperatorView },
 ];
 
-function useView() {
+/**
+ * A node of several processes runs under Compose or Helm, so its page opens with the operator's view.
+ * @param {Api.Status} [status]
+ */
+function useView(status) {
+  const first = useRef('');
+  if (status) first.current ||= status.processes.length > 1 ? '#operator' : '#share';
   const [hash, setHash] = useState(location.hash);
   useLayoutEffect(() => addEventListener('hashchange', () => setHash(location.hash)), []);
-  const view = VIEWS.find(each => each.hash === hash) ?? VIEWS[0];
+  const [name, part] = (hash || first.current).split('/');
+  const view = VIEWS.find(each => each.hash === name) ?? VIEWS[0];
   useEffect(() => { document.title = `${view.title} · Sovereign Mesh`; }, [view]);
-  return view;
+  return { view, part };
 }
 
 function useConnection() {
@@ -42,8 +49,8 @@ function useConnection() {
 }
 
 function App() {
-  const view = useView();
   const { state, status } = useConnection() ?? {};
+  const { view, part } = useView(status);
   if (state === 'signed-out') return html`<${Login} />`;
   const sharing = view.View === ShareView;
   // The first view stays mounted, so that its upload and downloads go on behind the others.
@@ -57,7 +64,7 @@ function App() {
     <main>
       <${Health} status=${status} down=${state === 'down'} />
       <div hidden=${!sharing}>${status && html`<${ShareView} />`}</div>
-      ${status && !sharing && html`<${view.View} status=${status} />`}
+      ${status && !sharing && html`<${view.View} status=${status} part=${part} />`}
     </main>`;
 }
 

@@ -17,4 +17,4 @@ function row({ name, state, facts, findings }) {
 }
 
 /** @param {{layers: Api.Layer[]}} props */
-export const Layers = ({ layers }) => html`<${Panel} title="Layers"><ul id="layers">${layers.map(row)}</ul><//>`;
+export const Layers = ({ layers }) => html`<${Panel} title=${layers.length > 1 ? 'Layers' : 'This layer'}><ul id="layers">${layers.map(row)}</ul><//>`;

@@ -1,10 +1,14 @@
+import { capitalised } from '../format.js';
 import { html } from '../libraries.js';
 import { useAnswer } from '../polling.js';
+import { Beacons } from './beacons.js';
 import { Capsules } from './capsules.js';
 import { Ceremonies } from './ceremonies.js';
+import { Circuits } from './circuits.js';
 import { Events } from './events.js';
 import { Fees } from './fees.js';
 import { Findings } from './findings.js';
+import { Gossip } from './gossip.js';
 import { Layers } from './layers.js';
 import { Network } from './network.js';
 import { NodeState } from './node-state.js';
@@ -15,6 +19,7 @@ import { Radio } from './radio.js';
 import { Realm } from './realm.js';
 import { Receipts } from './receipts.js';
 import { Resources } from './resources.js';
+import { Roots } from './roots.js';
 import { Running } from './running.js';
 import { Services } from './services.js';
 import { Settings } from './settings.js';
@@ -22,35 +27,45 @@ import { Traffic } from './traffic.js';
 
 const TOPOLOGY_POLL_MILLIS = 1000;
 
-/** @param {{status: Api.Status}} props */
-export function OperatorView({ status }) {
+/**
+ * Each part has a wide column and a narrow one. A frozen layer delays the topology, and that must not hide the findings.
+ * @type {Map<string, (status: Api.Status, topology?: Api.Topology) => unknown[]>}
+ */
+const PARTS = new Map();
+PARTS.set('overview', status => [
+  html`<${Findings} status=${status} /><${Resources} status=${status} />`,
+  html`<${NodeState} status=${status} /><${Events} />`,
+]);
+PARTS.set('gateway', status => [
+  html`<${Network} /><${Services} /><${Radio} /><${Settings} />`,
+  status.closed && html`<${Realm} />`,
+]);
+PARTS.set('discovery', () => [html`<${Beacons} />`]);
+PARTS.set('trust', (_, topology) => [html`<${Peers} circuits=${topology?.circuits ?? []} /><${Fees} />`]);
+PARTS.set('routing', (status, topology) => [topology && html`<${Circuits} topology=${topology} known=${status.peers + 1} />`]);
+PARTS.set('gossip', () => [html`<${Gossip} />`, html`<${OperatorEvents} />`]);
+PARTS.set('state', (status, topology) => [
+  html`
+    <${Roots} state=${status.state} />
+    <${Capsules} status=${status} transfers=${topology?.transfers ?? []} />
+    <${Traffic} transfers=${topology?.transfers ?? []} />
+    <${Running} />`,
+  html`${topology && html`<${Picture} topology=${topology} known=${status.peers + 1} />`}<${Receipts} /><${Ceremonies} />`,
+]);
+
+/** @param {{status: Api.Status, part?: string}} props */
+export function OperatorView({ status, part = '' }) {
   const topology = useAnswer('topology', TOPOLOGY_POLL_MILLIS);
-  // A frozen layer delays the topology, and that is when the operator needs the findings most.
-  if (!topology) return html`<div class="operator"><div class="stack"><${Findings} status=${status} /></div></div>`;
+  const shown = PARTS.has(part) ? part : 'overview';
+  const [wide, narrow] = PARTS.get(shown)?.(status, topology) ?? [];
+  const own = status.layers.filter(layer => layer.name === shown);
   return html`
-    <div class="operator">
-      <div id="wide" class="stack">
-        <${Findings} status=${status} />
-        <${Resources} status=${status} />
-        <${Radio} />
-        <${Picture} topology=${topology} known=${status.peers + 1} />
-        <${Traffic} transfers=${topology.transfers} />
-        <${Capsules} status=${status} transfers=${topology.transfers} />
-        <${Running} />
-        <${Fees} />
-      </div>
-      <div class="stack">
-        <${NodeState} status=${status} />
-        ${status.closed && html`<${Realm} />`}
-        <${Peers} circuits=${topology.circuits} />
-        <${Events} />
-        <${Receipts} />
-        <${Services} />
-        <${OperatorEvents} />
-        <${Ceremonies} />
-        <${Network} />
-        <${Settings} />
-      </div>
-      <${Layers} layers=${status.layers} />
+    <nav id="parts" aria-label="Layers">
+      ${[...PARTS.keys()].map(name => html`<a href="#operator/${name}" aria-current=${name === shown ? 'page' : null}>${capitalised(name)}</a>`)}
+    </nav>
+    <div class="operator" key=${shown}>
+      <div id="wide" class="stack">${wide}</div>
+      <div class="stack">${own.length > 0 && html`<${Layers} layers=${own} />`}${narrow}</div>
+      ${shown === 'overview' && html`<${Layers} layers=${status.layers} />`}
     </div>`;
 }

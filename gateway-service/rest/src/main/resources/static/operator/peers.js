@@ -21,7 +21,7 @@ export function Peers({ circuits }) {
       <td class="actions"><${PeerDetails} label="Why" peer=${peer} /></td>
     </tr>`;
   return html`
-    <${Panel} title="Peers">
+    <${Panel} title="Peers" hint="A stranger earns trust over some hours, by staying connected and by bringing valid items first. Members of a closed mesh, and peers that you have named, are trusted before they have a score.">
       <${Table} id="peers" label="Peers" columns=${['Node', 'Place', 'Trip', 'Trust', '']} items=${peers} first=${12} row=${row}
         empty="No other node is known." />
     <//>`;

@@ -84,8 +84,8 @@ function frame(places) {
   return flat ? '-500 -100 1000 240' : '-500 -340 1000 720';
 }
 
-/** @param {{topology: Api.Topology, known: number}} props */
-export function Picture({ topology, known }) {
+/** @param {{topology: Api.Topology, known: number, selected?: string[]}} props selected is a path to highlight */
+export function Picture({ topology, known, selected }) {
   const { self, nodes, edges, circuits, transfers } = topology;
   const before = useRef(/** @type {Places} */ (new Map()));
   const places = before.current = useMemo(() => place(topology, before.current), [topology]);
@@ -98,6 +98,7 @@ export function Picture({ topology, known }) {
         <g>${idle.map(({ state, path }) => html`
           <path class="circuit ${state === 'building' ? state : 'idle'}" d=${curve([self, ...path], places)} />`)}</g>
         <g>${legs.map(leg => legLine(curve([self, ...leg.path], places)))}</g>
+        ${selected && html`<path class="circuit selected" d=${curve([self, ...selected], places)} />`}
         <g>${nodes.map(node => nodeMark(node, places))}</g>
       </svg>
       <ul class="legend">

@@ -262,6 +262,7 @@ class AttachedProofsIT {
             assertThat(user.download(work, "minutes.bin")).hasSize(100_000);
 
             user.press("nav", "Operator");
+            user.press("#parts", "State");
             user.press("#capsules", "Proof… minutes.bin");
             user.sees("#details", NAME, "Nobody here has chosen to trust");
         }

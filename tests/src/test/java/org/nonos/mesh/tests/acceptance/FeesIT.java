@@ -268,7 +268,7 @@ class FeesIT {
         Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium.");
         owe(neighbour, payeesCapsule);
         try (Browser browser = Browser.start(program, Files.createDirectory(profile.resolve("creditor")))) {
-            browser.open(neighbour.client().loginUrl() + "#operator");
+            browser.open(neighbour.client().loginUrl() + "#operator/trust");
             press(browser, "#accounts button[aria-label='Bill " + address(payer).substring(0, 8) + "']");
             shows(browser, "document.querySelector('#bills button')?.textContent", "Mark paid…");
             BillJson bill = fees(neighbour).bills().getFirst();
@@ -297,7 +297,7 @@ class FeesIT {
 
     private static void showsTheBillToTheDebtor(String program, Path profile) throws Exception {
         try (Browser browser = Browser.start(program, profile)) {
-            browser.open(payer.client().loginUrl() + "#operator");
+            browser.open(payer.client().loginUrl() + "#operator/trust");
             browser.darken();
             press(
                     browser,

@@ -245,6 +245,7 @@ class OperatingIT {
                     browser,
                     "document.getElementById('events').textContent.includes('This node fetched capsule')",
                     "true");
+            new PageUser(browser).press("#parts", "State");
             PageIT.shows(browser, "document.getElementById('storage').textContent.includes('of 1.00 MB')", "true");
             PageUser user = new PageUser(browser);
             user.press("nav", "Friends");
@@ -261,6 +262,7 @@ class OperatingIT {
             user.get(user.createLink());
             assertThat(user.download(folder, "proxied.txt")).hasContent("through the proxy");
             user.press("nav", "Operator");
+            user.press("#parts", "Trust");
             user.press("#peers", "Why");
             PageIT.shows(browser, "document.getElementById('details').textContent.includes('Linked at')", "true");
             browser.press("Escape");

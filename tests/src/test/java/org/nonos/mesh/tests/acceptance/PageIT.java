@@ -28,6 +28,20 @@ import org.nonos.mesh.ctl.client.NodeClient;
 /** The web page in a real browser, while a capsule is on its way. */
 @UsesSharedMesh(last = true)
 class PageIT {
+    /** Each layer's part of the operator's view shows these words once it has its data. */
+    static final Map<String, String> LAYER_TEXTS = Map.of(
+            "Gateway",
+            "Network",
+            "Discovery",
+            "This node sends",
+            "Trust",
+            "Balance",
+            "Routing",
+            "Circuits from this node",
+            "Gossip",
+            "link-state",
+            "State",
+            "in sync");
 
     /** So small that the fetch is likely to be over before the page looks again. */
     private static final int CAPSULE_BYTES = 500_000;
@@ -45,12 +59,14 @@ class PageIT {
         String receiptId = published.receipt().receiptId();
         try (Browser browser = Browser.start(program, profile)) {
             browser.open(fetcher.client().loginUrl() + "#operator");
-            shows(browser, "document.querySelectorAll('svg .node').length", "5");
-            shows(browser, "document.querySelectorAll('svg .edge').length >= 10", "true");
+            PageUser user = new PageUser(browser);
             shows(browser, "document.getElementById('self').textContent", TestMesh.address(fetcher));
             shows(browser, "document.getElementById('live').textContent", "live");
             shows(browser, "document.querySelectorAll('#layers li.up').length", "6");
             shows(browser, "document.querySelectorAll('#processes meter, #disks meter').length", "2");
+            user.press("#parts", "State");
+            shows(browser, "document.querySelectorAll('svg .node').length", "5");
+            shows(browser, "document.querySelectorAll('svg .edge').length >= 10", "true");
             shows(browser, "document.getElementById('capsules').textContent.includes('on-its-way')", "true");
             assertThat(browser.evaluate("location.href")).doesNotContain("token");
 
@@ -72,15 +88,19 @@ class PageIT {
                     .satisfies(capsule ->
                             assertThat(capsule.holders().toString()).doesNotContain(TestMesh.address(fetcher)));
 
+            highlightsACircuit(user);
+            user.press("#parts", "State");
             showsAVerifiedReceipt(browser, fetcher, receiptId);
             showsACeremony(browser, mesh, fetcher);
             opensAReceiptByKeyboard(browser, receiptId);
             drawsAThousandNodesApart(browser);
+            user.press("#parts", "Trust");
+
             shows(browser, "document.querySelector('#fares tr')?.cells[1].textContent", "739,101 units");
             drawsAMonthOfEarningsByTheDay(browser);
             keepsTheFocusOnARowThatMoves(browser);
-            new PageUser(browser).review("operator");
-            fitsATelephone(browser);
+            reviewsEachLayer(user);
+            user.press("#parts", "State");
 
             assertThat(fetcher.client().send(CapsuleApi.show(id)).held()).isTrue();
             assertThat(browser.complaints()).isEmpty();
@@ -132,6 +152,22 @@ class PageIT {
         String showMore = "document.querySelector('table:has(#receipts) ~ .buttons button')?.click()";
         shows(browser, "(" + showMore + ", " + button + " !== null)", "true");
         return button;
+    }
+
+    private static void highlightsACircuit(PageUser user) throws IOException {
+        user.press("#parts", "Routing");
+        user.press("#circuits", "Show");
+        shows(user.browser(), "document.querySelectorAll('svg .circuit.selected').length", "1");
+        user.browser().screenshot(Path.of("target", "page-circuit.png"));
+    }
+
+    private static void reviewsEachLayer(PageUser user) throws IOException {
+        for (String part : List.of("Overview", "Gateway", "Discovery", "Trust", "Routing", "Gossip", "State")) {
+            user.press("#parts", part);
+            user.sees("main", LAYER_TEXTS.getOrDefault(part, "Java heap"));
+            user.review("operator-" + part);
+            fitsATelephone(user.browser());
+        }
     }
 
     private static void drawsAThousandNodesApart(Browser browser) {
@@ -230,7 +266,7 @@ class PageIT {
         NodeClient other = mesh.node(2).client();
         other.send(EventApi.send(new NewOperatorEventJson("<em>a</em>", text, null)));
         try (Browser browser = Browser.start(program, Files.createTempDirectory(profile, "operator"))) {
-            browser.open(mesh.node(1).client().loginUrl() + "#operator");
+            browser.open(mesh.node(1).client().loginUrl() + "#operator/gossip");
             shows(browser, "document.querySelector('#operator-events p')?.textContent", text);
             shows(browser, "document.querySelectorAll('em').length", "0");
 

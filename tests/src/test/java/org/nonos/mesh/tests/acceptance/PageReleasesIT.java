@@ -229,9 +229,13 @@ class PageReleasesIT {
 
     private void theOperatorSeesVersionsEventsAndKeys() throws IOException {
         user.press("nav", "Operator");
-        user.sees("#capsules", "folder.zip 2", revisions().getLast().capsuleId().substring(0, 8));
+
         user.sees("#events", "This node published");
         user.sees("#layers", "Usable entry relays");
+        user.press("#parts", "State");
+        user.sees("#capsules", "folder.zip 2", revisions().getLast().capsuleId().substring(0, 8));
+        PageIT.fitsATelephone(browser);
+        user.press("#parts", "Gateway");
         user.sees("#realm", "1 node still lacks", TestMesh.address(server).substring(0, 8));
         browser.screenshot(Path.of("target", "page-closed.png"));
         PageIT.fitsATelephone(browser);

@@ -121,6 +121,7 @@ class PublishingIT {
         try (Browser browser = Browser.start(program, profile)) {
             browser.open(node.client().loginUrl() + "#operator");
             PageIT.shows(browser, "document.getElementById('live').textContent", "live");
+            new PageUser(browser).press("#parts", "State");
             PageIT.shows(browser, "document.body.innerText.includes('cannot be recalled')", "true");
 
             browser.choose("file", Files.copy(other.resolve("gateway/identity.key"), folder.resolve("unwanted.jpg")));

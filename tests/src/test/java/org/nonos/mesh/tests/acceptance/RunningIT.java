@@ -423,7 +423,7 @@ class RunningIT {
             }
             browser.evaluate("location = '" + webUrl + "a%20b?c=d'");
             PageIT.shows(browser, "/PATH_INFO=.a b\\sQUERY_STRING=c=d/.test(document.body.innerText)", "true");
-            browser.open(first.client().loginUrl() + "#operator");
+            browser.open(first.client().loginUrl() + "#operator/state");
             browser.resize(1_400, 2_400);
             PageIT.shows(browser, "document.querySelectorAll('#running tr').length", "2");
             browser.screenshot(Path.of("target", "page-running.png"));

@@ -190,6 +190,7 @@ public final class StateViews {
             view.addPeers(PeerRoot.newBuilder()
                     .setNodeId(bytes(peer.peer()))
                     .setRoot(bytes(peer.roots().root()))
+                    .setDifference(info.differenceFrom(peer))
                     .setAgrees(peer.agrees())
                     .setHeardAtMillis(peer.heardAtMillis()));
         }

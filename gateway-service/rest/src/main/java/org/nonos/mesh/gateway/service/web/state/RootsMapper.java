@@ -28,6 +28,10 @@ public final class RootsMapper {
 
     static PeerRootJson toPeerRoot(PeerRoot peer) {
         return new PeerRootJson(
-                Params.onion(peer.getNodeId()), Params.hex(peer.getRoot()), peer.getAgrees(), peer.getHeardAtMillis());
+                Params.onion(peer.getNodeId()),
+                Params.hex(peer.getRoot()),
+                peer.getAgrees(),
+                peer.getHeardAtMillis(),
+                peer.getDifference());
     }
 }
