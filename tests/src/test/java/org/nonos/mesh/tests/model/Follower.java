@@ -9,8 +9,8 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.install.FollowedFolder;
+import org.nonos.mesh.install.InstallFailure;
 
 /** A reader's folder, and which of its files are the reader's own. */
 final class Follower {
@@ -64,7 +64,7 @@ final class Follower {
             followed = link;
             expected = new TreeMap<>(files);
             expected.putAll(own);
-        } catch (CtlFailure e) {
+        } catch (InstallFailure e) {
             assertThat(occupied).as("follow was refused: %s", e.getMessage()).isTrue();
         }
         assertThat(Folders.read(folder)).as("the followed folder").isEqualTo(expected);

@@ -30,6 +30,7 @@ import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.ZoneText;
+import org.nonos.mesh.install.InstallFailure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -106,7 +107,8 @@ final class RecoverCommand implements Callable<Integer> {
             zone.warnings().forEach(it -> System.err.println("warning: " + name + ": " + PeerText.plain(it)));
             ZoneText.printUnheardLabels(zone, "warning: " + name + ": ", System.err);
             return Optional.of(answer);
-        } catch (CtlFailure e) {
+        } catch (CtlFailure | InstallFailure thrown) {
+            CtlFailure e = CtlFailure.of(thrown);
             if (names.isEmpty() && NodeRefusal.hasCode(e, RefusalCode.LINK_WITHDRAWN)) {
                 System.err.println(name + ": " + e.getMessage());
             } else {
