@@ -2,6 +2,7 @@ package org.nonos.mesh.routing;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.path.Path;
@@ -50,6 +51,10 @@ final class CircuitBuild {
     /** A hop had no anchor when it was asked, as just after its start. As a stem, this would pass that on to a later circuit. */
     boolean isPartlyProven() {
         return hopsProven > 0 && hopsProven < hopsDone;
+    }
+
+    CircuitPurpose purpose() {
+        return request.map(it -> it.purpose).orElse(CircuitPurpose.GENERAL);
     }
 
     NodeId nextHop() {

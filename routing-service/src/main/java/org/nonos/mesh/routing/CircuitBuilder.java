@@ -239,7 +239,7 @@ final class CircuitBuilder {
             // silent.
             boolean answers = failedAt.equals(nodes.own().id())
                     || (hop > 0 && circuit.hopsDone > 0 && failedAt.equals(circuit.hop(0)));
-            evidence.failed(circuit.path, failedAt, failure.ownDoing() || answers, clocks, out);
+            evidence.failed(circuit.path, circuit.purpose(), failedAt, failure.ownDoing() || answers, clocks, out);
             if (hop == 1 && circuit.hopsDone == 1 && !failure.ownDoing()) {
                 vanguards.failedAsSecondHop(failedAt, clocks.steadyMillis());
             }

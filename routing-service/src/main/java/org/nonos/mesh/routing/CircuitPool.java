@@ -38,6 +38,7 @@ final class CircuitPool {
 
     void add(OriginCircuit circuit, CircuitPurpose purpose) {
         circuit.reusable = purpose == CircuitPurpose.GENERAL;
+        circuit.purpose = purpose;
         byHandle.put(circuit.handle, circuit);
     }
 
@@ -85,6 +86,7 @@ final class CircuitPool {
         request.take(circuit.path);
         circuit.traffic = request.traffic();
         circuit.state = new CircuitState.Lent();
+        circuit.firstAnswer.lent();
         wantSpare(circuit, clocks.steadyMillis());
         long createdAtMillis = clocks.wallMillis() - circuit.ageMillis(clocks.steadyMillis());
         return new LentCircuit(
@@ -151,10 +153,10 @@ final class CircuitPool {
 
     // What the gateway says
 
-    void closed(RoutingInput.CircuitClosed closed, Effects<RoutingEffect> out) {
+    void closed(RoutingInput.CircuitClosed closed, Clocks clocks, Effects<RoutingEffect> out) {
         OriginCircuit circuit = byHandle.remove(closed.handle());
         if (circuit != null) {
-            evidence.closed(circuit, closed.end());
+            evidence.closed(circuit, closed.end(), clocks);
             out.add(closedEvent(circuit, closed.end().code()));
         }
     }
@@ -167,12 +169,18 @@ final class CircuitPool {
         }
     }
 
-    void used(RoutingInput.CircuitUse use, Effects<RoutingEffect> out) {
+    /** Returns whether {@link #dueAtMillis} may have become earlier. */
+    boolean used(RoutingInput.CircuitUse use, Clocks clocks, Effects<RoutingEffect> out) {
         OriginCircuit circuit = byHandle.get(use.handle());
-        if (circuit != null) {
-            circuit.use = use;
-            evidence.used(circuit, out);
+        if (circuit == null) {
+            return false;
         }
+        circuit.use = use;
+        evidence.used(circuit, out);
+        if (circuit.firstAnswer.arrives(use, clocks.steadyMillis())) {
+            evidence.carried(circuit, clocks);
+        }
+        return circuit.firstAnswer.isAwaited();
     }
 
     // Time
@@ -190,7 +198,7 @@ final class CircuitPool {
                 case CircuitState.Idle(long sinceMillis) -> Math.min(oldAtMillis, sinceMillis + limits.idleMillis());
                 case CircuitState.Lent _, CircuitState.Draining _ -> oldAtMillis;
             };
-            due = Math.min(due, own);
+            due = Math.min(due, Math.min(own, circuit.firstAnswer.dueAtMillis()));
         }
         return due;
     }
@@ -200,6 +208,9 @@ final class CircuitPool {
         if (circuit.ageMillis(steadyMillis) >= limits.circuitLifeMillis()) {
             destroy(circuit, "lifetime", out);
             return;
+        }
+        if (circuit.firstAnswer.timesOut(steadyMillis)) {
+            evidence.stalled(circuit, clocks);
         }
         switch (circuit.state) {
             case CircuitState.Idle(long sinceMillis) -> {

@@ -205,7 +205,7 @@ final class CircuitRequests {
     }
 
     void closed(RoutingInput.CircuitClosed closed, Clocks clocks, Effects<RoutingEffect> out) {
-        pool.closed(closed, out);
+        pool.closed(closed, clocks, out);
         stems.closed(closed.handle());
         settle(builder.closed(closed, clocks, out), clocks, out);
     }

@@ -1,6 +1,7 @@
 package org.nonos.mesh.routing;
 
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.Traffic;
@@ -18,6 +19,9 @@ final class OriginCircuit {
     final long readyAtMillis;
     /** False for a hidden service's: a destination for which a circuit stands ready would answer sooner than others. */
     boolean reusable = true;
+
+    CircuitPurpose purpose = CircuitPurpose.GENERAL;
+    final FirstAnswer firstAnswer = new FirstAnswer();
 
     CircuitState state;
     RoutingInput.CircuitUse use;

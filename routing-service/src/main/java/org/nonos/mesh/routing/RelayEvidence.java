@@ -2,9 +2,11 @@ package org.nonos.mesh.routing;
 
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.routing.path.BlockingGuards;
 import org.nonos.mesh.routing.path.Guards;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.Suspects;
@@ -20,9 +22,11 @@ final class RelayEvidence {
 
     private final Nodes nodes;
     private final Guards guards;
+    private final BlockingGuards blocking;
     private final Suspects suspects;
 
-    RelayEvidence(Nodes nodes, Guards guards, Suspects suspects) {
+    RelayEvidence(Nodes nodes, Guards guards, BlockingGuards blocking, Suspects suspects) {
+        this.blocking = blocking;
         this.nodes = nodes;
         this.guards = guards;
         this.suspects = suspects;
@@ -39,6 +43,7 @@ final class RelayEvidence {
         // A mirror must not move up among the guards by being used directly.
         if (!path.isDirect()) {
             guards.completed(path.hops().getFirst(), path.destination(), clocks.wallMillis());
+            blocking.built(path, clocks.wallMillis());
         }
     }
 
@@ -46,7 +51,13 @@ final class RelayEvidence {
      * @param hop which did not answer as it should
      * @param ownDoing whether none had a part in it
      */
-    void failed(Path path, NodeId hop, boolean ownDoing, Clocks clocks, Effects<RoutingEffect> out) {
+    void failed(
+            Path path,
+            CircuitPurpose purpose,
+            NodeId hop,
+            boolean ownDoing,
+            Clocks clocks,
+            Effects<RoutingEffect> out) {
         suspects.add(hop, clocks.steadyMillis());
         if (ownDoing || path.isDirect()) {
             return;
@@ -54,14 +65,35 @@ final class RelayEvidence {
         NodeId first = path.hops().getFirst();
         if (hop.equals(first)) {
             guards.silent(first, clocks.wallMillis());
+            blocking.ignored(first, clocks.wallMillis());
         } else {
             boolean atDestination = hop.equals(path.destination());
             guards.failedBehind(first, path.destination(), atDestination, clocks.wallMillis());
+            if (testsGuard(path, purpose)) {
+                blocking.failedBehind(path, clocks.wallMillis());
+            }
         }
         out.add(new RoutingEffect.Observe(hop, 0, 1, "circuit-failed-at-hop"));
     }
 
+    /** A visitor chooses the rendezvous point of a hidden service, and must not be able to move the host to another guard. */
+    private static boolean testsGuard(Path path, CircuitPurpose purpose) {
+        return path.hops().size() > 1 && purpose != CircuitPurpose.SERVICE_RENDEZVOUS;
+    }
+
     // In use
+
+    void carried(OriginCircuit circuit, Clocks clocks) {
+        if (circuit.path.hops().size() > 1) {
+            blocking.carried(circuit.path, clocks.wallMillis());
+        }
+    }
+
+    void stalled(OriginCircuit circuit, Clocks clocks) {
+        if (testsGuard(circuit.path, circuit.purpose)) {
+            blocking.stalled(circuit.path, clocks.wallMillis());
+        }
+    }
 
     void released(OriginCircuit circuit, RoutingInput.Release release, Clocks clocks, Effects<RoutingEffect> out) {
         release.suspect().filter(circuit.path.hops()::contains).ifPresent(suspect -> {
@@ -72,6 +104,7 @@ final class RelayEvidence {
         });
         if (release.outcome() == CircuitOutcome.SILENT && !circuit.path.isDirect()) {
             silent(circuit, out);
+            stalled(circuit, clocks);
         } else if (release.outcome() == CircuitOutcome.WORKED && !circuit.hasHeld) {
             circuit.hasHeld = true;
             circuit.path.relays().forEach(nodes::heldCircuit);
@@ -94,9 +127,12 @@ final class RelayEvidence {
                 .forEach(node -> suspects.withheld(node, clocks.steadyMillis()));
     }
 
-    void closed(OriginCircuit circuit, CircuitEnd end) {
+    void closed(OriginCircuit circuit, CircuitEnd end, Clocks clocks) {
         if (!circuit.isIdle() && !end.isOwnDoing() && !circuit.path.isDirect()) {
             guards.diedInUse(circuit.firstHop());
+            if (circuit.firstAnswer.isAwaited()) {
+                stalled(circuit, clocks);
+            }
         }
     }
 

@@ -22,6 +22,7 @@ import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.routing.path.BlockingGuards;
 import org.nonos.mesh.routing.path.DoorChoice;
 import org.nonos.mesh.routing.path.GuardPolicy;
 import org.nonos.mesh.routing.path.GuardShortage;
@@ -78,6 +79,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private final Seniority seniority;
     private final Weights weights;
     private final Guards guards;
+    private final BlockingGuards blocking;
     private final Vanguards vanguards;
     private final GuardShortage shortage;
     private final StorerNews storers;
@@ -123,12 +125,13 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         this.rollSide = new RollSide(self, roll, nodes, records, dialler, random);
         this.weights = new Weights(policy, nodes, topology);
         this.guards = new Guards(guardPolicy, policy, nodes, seen, weights, random);
+        this.blocking = new BlockingGuards(guards);
         this.shortage = new GuardShortage(guards, nodes);
         this.linkStateNeed = new LinkStateNeed(nodes);
         this.neighbours = new NeighbourLinks(self, nodes, dialler, random);
         this.doors = new OwnDoors(self, nodes, new DoorChoice(nodes, weights, guards, policy, random), dialler);
 
-        PathChooser chooser = new PathChooser(self, nodes, topology, policy, weights, guards, random);
+        PathChooser chooser = new PathChooser(self, nodes, topology, policy, weights, blocking, random);
         this.vanguards = new Vanguards(chooser, random);
         stored.forEach(this::restore);
         // Handles begin anywhere, so that the gateway cannot mistake one of a former run for one of this.
@@ -136,8 +139,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         AnchorChoice anchors = new AnchorChoice(realm, cycles);
         Suspects suspects = new Suspects();
         SpareDemand spares = new SpareDemand();
-        RelayEvidence evidence = new RelayEvidence(nodes, guards, suspects);
-        PathSelection paths = new PathSelection(nodes, topology, chooser, guards, suspects, vanguards);
+        RelayEvidence evidence = new RelayEvidence(nodes, guards, blocking, suspects);
+        PathSelection paths = new PathSelection(nodes, topology, chooser, blocking, suspects, vanguards);
         this.market = new FareMarket(chooser);
         this.pool = new CircuitPool(limits, paths, spares, evidence);
         CircuitBuilder builder = new CircuitBuilder(
@@ -152,7 +155,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 spares,
                 new CircuitStems(limits.idleMillis(), random));
         this.sets = new LegSets(circuits, pool, new TransferPaths(chooser), limits.maxWaiting());
-        this.report = new RoutingReport(nodes, topology, guards, pool, builder, circuits);
+        this.report = new RoutingReport(nodes, topology, guards, blocking, pool, builder, circuits);
     }
 
     private void restore(Write row) {
@@ -264,17 +267,20 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.Hidden(boolean hidden) -> nodes.hidden(hidden);
             case RoutingInput.DialFailed(NodeId peer) -> {
                 dialler.failed(peer, clocks.steadyMillis(), out);
+                blocking.dialFailed(peer, nowMillis);
                 probes.dialFailed(peer, clocks.steadyMillis(), out);
             }
             case RoutingInput.LinkUp up -> {
                 nodes.linkUp(up.peer(), up.remoteAddress());
                 guards.linked(up.peer());
+                blocking.linkChanged(up.peer());
                 dialler.linked(up.peer());
                 records.linked(up.peer(), out);
                 publisher.linksChanged(clocks.steadyMillis());
             }
             case RoutingInput.LinkDown down -> {
                 nodes.linkDown(down.peer());
+                blocking.linkChanged(down.peer());
                 rollSide.linkDown(down.peer());
                 publisher.linksChanged(clocks.steadyMillis());
             }
@@ -306,7 +312,11 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.OriginExtended extended ->
                 circuits.answered(extended.handle(), extended.reply(), true, clocks, out);
             case RoutingInput.CircuitClosed closed -> circuits.closed(closed, clocks, out);
-            case RoutingInput.CircuitUse use -> pool.used(use, out);
+            case RoutingInput.CircuitUse use -> {
+                if (pool.used(use, clocks, out)) {
+                    timer.changed();
+                }
+            }
             case RoutingInput.FareWithheld withheld -> pool.withheld(withheld, clocks, out);
             case RoutingInput.Stance(FeeStance stance) -> {
                 market.stance(stance);

@@ -1,5 +1,8 @@
 package org.nonos.mesh.routing;
 
+import java.util.List;
+import org.nonos.mesh.routing.path.BlockingGuards.Blocker;
+
 /**
  * How routing stands, in numbers.
  *
@@ -29,9 +32,10 @@ public record RoutingFacts(
     /**
      * @param usable guards that are linked and answer
      * @param worstCompletionPercent of the circuits through the worst guard, how many were completed; 100 until known
+     * @param blockers the guards that block this node, while other guards work
      */
-    public record GuardFacts(int kept, int usable, int worstCompletionPercent) {
-        static final GuardFacts NONE = new GuardFacts(0, 0, 100);
+    public record GuardFacts(int kept, int usable, int worstCompletionPercent, List<Blocker> blockers) {
+        static final GuardFacts NONE = new GuardFacts(0, 0, 100, List.of());
     }
 
     public static final RoutingFacts NONE =

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.routing.path.BlockingGuards;
 import org.nonos.mesh.routing.path.Guards;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathChooser;
@@ -19,6 +20,7 @@ final class RoutingReport {
     private final Nodes nodes;
     private final TopologyTable topology;
     private final Guards guards;
+    private final BlockingGuards blocking;
     private final CircuitPool pool;
     private final CircuitBuilder builder;
     private final CircuitRequests requests;
@@ -27,12 +29,14 @@ final class RoutingReport {
             Nodes nodes,
             TopologyTable topology,
             Guards guards,
+            BlockingGuards blocking,
             CircuitPool pool,
             CircuitBuilder builder,
             CircuitRequests requests) {
         this.nodes = nodes;
         this.topology = topology;
         this.guards = guards;
+        this.blocking = blocking;
         this.pool = pool;
         this.builder = builder;
         this.requests = requests;
@@ -74,7 +78,11 @@ final class RoutingReport {
                         : weakest.map(Path::anonymity).orElseGet(() -> prospect(nodesKnown)),
                 builder.history().builds(),
                 builder.history().failures(),
-                new RoutingFacts.GuardFacts(guards.size(), guards.usable(nowMillis), guards.worstCompletionPercent()));
+                new RoutingFacts.GuardFacts(
+                        guards.size(),
+                        guards.usable(nowMillis),
+                        guards.worstCompletionPercent(),
+                        blocking.blockers(nowMillis)));
     }
 
     private static String prospect(int nodesKnown) {

@@ -59,6 +59,8 @@ class GuardedCircuitsTest {
             assertThat(mesh.lent(0)).as("request %d", request).hasSize(1);
             mesh.lent(0).forEach(acquired -> {
                 uses.merge(acquired.path().hops().getFirst(), 1, Integer::sum);
+                mesh.give(0, new RoutingInput.CircuitUse(acquired.handle(), 0, 1, 1));
+                mesh.give(0, new RoutingInput.CircuitUse(acquired.handle(), 1, 1, 1));
                 mesh.give(0, new RoutingInput.Release(acquired.handle(), CircuitOutcome.SPENT));
             });
             mesh.forgetSeen();

@@ -58,6 +58,8 @@ final class MiniMesh {
     final Set<Integer> refusing = new HashSet<>();
     /** Nodes that let every second circuit through only. */
     final Set<Integer> dropsHalf = new HashSet<>();
+    /** These nodes answer as a first hop, and silently drop every extension. */
+    final Set<Integer> dropsExtensions = new HashSet<>();
     /** Nodes whose answers to handshakes are noise. */
     final Set<Integer> garbling = new HashSet<>();
     /** What the hop in the middle makes of the EXTENDs that it passes on, and of their answers. */
@@ -292,6 +294,8 @@ final class MiniMesh {
         int target = number(to);
         if (hop == 0) {
             firstHops.put(handle, to);
+        } else if (dropsExtensions.contains(number(firstHops.get(handle)))) {
+            return;
         } else if (hop == 1 && dropsHalf.contains(number(firstHops.get(handle))) && extensions++ % 2 == 0) {
             send(origin, new RoutingInput.CircuitClosed(handle, CircuitEnd.DESTROYED_UNSPECIFIED, hop));
             return;

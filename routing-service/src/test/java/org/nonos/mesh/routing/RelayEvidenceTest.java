@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.routing.path.BlockingGuards;
 import org.nonos.mesh.routing.path.GuardPolicy;
 import org.nonos.mesh.routing.path.Guards;
 import org.nonos.mesh.routing.path.Path;
@@ -25,10 +26,9 @@ class RelayEvidenceTest {
 
     private final Nodes nodes = new Nodes(MiniMesh.id(0), 8);
     private final Weights weights = new Weights(PathPolicy.DEFAULT, nodes, new TopologyTable(8));
-    private final RelayEvidence evidence = new RelayEvidence(
-            nodes,
-            new Guards(GuardPolicy.DEFAULT, PathPolicy.DEFAULT, nodes, new FirstSeen(8), weights, new Random(1)),
-            new Suspects());
+    private final Guards guards =
+            new Guards(GuardPolicy.DEFAULT, PathPolicy.DEFAULT, nodes, new FirstSeen(8), weights, new Random(1));
+    private final RelayEvidence evidence = new RelayEvidence(nodes, guards, new BlockingGuards(guards), new Suspects());
 
     @Test
     void aCircuitThatHasWorkedCountsOnceForEachRelayAndIsToldToNobody() {

@@ -231,6 +231,20 @@ public final class Guards implements FirstHops {
         byId.values().stream().filter(guard -> !isLinked(guard.id)).forEach(guard -> guard.retryAtMillis = 0);
     }
 
+    /** Lets this guard be dialled at once. */
+    void retry(NodeId node) {
+        guard(node).ifPresent(guard -> guard.retryAtMillis = 0);
+    }
+
+    boolean keeps(NodeId node) {
+        return byId.containsKey(node);
+    }
+
+    boolean isUsable(NodeId node, long nowMillis) {
+        Guard guard = byId.get(node);
+        return guard != null && guard.listed() && !rests(guard, nowMillis) && isLinked(node);
+    }
+
     private void list(Guard guard, long nowMillis) {
         boolean listed = nodes.find(guard.id)
                 .filter(node -> node.isHop() && node.verdict() != TrustLevel.DISTRUSTED)
@@ -266,12 +280,12 @@ public final class Guards implements FirstHops {
     private long reachable(long nowMillis) {
         int count = 0;
         for (Guard guard : byId.values()) {
-            count += guard.listed() && !rests(guard, nowMillis) && isLinked(guard.id) ? 1 : 0;
+            count += isUsable(guard.id, nowMillis) ? 1 : 0;
         }
         return count;
     }
 
-    private boolean isLinked(NodeId node) {
+    boolean isLinked(NodeId node) {
         return nodes.find(node).filter(Relay::linked).isPresent();
     }
 

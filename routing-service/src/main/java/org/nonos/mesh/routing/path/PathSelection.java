@@ -76,13 +76,19 @@ public final class PathSelection {
         long nowMillis = clocks.wallMillis();
         List<NodeId> kept = guards.inOrder(nowMillis);
         Set<NodeId> secondHops = vanguards.of(request.hostedService(), kept, clocks);
+        Set<NodeId> blocking = purpose == CircuitPurpose.SERVICE_RENDEZVOUS
+                ? Set.of()
+                : guards.avoidedFor(request.destination(), nowMillis);
         BiFunction<Relay, PathConstraints, Optional<Path>> find = (last, wanted) -> {
             PathConstraints constraints = wanted.paying(fare);
-            PathConstraints most = constraints.avoidingToo(failed);
+            PathConstraints unblocked = constraints.avoidingToo(blocking);
+            PathConstraints most = unblocked.avoidingToo(failed);
             PathConstraints careful = most.avoidingToo(suspected);
             Optional<Path> untried = best(Optional.empty(), last, List.of(careful.sparing(busy), careful), nowMillis);
-            return untried.filter(PathChooser::lacksBranchesAtMost)
-                    .or(() -> best(untried, last, List.of(most, constraints), nowMillis));
+            // A blocking guard makes honest relays look dead, so they get another chance before that guard does.
+            List<PathConstraints> laxer =
+                    blocking.isEmpty() ? List.of(most, constraints) : List.of(most, unblocked, constraints);
+            return untried.filter(PathChooser::lacksBranchesAtMost).or(() -> best(untried, last, laxer, nowMillis));
         };
 
         Predicate<NodeId> hasFailed = node -> failed.contains(node) || suspected.contains(node);
@@ -191,7 +197,9 @@ public final class PathSelection {
     public Predicate<Path> serving(PathRequest request, long nowMillis) {
         List<NodeId> kept = guards.inOrder(nowMillis);
         RelaySpeeds speeds = speedsFor(request, nowMillis);
+        Set<NodeId> blocking = guards.avoidedFor(request.destination(), nowMillis);
         return path -> path.destination().equals(request.destination())
+                && !blocking.contains(path.hops().getFirst())
                 && !speeds.hasSlowRelay(path)
                 && path.relays().stream().noneMatch(request.avoid()::contains)
                 && !isDistrusted(path)

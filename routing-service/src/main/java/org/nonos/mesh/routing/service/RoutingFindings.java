@@ -1,9 +1,12 @@
 package org.nonos.mesh.routing.service;
 
+import java.util.List;
+import java.util.stream.Collectors;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.routing.RoutingFacts;
+import org.nonos.mesh.routing.path.BlockingGuards.Blocker;
 import org.nonos.mesh.routing.path.PathChooser;
 
 /** What the operator should know of routing, by the facts. */
@@ -65,6 +68,18 @@ final class RoutingFindings {
                         "The relay may be overloaded, or it may be trying to influence which circuits you use."
                                 + " When fewer than half of its circuits succeed, the node automatically prefers its other"
                                 + " entry relays."));
+        List<Blocker> blockers = facts.guards().blockers();
+        findings.when(
+                !blockers.isEmpty(),
+                Finding.warning(
+                        "ROUTING-GUARD-BLOCKS",
+                        "This node seems to be blocked by " + blockers.size() + " of its entry relays (guards): "
+                                + blockers.stream()
+                                        .map(RoutingFindings::describe)
+                                        .collect(Collectors.joining("; "))
+                                + ".",
+                        "The node now uses its other guards, and tries these again within ten minutes. If you run such a"
+                                + " relay, check its load, its firewall and mesh peers bans."));
         findings.when(
                 facts.recentBuilds() >= BUILDS_TO_JUDGE && 2 * facts.recentFailures() >= facts.recentBuilds(),
                 Finding.warning(
@@ -73,5 +88,14 @@ final class RoutingFindings {
                                 + " failed.",
                         "Peers may be overloaded or offline. The metric mesh_routing_build_failures_total counts"
                                 + " the failures by reason."));
+    }
+
+    private static String describe(Blocker blocker) {
+        return blocker.guard().shortName()
+                + switch (blocker.symptom()) {
+                    case REFUSES_LINK -> " does not accept this node's connection, although other nodes reach it";
+                    case IGNORES_REQUESTS -> " stays connected, but has not answered a request for a circuit";
+                    case DROPS_CIRCUITS -> " drops circuits to nodes that other guards reach";
+                };
     }
 }

@@ -75,6 +75,8 @@ final class CircuitStreams {
         stream.optimistic = origin.streams.size() == 1;
         if (stream.optimistic) {
             circuits.emit(new ForwardingEffect.StreamWritable(stream.ref, SEND_PIECES));
+            // Routing judges the circuit's guard by whether the confirmation follows this report.
+            circuits.reportUse(origin);
         }
     }
 
@@ -107,7 +109,9 @@ final class CircuitStreams {
         } else {
             stream.connected = true;
             circuits.emit(new ForwardingEffect.StreamConnected(stream.ref));
-            if (!stream.optimistic) {
+            if (stream.optimistic) {
+                circuits.reportUse(origin);
+            } else {
                 circuits.emit(new ForwardingEffect.StreamWritable(stream.ref, SEND_PIECES));
             }
         }

@@ -95,6 +95,22 @@ final class Circuits {
         out.add(effect);
     }
 
+    /** Tells routing of this circuit's figures if they have changed. */
+    void reportUse(Origin origin) {
+        OriginFare fare = origin.fare;
+        ForwardingEffect.CircuitUse use = new ForwardingEffect.CircuitUse(
+                origin.handle,
+                origin.bytesIn,
+                origin.bytesOut,
+                origin.streams.size(),
+                fare == null ? 0 : fare.paidHops(),
+                fare == null ? 0 : fare.spentUnits);
+        if (!use.equals(origin.reported)) {
+            origin.reported = use;
+            emit(use);
+        }
+    }
+
     LinkCircuits<CircuitPort> openLink(boolean weOpened, byte[] secret) {
         return table.openLink(weOpened, secret);
     }

@@ -234,19 +234,6 @@ final class OriginSide {
 
     /** Tells routing of the circuits whose figures have changed. */
     void reportUse() {
-        for (Origin origin : circuits.origins.values()) {
-            OriginFare fare = origin.fare;
-            ForwardingEffect.CircuitUse use = new ForwardingEffect.CircuitUse(
-                    origin.handle,
-                    origin.bytesIn,
-                    origin.bytesOut,
-                    origin.streams.size(),
-                    fare == null ? 0 : fare.paidHops(),
-                    fare == null ? 0 : fare.spentUnits);
-            if (!use.equals(origin.reported)) {
-                origin.reported = use;
-                circuits.emit(use);
-            }
-        }
+        circuits.origins.values().forEach(circuits::reportUse);
     }
 }
