@@ -38,6 +38,7 @@ declare namespace Api {
     'market': Market;
     'overlay': Overlay;
     'patches/progress': PatchProgress;
+    'peer-names': Page<PeerName>;
     'pins': Page<Pin>;
     'publish-tokens': Page<PublishToken>;
     'radio': Radio;
@@ -121,6 +122,7 @@ declare namespace Api {
   interface NewFollow { action?: string | null; link?: string | null; atNode?: boolean | null; listed?: boolean | null; allow?: string | null; require?: string[] | null; delay?: string | null; probe?: string | null; live?: boolean | null; dropRequire?: boolean | null; report?: boolean | null; reportAs?: string | null; direct?: boolean | null; listen?: string | null }
   interface NewLink { endpoint?: string | null }
   interface NewOperatorEvent { type?: string | null; text?: string | null; attributes?: Record<string, string> | null }
+  interface NewPeerName { name?: string | null }
   interface NewQrCode { text?: string | null }
   interface NewReceipt { capsuleId?: string | null; kind?: string | null }
   interface NewRelease { capsuleId?: string | null; retain?: number | null; allowShrink?: boolean | null; allowOlder?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null }
@@ -135,6 +137,7 @@ declare namespace Api {
   interface PatchProgress { finished: boolean; queued: boolean; doneBytes: number; totalBytes: number; problem?: string | null }
   interface Path { path: string[]; state: string }
   interface Peer { onionAddress: string; shortName: string; linked: boolean; inbound?: boolean | null; postQuantum?: boolean | null; remoteAddress?: string | null; rttMillis?: number | null; bytesIn?: number | null; bytesOut?: number | null; circuits?: number | null; penalty?: number | null; endpoints: string[]; channel: string; heardAtMillis: number; trust: Trust }
+  interface PeerName { onionAddress: string; name: string }
   interface PeerRoot { onionAddress: string; root: string; agrees: boolean; heardAtMillis: number; difference: string }
   interface Pin { onionAddress: string; keyHash: string; source: string; refusedLinks: number }
   interface PlannedRelease { ticket?: number | null; bytes?: number | null; files?: number | null; retain?: number | null; allowShrink?: boolean | null; allowOlder?: boolean | null }

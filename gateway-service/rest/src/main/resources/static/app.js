@@ -1,6 +1,7 @@
 // The page's frame. The URL's fragment names the view, or brings a token that is removed at once.
 
 import { ApiError, get } from './api.js';
+import { nameNodes } from './format.js';
 import { FriendsView } from './friends/friends-view.js';
 import { Health } from './health.js';
 import { html, render, useEffect, useLayoutEffect, useRef, useState } from './libraries.js';
@@ -41,6 +42,7 @@ function useConnection() {
   return usePoll(async () => {
     try {
       status.current = await get('status');
+      nameNodes((await get('peer-names')).items);
       return { state: 'up', status: status.current };
     } catch (error) {
       return { state: error instanceof ApiError && error.status === 401 ? 'signed-out' : 'down', status: status.current };

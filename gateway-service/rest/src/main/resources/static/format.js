@@ -23,8 +23,29 @@ export const plural = (number, one, many = `${one}s`) => `${count(number)} ${Mat
 /** @param {{entries: number, bytes: number}} zone */
 export const contentSize = ({ entries, bytes }) => size(bytes) + (entries > 1 ? ` in ${count(entries)} files and folders` : '');
 
-/** @param {string} id of a node, capsule or zone */
-export const brief = id => id.replace('zone:', '').slice(0, 8);
+/** @type {Map<string, string>} */
+let nodeNames = new Map();
+
+/**
+ * Sets the names by which all views show nodes from now on.
+ * @param {Api.PeerName[]} names
+ */
+export function nameNodes(names) {
+  nodeNames = new Map(names.map(({ onionAddress, name }) => [onionAddress, name]));
+}
+
+/** @param {string} address */
+export const nameOf = address => nodeNames.get(address);
+
+/** @param {string} id of a node, capsule or zone; a node that the operator has named is shown by that name */
+export const brief = id => nameOf(id) ?? id.replace('zone:', '').slice(0, 8);
+
+/**
+ * Replaces the shortened addresses of named nodes in a sentence.
+ * @param {string} text
+ */
+export const withNames = text =>
+  text.replace(/\b[a-z2-7]{8}\b/g, word => [...nodeNames].find(([address]) => address.startsWith(word))?.[1] ?? word);
 
 /** @param {number} millis */
 export const time = millis => new Date(millis).toLocaleTimeString('en-GB');
@@ -45,7 +66,7 @@ export const sum = numbers => numbers.reduce((a, b) => a + b, 0);
  * Shortens the hashes and node addresses in a text, and leaves its words whole.
  * @param {string} text
  */
-export const shortenIds = text => text.replace(/\b(?:[0-9a-f]{32,}|[a-z2-7]{56}(?:\.onion|\.mesh)?)\b/g, id => `${brief(id)}…`);
+export const shortenIds = text => text.replace(/\b(?:[0-9a-f]{32,}|[a-z2-7]{56}(?:\.onion|\.mesh)?)\b/g, id => nameOf(id) ?? `${brief(id)}…`);
 
 /**
  * Returns a date such as "4 Mar 2027, 14:05".

@@ -8,7 +8,7 @@ import { PeerDetails } from './peer-details.js';
 
 /** @param {Api.Peer} peer */
 const row = peer => html`
-  <${Item} key=${peer.onionAddress} icon="node" title="Node ${peer.shortName}" aside=${peer.remoteAddress}
+  <${Item} key=${peer.onionAddress} icon="node" title="Node ${brief(peer.onionAddress)}" aside=${peer.remoteAddress}
     detail=${html`<p class="state good">${size(peer.bytesIn ?? 0)} received, ${size(peer.bytesOut ?? 0)} sent</p>`}>
     <${PeerDetails} label="Details" peer=${peer} />
   <//>`;

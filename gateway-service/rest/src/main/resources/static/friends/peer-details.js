@@ -1,16 +1,21 @@
 import { get, send } from '../api.js';
-import { size } from '../format.js';
+import { brief, nameOf, size } from '../format.js';
 import { html } from '../libraries.js';
 import { Action } from '../ui/action.js';
 import { closeDialog, showDialog } from '../ui/dialog.js';
 import { Facts } from '../ui/facts.js';
+import { Field } from '../ui/field.js';
+import { Form } from '../ui/form.js';
 
 /** @param {Api.Peer} peer */
-async function explain({ onionAddress: address, shortName, channel, bytesIn, bytesOut }) {
+async function explain({ onionAddress: address, channel, bytesIn, bytesOut }) {
   /** @type {[Api.Link, Api.Trust & {reasons: string[]}, Api.Page<{onionAddress: string}>]} */
   const [link, trust, bans] = await Promise.all([get(`peers/${address}/link`), get(`trust/${address}`), get('bans')]);
   const banned = bans.items.some(ban => ban.onionAddress === address);
-  showDialog(`Node ${shortName}`, html`
+  /** @param {Record<string, string>} fields */
+  const rename = ({ name }) =>
+    (name.trim() ? send('PUT', `peer-names/${address}`, { name }) : send('DELETE', `peer-names/${address}`)).then(() => closeDialog());
+  showDialog(`Node ${brief(address)}`, html`
     <${Facts} of=${{
       address,
       link: `${link.sentence} ${link.remedy}`,
@@ -19,7 +24,10 @@ async function explain({ onionAddress: address, shortName, channel, bytesIn, byt
       trust: `${trust.verdict}, ${trust.score.toFixed(2)}`,
     }} />
     ${trust.reasons.map(reason => html`<p>${reason}</p>`)}
-    <${Action} label=${banned ? 'Unban' : 'Ban'} about=${shortName} kind="danger"
+    <${Form} id="node-name" label="Save name" work=${rename}>
+      <${Field} label="Your name for this node" name="name" maxlength="32" defaultValue=${nameOf(address) ?? ''} />
+    <//>
+    <${Action} label=${banned ? 'Unban' : 'Ban'} about=${brief(address)} kind="danger"
       work=${() => send(banned ? 'DELETE' : 'PUT', `bans/${address}`).then(() => closeDialog())} />`);
 }
 
@@ -27,4 +35,4 @@ async function explain({ onionAddress: address, shortName, channel, bytesIn, byt
  * A button that shows why a node is linked and trusted, or not.
  * @param {{label: string, peer: Api.Peer}} props
  */
-export const PeerDetails = ({ label, peer }) => html`<${Action} readOnly label=${label} about=${peer.shortName} work=${() => explain(peer)} />`;
+export const PeerDetails = ({ label, peer }) => html`<${Action} readOnly label=${label} about=${brief(peer.onionAddress)} work=${() => explain(peer)} />`;

@@ -4,16 +4,14 @@ import { html, useEffect, useState } from '../libraries.js';
 import { Panel } from '../ui/panel.js';
 import { eventSentence, isRoutine } from './event-sentences.js';
 
-/** @typedef {Api.NodeEvent & {text: string}} WordedEvent */
-
 const MAX_EVENTS = 60;
 
-/** @param {WordedEvent} event */
-const row = ({ id, type, atMillis, text }) => html`<li key=${id}><span class="quiet">${time(atMillis)}</span><p title=${type}>${text}</p></li>`;
+/** @param {Api.NodeEvent} event */
+const row = event => html`<li key=${event.id}><span class="quiet">${time(event.atMillis)}</span><p title=${event.type}>${eventSentence(event)}</p></li>`;
 
 export function Events() {
   // The notable events have a list of their own, so that routine ones cannot displace them.
-  const [all, setAll] = useState(/** @type {WordedEvent[]} */ ([]));
+  const [all, setAll] = useState(/** @type {Api.NodeEvent[]} */ ([]));
   const [notable, setNotable] = useState(all);
   const [showsAll, setShowsAll] = useState(false);
   const [live, setLive] = useState(false);
@@ -23,7 +21,7 @@ export function Events() {
     source.onerror = () => setLive(false);
     source.onmessage = ({ data }) => {
       const event = JSON.parse(data);
-      const add = (/** @type {WordedEvent[]} */ earlier) => [{ ...event, text: eventSentence(event) }, ...earlier].slice(0, MAX_EVENTS);
+      const add = (/** @type {Api.NodeEvent[]} */ earlier) => [event, ...earlier].slice(0, MAX_EVENTS);
       setAll(add);
       if (!isRoutine(event)) setNotable(add);
     };

@@ -1,3 +1,4 @@
+import { withNames } from '../format.js';
 import { findingsOf, needsAttention } from '../health.js';
 import { html } from '../libraries.js';
 import { Panel } from '../ui/panel.js';
@@ -8,7 +9,7 @@ export function Findings({ status }) {
   return findings.length > 0 && html`
     <${Panel} title=${findings.some(needsAttention) ? 'Needs attention' : 'Notes'}>
       <ul id="findings" class="marked">
-        ${findings.map(({ severity, sentence, remedy }) => html`<li class=${severity.toLowerCase()}>${sentence}<p class="quiet">${remedy}</p></li>`)}
+        ${findings.map(({ severity, sentence, remedy }) => html`<li class=${severity.toLowerCase()}>${withNames(sentence)}<p class="quiet">${remedy}</p></li>`)}
       </ul>
     <//>`;
 }

@@ -1,3 +1,4 @@
+import { brief } from '../format.js';
 import { PeerDetails } from '../friends/peer-details.js';
 import { html } from '../libraries.js';
 import { useAll } from '../polling.js';
@@ -14,14 +15,14 @@ export function Peers({ circuits }) {
   /** @param {Api.Peer} peer */
   const row = peer => html`
     <tr key=${peer.onionAddress}>
-      <td><code>${peer.shortName}</code></td>
+      <td><code>${brief(peer.onionAddress)}</code></td>
       <td>${firstHops.has(peer.onionAddress) ? 'first hop' : peer.linked ? `link ${peer.inbound ? 'in' : 'out'}` : 'by circuits'}</td>
       <td>${peer.rttMillis ? `${Math.ceil(peer.rttMillis)} ms` : ''}</td>
       <td>${peer.trust.verdict} ${peer.trust.score.toFixed(2)}</td>
       <td class="actions"><${PeerDetails} label="Why" peer=${peer} /></td>
     </tr>`;
   return html`
-    <${Panel} title="Peers" hint="A stranger earns trust over some hours, by staying connected and by bringing valid items first. Members of a closed mesh, and peers that you have named, are trusted before they have a score.">
+    <${Panel} title="Peers" hint="A stranger earns trust over some hours, by staying connected and by bringing valid items first. Members of a closed mesh, and those in mesh.trust.named-peers, are trusted before they have a score.">
       <${Table} id="peers" label="Peers" columns=${['Node', 'Place', 'Trip', 'Trust', '']} items=${peers} first=${12} row=${row}
         empty="No other node is known." />
     <//>`;

@@ -27,6 +27,7 @@ import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.capsule.TestModules;
 import org.nonos.mesh.ctl.run.FreePorts;
+import org.nonos.mesh.gateway.service.link.PeerNames;
 import org.nonos.mesh.kit.store.DataFolder;
 
 /** What an operator does over the years, on two real nodes. The second has a quota of 1 MB. */
@@ -192,6 +193,28 @@ class OperatingIT {
         first.mesh("peers", "unban", other).done();
         first.mesh("peers", "add", other, endpoint).done();
         assertThat(first.process().log()).containsPattern("\\d{4}-\\d\\d-\\d\\dT.* DEBUG LinkTable");
+    }
+
+    @Test
+    void aNamedNodeIsShownAndFoundByItsName() throws Exception {
+        nodes.awaitLinked();
+        String other = TestMesh.address(second);
+        first.mesh("peers", "name", other.substring(0, 8), " Zu\u0308rich  2").done();
+        for (List<String> view : List.of(List.of("peers"), List.of("peers", "gossip"), List.of("trust"))) {
+            await().untilAsserted(() -> assertThat(first.mesh(view.toArray()).done())
+                    .contains("Zürich 2")
+                    .doesNotContain(other.substring(0, 8)));
+        }
+        assertThat(first.mesh("trust", "zürich 2", "--json").done()).contains(other);
+        assertThat(first.mesh("peers", "name", TestMesh.address(first), "ZÜRICH 2")
+                        .refused())
+                .contains("Another node has that name");
+        assertThat(first.mesh("peers", "name", other, "two\nlines").refused()).contains("1 to 32 letters");
+        assertThat(new PeerNames(first.folder().resolve("gateway")).all().values())
+                .containsExactly("Zürich 2");
+
+        first.mesh("peers", "unname", "Zürich 2").done();
+        assertThat(first.mesh("peers").done()).contains(other.substring(0, 8));
     }
 
     @Test

@@ -88,6 +88,7 @@ class PageIT {
                     .satisfies(capsule ->
                             assertThat(capsule.holders().toString()).doesNotContain(TestMesh.address(fetcher)));
 
+            namesANode(user);
             highlightsACircuit(user);
             user.press("#parts", "State");
             showsAVerifiedReceipt(browser, fetcher, receiptId);
@@ -152,6 +153,15 @@ class PageIT {
         String showMore = "document.querySelector('table:has(#receipts) ~ .buttons button')?.click()";
         shows(browser, "(" + showMore + ", " + button + " !== null)", "true");
         return button;
+    }
+
+    private static void namesANode(PageUser user) {
+        user.press("#parts", "Trust");
+        user.press("#peers", "Why");
+        user.submit("#node-name input", "berlin");
+        user.sees("#peers", "berlin");
+        user.press("#parts", "Routing");
+        user.sees("#mesh", "berlin");
     }
 
     private static void highlightsACircuit(PageUser user) throws IOException {

@@ -35,6 +35,7 @@ import org.nonos.mesh.gateway.service.key.PinStore;
 import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.link.PeerNames;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.gateway.service.network.NetworkWatch;
@@ -198,6 +199,11 @@ public class GatewayAutoConfiguration {
     @Bean
     BanStore gatewayBans(IdentityCustody gatewayIdentity, Links gatewayLinks) {
         return new BanStore(gatewayIdentity.folder().path(), gatewayLinks);
+    }
+
+    @Bean
+    PeerNames gatewayPeerNames(IdentityCustody gatewayIdentity) {
+        return new PeerNames(gatewayIdentity.folder().path());
     }
 
     @Bean

@@ -45,6 +45,21 @@ public final class PeerApi {
         return Call.delete("bans/{node}", node);
     }
 
+    /** Lists the names that the operator has given to nodes. */
+    public static Call<Page<PeerNameJson>> names() {
+        return Call.page(PeerNameJson.class, "peer-names");
+    }
+
+    /** Gives a node a name, which no other node learns. */
+    public static Call<NoContent> name(String node, String name) {
+        return Call.put(NoContent.class, "peer-names/{node}", node).json(new NewPeerNameJson(name));
+    }
+
+    /** Removes a node's name. */
+    public static Call<NoContent> unname(String node) {
+        return Call.delete("peer-names/{node}", node);
+    }
+
     /** All pinned post-quantum keys. */
     public static Call<Page<PinJson>> pins() {
         return Call.page(PinJson.class, "pins");

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.nonos.mesh.ctl.run.NodeSetup;
 import org.nonos.mesh.ctl.run.NodeUse;
 import org.nonos.mesh.ctl.run.OnDemandNode;
 import org.nonos.mesh.ctl.run.OwnNode;
+import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.platform.login.SystemService;
@@ -191,6 +193,25 @@ public final class NodeOptions {
     public <T> int ask(Call<T> call, Consumer<T> view) {
         try (NodeClient client = connect()) {
             show(System.out, client.exchange(call), view);
+        }
+        return ExitCode.OK;
+    }
+
+    /** Does the same for a view that shows nodes. */
+    public <T> int askWithNames(Call<T> call, BiConsumer<T, NodeNames> view) {
+        try (NodeClient client = connect()) {
+            show(System.out, client.exchange(call), it -> view.accept(it, new NodeNames(client)));
+        }
+        return ExitCode.OK;
+    }
+
+    /** Makes a change to the node that the user has given by its address, its name or the beginning of its address. */
+    public int changeNode(String done, String typed, Function<String, Call<NoContent>> call) {
+        try (NodeClient client = connect()) {
+            show(
+                    System.out,
+                    client.exchange(call.apply(new NodeNames(client).address(typed))),
+                    _ -> System.out.println(done));
         }
         return ExitCode.OK;
     }

@@ -9,7 +9,7 @@ import org.nonos.mesh.admin.fee.FeesJson;
 import org.nonos.mesh.admin.fee.PriceJson;
 
 /** What {@code GET /fees} answers, for a terminal. */
-public record FeeStatement(PrintStream out) {
+public record FeeStatement(PrintStream out, NodeNames names) {
 
     public void print(FeesJson fees) {
         EarningsJson total = fees.total();
@@ -60,7 +60,7 @@ public record FeeStatement(PrintStream out) {
         for (AccountJson account : fees.accounts()) {
             long balance = account.balance();
             accounts.row(
-                    Sizes.brief(account.peer()),
+                    names.of(account.peer()),
                     some(balance),
                     some(-balance),
                     some(account.uncovered()),
@@ -87,7 +87,7 @@ public record FeeStatement(PrintStream out) {
         line(
                 "bill",
                 id + (incoming ? " from " : " to ")
-                        + Sizes.brief(bill.peer()) + ", "
+                        + names.of(bill.peer()) + ", "
                         + Instant.ofEpochSecond(bill.madeAtMillis() / 1_000));
         line("for", Sizes.count(bill.units(), "unit") + ": " + coins(bill.amount(), bill.currency(), bill.method()));
         line(

@@ -10,7 +10,7 @@ import org.nonos.mesh.protocol.text.Plurals;
 public final class LayerText {
     private LayerText() {}
 
-    public static void printBeacons(BeaconsJson beacons, PrintStream out) {
+    public static void printBeacons(BeaconsJson beacons, NodeNames names, PrintStream out) {
         out.println((beacons.intervalMillis() == 0
                         ? ""
                         : "This node sends a beacon about every " + Sizes.seconds(beacons.intervalMillis()) + ". ")
@@ -19,7 +19,7 @@ public final class LayerText {
         Table table = new Table("NODE", "SENT", "STORAGE", "BANDWIDTH", "CLAIMED SCORE", "CAPABILITIES");
         beacons.heard()
                 .forEach(it -> table.row(
-                        Sizes.brief(it.onionAddress()),
+                        names.of(it.onionAddress()),
                         ZoneText.time(it.issuedAtMillis()),
                         Sizes.bytes((long) Math.scalb(1.0, 20 + it.storageClass())),
                         it.bandwidthClass() == 0
@@ -32,7 +32,7 @@ public final class LayerText {
         }
     }
 
-    public static void printGossip(GossipJson gossip, PrintStream out) {
+    public static void printGossip(GossipJson gossip, NodeNames names, PrintStream out) {
         Table lanes = new Table("LANE", "WEIGHT", "QUEUED", "RECEIVED", "DUPLICATES", "REFUSED", "CARRIES");
         gossip.lanes()
                 .forEach(it -> lanes.row(
@@ -49,7 +49,7 @@ public final class LayerText {
         Table peers = new Table("PEER", "SENDS", "BACKOFF", "DELAY", "REASON");
         gossip.peers()
                 .forEach(it -> peers.row(
-                        Sizes.brief(it.onionAddress()),
+                        names.of(it.onionAddress()),
                         it.eager() ? "items" : "announcements",
                         it.backoffMillis() == 0 ? "-" : Sizes.seconds(it.backoffMillis()),
                         it.fastLane() ? "fast lane" : Sizes.seconds(it.delayMillis()),

@@ -53,7 +53,7 @@ public final class RealmText {
     }
 
     /** Prints the keys of a closed node, and each member whose keys differ. */
-    public static void print(RealmJson realm, PrintStream out) {
+    public static void print(RealmJson realm, NodeNames names, PrintStream out) {
         List<RealmMemberJson> admitted = realm.members().stream()
                 .filter(it -> it.knownState() != RealmMemberJson.State.EXCLUDED)
                 .toList();
@@ -69,7 +69,10 @@ public final class RealmText {
         if (!differing.isEmpty()) {
             Table table = new Table("MEMBER", "STATE", "KEYS", "LAST HEARD");
             differing.forEach(it -> table.row(
-                    it.node(), state(it, realm.keys().getFirst()), String.join(" ", it.keys()), lastHeard(it)));
+                    names.find(it.node()).orElse(it.node()),
+                    state(it, realm.keys().getFirst()),
+                    String.join(" ", it.keys()),
+                    lastHeard(it)));
             table.print(out, "");
         }
         if (!realm.complete()) {

@@ -9,19 +9,17 @@ import org.nonos.mesh.protocol.text.Plurals;
 
 /** Prints the servers of a rollout. */
 public final class RolloutStatusText {
-    private static final int NODE_CHARS = 8;
-
     private RolloutStatusText() {}
 
     /** Prints a table, and below it the reason of each server that has given one. */
-    public static void print(RolloutStatusJson status, PrintStream out) {
+    public static void print(RolloutStatusJson status, NodeNames names, PrintStream out) {
         out.println(status.name() + " names " + Sizes.brief(status.capsuleId()));
         Table table = new Table("SERVER", "ID", "NODE", "ACTION", "STATE", "RUNNING", "REPORTED");
         status.servers()
                 .forEach(it -> table.row(
                         name(it),
                         it.id(),
-                        it.node().substring(0, NODE_CHARS),
+                        names.of(it.node()),
                         PeerText.plain(it.action()),
                         it.state(),
                         it.running() == null

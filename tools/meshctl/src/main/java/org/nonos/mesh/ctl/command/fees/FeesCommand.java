@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.admin.fee.AccountJson;
+import org.nonos.mesh.admin.fee.BillJson;
 import org.nonos.mesh.admin.fee.FeeApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.FeeStatement;
+import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Command;
@@ -30,7 +32,8 @@ public final class FeesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return statement.ask(FeeApi.statement(), new FeeStatement(System.out)::print);
+        return statement.askWithNames(
+                FeeApi.statement(), (fees, names) -> new FeeStatement(System.out, names).print(fees));
     }
 
     @Command(
@@ -39,15 +42,14 @@ public final class FeesCommand implements Callable<Integer> {
             description = "Bills a connected peer for the largest round sum that it owes.")
     int bill(
             @Mixin NodeOptions node,
-            @Parameters(
-                            paramLabel = "PEER",
-                            description = "The peer's onion address, or the prefix that mesh fees shows.")
+            @Parameters(paramLabel = "PEER", description = "The peer's onion address, or what mesh fees shows for it.")
                     String peer) {
         try (NodeClient client = node.connect()) {
+            NodeNames names = new NodeNames(client);
             node.show(
                     System.out,
-                    client.exchange(FeeApi.bill(address(client, peer))),
-                    new FeeStatement(System.out)::printBill);
+                    client.exchange(FeeApi.bill(address(client, names.address(peer)))),
+                    it -> printBill(it, names));
         }
         return ExitCode.OK;
     }
@@ -57,7 +59,7 @@ public final class FeesCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true,
             description = "Pays a peer's bill through the wallet program, regardless of the daily limit.")
     int pay(@Mixin NodeOptions node, @Parameters(paramLabel = "BILL", description = BILL) String bill) {
-        return node.ask(FeeApi.pay(id(bill)), new FeeStatement(System.out)::printBill);
+        return node.askWithNames(FeeApi.pay(id(bill)), FeesCommand::printBill);
     }
 
     @Command(
@@ -65,7 +67,11 @@ public final class FeesCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true,
             description = "Marks one of this node's bills as paid. It cannot be undone.")
     int paid(@Mixin NodeOptions node, @Parameters(paramLabel = "BILL", description = BILL) String bill) {
-        return node.ask(FeeApi.markPaid(id(bill)), new FeeStatement(System.out)::printBill);
+        return node.askWithNames(FeeApi.markPaid(id(bill)), FeesCommand::printBill);
+    }
+
+    private static void printBill(BillJson bill, NodeNames names) {
+        new FeeStatement(System.out, names).printBill(bill);
     }
 
     private static String id(String bill) {

@@ -5,6 +5,7 @@ import org.nonos.mesh.admin.Page;
 import org.nonos.mesh.admin.peer.CircuitJson;
 import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.protocol.text.Plurals;
@@ -23,17 +24,17 @@ public final class CircuitsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return node.ask(PeerApi.circuits(), CircuitsCommand::print);
+        return node.askWithNames(PeerApi.circuits(), CircuitsCommand::print);
     }
 
-    private static void print(Page<CircuitJson> answer) {
+    private static void print(Page<CircuitJson> answer, NodeNames names) {
         Table circuits =
                 new Table("CIRCUIT", "STATE", "PATH", "BUILT IN", "IN", "OUT", "STREAMS", "CYCLE", "FARE", "PRIVACY");
         for (CircuitJson circuit : answer.items()) {
             circuits.row(
                     circuit.handle(),
                     circuit.state(),
-                    String.join(" > ", circuit.path().stream().map(Sizes::brief).toList()),
+                    String.join(" > ", circuit.path().stream().map(names::of).toList()),
                     Sizes.seconds(circuit.buildMillis()),
                     Sizes.bytes(circuit.bytesIn()),
                     Sizes.bytes(circuit.bytesOut()),

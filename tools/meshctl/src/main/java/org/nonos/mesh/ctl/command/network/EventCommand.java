@@ -13,8 +13,8 @@ import org.nonos.mesh.admin.event.OperatorEventJson;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.ctl.view.PeerText;
-import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -72,24 +72,25 @@ public final class EventCommand {
         @Override
         public Integer call() {
             try (NodeClient client = node.connect()) {
+                NodeNames names = new NodeNames(client);
                 Table events = new Table("SENT", "FROM", "TYPE", "TEXT");
                 node.showAll(
                         System.out,
                         client,
                         EventApi.operatorEvents(),
                         events,
-                        Listing::row,
+                        it -> row(it, names),
                         "This node knows no events.");
             }
             return ExitCode.OK;
         }
 
-        private static String[] row(OperatorEventJson event) {
+        private static String[] row(OperatorEventJson event, NodeNames names) {
             StringBuilder text = new StringBuilder(event.text());
             event.attributes().forEach((name, value) -> text.append(" [%s=%s]".formatted(name, value)));
             return new String[] {
                 Instant.ofEpochSecond(event.atMillis() / 1_000).toString(),
-                event.own() ? "this node" : Sizes.brief(event.issuer()),
+                event.own() ? "this node" : names.of(event.issuer()),
                 PeerText.plain(event.type()),
                 PeerText.plain(text)
             };

@@ -10,6 +10,8 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.LayerText;
+import org.nonos.mesh.ctl.view.NodeNames;
+import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
@@ -20,6 +22,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "peers", mixinStandardHelpOptions = true, description = "Lists the nodes that this node knows.")
 public final class PeersCommand implements Callable<Integer> {
 
+    private static final String NODE = "The node's onion address, or what mesh peers shows for it.";
+
     @Mixin
     NodeOptions listing = new NodeOptions();
 
@@ -27,21 +31,22 @@ public final class PeersCommand implements Callable<Integer> {
     public Integer call() {
         try (NodeClient client = listing.connect()) {
             Table peers = new Table("NODE", "LINK", "RTT", "PQ", "TRUST", "HEARD BY", "ENDPOINTS");
+            NodeNames names = new NodeNames(client);
             listing.showAll(
                     System.out,
                     client,
                     PeerApi.list(),
                     peers,
-                    PeersCommand::row,
+                    it -> row(it, names),
                     "no other node is known yet; start one in the same network, or run mesh join INVITATION");
         }
         return ExitCode.OK;
     }
 
-    private static String[] row(PeerJson peer) {
+    private static String[] row(PeerJson peer, NodeNames names) {
         TrustJson trust = peer.trust();
         return new String[] {
-            Sizes.brief(peer.onionAddress()),
+            names.of(peer.onionAddress()),
             peer.linked() ? Boolean.TRUE.equals(peer.inbound()) ? "in" : "out" : "-",
             peer.rttMillis() != null ? String.format(Locale.ROOT, "%.1f ms", peer.rttMillis()) : "-",
             Boolean.TRUE.equals(peer.postQuantum()) ? "yes" : "-",
@@ -58,13 +63,14 @@ public final class PeersCommand implements Callable<Integer> {
             description = "Connects to a node, and waits until the connection is established.")
     int add(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "NODE", description = "The node's onion address.") String other,
+            @Parameters(paramLabel = "NODE", description = NODE) String other,
             @Parameters(paramLabel = "ENDPOINT", description = "The node's network address, as HOST or HOST:PORT.")
                     String endpoint)
             throws InterruptedException {
         try (NodeClient client = node.connect()) {
-            client.send(PeerApi.dial(other.strip(), endpoint));
-            JoinOutcome.await(client, other.strip(), "there is no link with that node.");
+            String address = new NodeNames(client).address(other);
+            client.send(PeerApi.dial(address, endpoint));
+            JoinOutcome.await(client, address, "there is no link with that node.");
         }
         return ExitCode.OK;
     }
@@ -73,27 +79,21 @@ public final class PeersCommand implements Callable<Integer> {
             name = "drop",
             mixinStandardHelpOptions = true,
             description = "Closes the connection to a node. Either node may connect again later.")
-    int drop(
-            @Mixin NodeOptions node,
-            @Parameters(paramLabel = "NODE", description = "The node's onion address.") String other) {
-        return node.change("dropped", PeerApi.drop(other.strip()));
+    int drop(@Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = NODE) String other) {
+        return node.changeNode("dropped", other, PeerApi::drop);
     }
 
     @Command(
             name = "ban",
             mixinStandardHelpOptions = true,
             description = "Bans a node. The ban remains in force after a restart.")
-    int ban(
-            @Mixin NodeOptions node,
-            @Parameters(paramLabel = "NODE", description = "The node's onion address.") String other) {
-        return node.change("banned", PeerApi.ban(other.strip()));
+    int ban(@Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = NODE) String other) {
+        return node.changeNode("banned", other, PeerApi::ban);
     }
 
     @Command(name = "unban", mixinStandardHelpOptions = true, description = "Lifts a ban.")
-    int unban(
-            @Mixin NodeOptions node,
-            @Parameters(paramLabel = "NODE", description = "The node's onion address.") String other) {
-        return node.change("unbanned", PeerApi.unban(other.strip()));
+    int unban(@Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = NODE) String other) {
+        return node.changeNode("unbanned", other, PeerApi::unban);
     }
 
     @Command(
@@ -102,6 +102,35 @@ public final class PeersCommand implements Callable<Integer> {
             description = "Lists the nodes that the operator has banned.")
     int bans(@Mixin NodeOptions node) {
         return node.ask(PeerApi.bans(), all -> all.items().forEach(ban -> System.out.println(ban.onionAddress())));
+    }
+
+    @Command(
+            name = "name",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Gives a node a name, which this node's page and commands then show. No other node learns it.")
+    int name(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "NODE", description = NODE) String other,
+            @Parameters(paramLabel = "NAME", description = "The new name, of up to 32 characters.") String name) {
+        return node.changeNode("named", other, it -> PeerApi.name(it, name));
+    }
+
+    @Command(name = "unname", mixinStandardHelpOptions = true, description = "Removes a node's name.")
+    int unname(@Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = NODE) String other) {
+        return node.changeNode("removed", other, PeerApi::unname);
+    }
+
+    @Command(
+            name = "names",
+            mixinStandardHelpOptions = true,
+            description = "Lists the named nodes with their addresses.")
+    int names(@Mixin NodeOptions node) {
+        return node.ask(PeerApi.names(), all -> {
+            Table names = new Table("NAME", "NODE");
+            all.items().forEach(it -> names.row(PeerText.plain(it.name()), it.onionAddress()));
+            names.print(System.out, "");
+        });
     }
 
     @Command(
@@ -126,10 +155,8 @@ public final class PeersCommand implements Callable<Integer> {
             name = "unpin",
             mixinStandardHelpOptions = true,
             description = "Forgets the post-quantum key of a node that went back to an earlier release.")
-    int unpin(
-            @Mixin NodeOptions node,
-            @Parameters(paramLabel = "NODE", description = "The node's onion address.") String other) {
-        return node.change("unpinned", PeerApi.unpin(other.strip()));
+    int unpin(@Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = NODE) String other) {
+        return node.changeNode("unpinned", other, PeerApi::unpin);
     }
 
     @Command(
@@ -137,7 +164,7 @@ public final class PeersCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true,
             description = "Shows the beacons that this node has heard, and how often it sends its own.")
     int beacons(@Mixin NodeOptions node) {
-        return node.ask(NodeApi.beacons(), it -> LayerText.printBeacons(it, System.out));
+        return node.askWithNames(NodeApi.beacons(), (it, names) -> LayerText.printBeacons(it, names, System.out));
     }
 
     @Command(
@@ -145,6 +172,6 @@ public final class PeersCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true,
             description = "Shows the lanes of gossip, and why each peer's items are delayed.")
     int gossip(@Mixin NodeOptions node) {
-        return node.ask(NodeApi.gossip(), it -> LayerText.printGossip(it, System.out));
+        return node.askWithNames(NodeApi.gossip(), (it, names) -> LayerText.printGossip(it, names, System.out));
     }
 }

@@ -5,6 +5,7 @@ import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.node.PeerRootJson;
 import org.nonos.mesh.admin.node.RootsJson;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
@@ -23,10 +24,10 @@ public final class StateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return node.ask(NodeApi.roots(), StateCommand::print);
+        return node.askWithNames(NodeApi.roots(), StateCommand::print);
     }
 
-    private static void print(RootsJson answer) {
+    private static void print(RootsJson answer, NodeNames names) {
         Table roots = new Table("TREE", "ITEMS", "ROOT");
         roots.row("running capsules", String.valueOf(answer.running()), answer.runningRoot());
         roots.row("manifests", String.valueOf(answer.manifests()), answer.manifestsRoot());
@@ -35,7 +36,9 @@ public final class StateCommand implements Callable<Integer> {
         roots.print(System.out, "");
         System.out.println("cycle " + answer.cycle() + ", anchor " + Sizes.brief(answer.anchor()));
         for (PeerRootJson peer : answer.peers()) {
-            System.out.println((peer.agrees() ? "agrees    " : "differs   ") + Sizes.brief(peer.onionAddress()));
+            System.out.println((peer.agrees() ? "agrees    " : "differs   ")
+                    + names.of(peer.onionAddress())
+                    + (peer.agrees() ? "" : "  " + peer.difference()));
         }
     }
 }

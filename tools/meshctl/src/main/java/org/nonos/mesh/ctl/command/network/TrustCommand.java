@@ -11,6 +11,7 @@ import org.nonos.mesh.admin.trust.TrustApi;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
@@ -32,17 +33,23 @@ public final class TrustCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "NODE",
             defaultValue = "",
-            description = "The onion address of the node whose score you want explained.")
+            description = "The node whose score you want explained, as its onion address or as the list shows it.")
     String subject = "";
 
     @Override
     public Integer call() {
         try (NodeClient client = node.connect()) {
+            NodeNames names = new NodeNames(client);
             if (subject.isEmpty()) {
                 Table scores = new Table("NODE", "VERDICT", "SCORE", "TIER");
-                node.showAll(System.out, client, TrustApi.scores(), scores, TrustCommand::row);
+                node.showAll(System.out, client, TrustApi.scores(), scores, it -> row(it, names));
+                if (!node.json && !scores.isEmpty()) {
+                    System.err.println(
+                            "Run mesh trust NODE to see what has been observed of a node, and what it still lacks.");
+                }
             } else {
-                node.show(System.out, client.exchange(TrustApi.explain(subject)), TrustCommand::printOne);
+                node.show(
+                        System.out, client.exchange(TrustApi.explain(names.address(subject))), TrustCommand::printOne);
             }
         }
         return ExitCode.OK;
@@ -78,9 +85,9 @@ public final class TrustCommand implements Callable<Integer> {
         }
     }
 
-    private static String[] row(ScoreJson score) {
+    private static String[] row(ScoreJson score, NodeNames names) {
         return new String[] {
-            Sizes.brief(score.onionAddress()), score.verdict(), number(score.score()), String.valueOf(score.tier())
+            names.of(score.onionAddress()), score.verdict(), number(score.score()), String.valueOf(score.tier())
         };
     }
 

@@ -17,6 +17,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.command.capsule.FollowOptions;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.JobText;
+import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.Sizes;
@@ -59,6 +60,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private void print(StatusJson status, List<JobJson> jobs, List<JobJson> failing, NodeClient client) {
+        NodeNames names = new NodeNames(client);
         List<FindingJson> findings = HealthText.findings(status);
         System.out.println(
                 failing.isEmpty() || !HealthJson.of(status.layers()).healthy()
@@ -70,12 +72,13 @@ public final class StatusCommand implements Callable<Integer> {
         findings.stream()
                 .filter(finding -> !HealthText.isNote(finding))
                 .map(HealthText::line)
+                .map(names::in)
                 .forEach(System.out::println);
         if (!check) {
             System.out.println();
             printCounters(status);
             if (status.closed()) {
-                RealmText.print(client.send(NodeApi.realm()), System.out);
+                RealmText.print(client.send(NodeApi.realm()), names, System.out);
             }
             findings.stream().filter(HealthText::isNote).map(HealthText::line).forEach(System.out::println);
             JobText.print(jobs, FollowOptions.listIfRunning(node), System.out);

@@ -6,6 +6,7 @@ import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
@@ -25,23 +26,20 @@ public final class ReceiptsCommand implements Callable<Integer> {
     public Integer call() {
         try (NodeClient client = node.connect()) {
             Table receipts = new Table("RECEIPT", "KIND", "CAPSULE", "PROVER", "CYCLE", "EXPIRES");
-            node.showAll(System.out, client, ReceiptApi.list(), receipts, ReceiptsCommand::row);
+            NodeNames names = new NodeNames(client);
+            node.showAll(System.out, client, ReceiptApi.list(), receipts, it -> row(it, names));
         }
         return ExitCode.OK;
     }
 
-    private static String[] row(ReceiptJson receipt) {
+    private static String[] row(ReceiptJson receipt, NodeNames names) {
         return new String[] {
             Sizes.brief(receipt.receiptId()),
             receipt.kind(),
             Sizes.brief(receipt.capsuleId()),
-            prover(receipt.prover()),
+            receipt.prover().isEmpty() ? "a ring" : names.of(receipt.prover()),
             String.valueOf(receipt.cycle()),
             String.valueOf(receipt.expiresCycle())
         };
-    }
-
-    private static String prover(String address) {
-        return address.isEmpty() ? "a ring" : Sizes.brief(address);
     }
 }

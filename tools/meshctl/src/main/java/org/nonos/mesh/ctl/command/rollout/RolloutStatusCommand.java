@@ -14,6 +14,7 @@ import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
+import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.ctl.view.RolloutStatusText;
 import org.nonos.mesh.ctl.view.Sizes;
 import picocli.CommandLine.Command;
@@ -80,7 +81,11 @@ public final class RolloutStatusCommand implements Callable<Integer> {
     private int run(String name) {
         Answer<RolloutStatusJson> answer = waits ? await(name) : ask(name);
         RolloutStatusJson status = answer.value();
-        node.show(System.out, answer, it -> RolloutStatusText.print(it, System.out));
+        node.show(System.out, answer, it -> {
+            try (NodeClient client = node.connect()) {
+                RolloutStatusText.print(it, new NodeNames(client), System.out);
+            }
+        });
         if (status.knownState() != RolloutStatusJson.State.COMPLETE) {
             throw failureOf(status);
         }
