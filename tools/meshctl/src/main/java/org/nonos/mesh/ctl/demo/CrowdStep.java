@@ -47,7 +47,7 @@ final class CrowdStep {
     }
 
     void run(PrintStream out, Waiting waiting) throws IOException {
-        out.println("\nNode " + publisher.number() + " now sends at most "
+        out.println("\n[state] Node " + publisher.number() + " now sends at most "
                 + Sizes.bytes(NarrowLink.BYTES_PER_SECOND) + "/s, and all others fetch "
                 + Sizes.bytes(CAPSULE_BYTES) + " from it at once.");
         waiting.until("manifest", fetchers.size(), "nodes", () -> (int) fetchers.stream()

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -25,15 +26,20 @@ import org.nonos.mesh.admin.capsule.FetchOptions;
 import org.nonos.mesh.admin.capsule.LegJson;
 import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.node.GossipPeerJson;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.node.RootsJson;
 import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.admin.receipt.ReceiptApi;
 import org.nonos.mesh.admin.receipt.ReceiptJson;
+import org.nonos.mesh.admin.trust.ExplanationJson;
+import org.nonos.mesh.admin.trust.TrustApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.ctl.view.TransferProgress;
 import org.nonos.mesh.protocol.text.Plurals;
@@ -71,22 +77,24 @@ public final class Demo {
             gossip(capsuleId, published.receipt().receiptId());
             fetch(capsuleId, file);
             agree();
-            title("Node 5 runs " + (isProgram ? "what it fetched" : "a program of node 1")
+            title("[gateway] Node 5 runs " + (isProgram ? "what it fetched" : "a program of node 1")
                     + " in a sandbox and attests the run. Node 2 checks that by running it again.");
             RunSteps steps = new RunSteps(out, waiting);
             attest(steps.runAndCheck(
                     isProgram ? capsuleId : steps.publishProgram(mesh.node(1), mesh.node(5)),
                     mesh.node(5),
                     mesh.node(2)));
-            title("Node 1 publishes a report with a user's proof that one of a group's three members approves it.");
+            title(
+                    "[gossip] Node 1 publishes a report with a user's proof that one of a group's three members approves it.");
             new AttachedProofSteps(mesh, out, waiting).run();
+            showTrust();
             killAndReturn();
             CrowdStep crowd = new CrowdStep(mesh, mesh.node(3));
             FeeSteps fees = new FeeSteps(mesh, out, waiting);
             NarrowLink race = fees.prepare();
             agreeAgain();
             crowd.run(out, waiting);
-            title("Node 3 keeps only one link. Five fetches share it, and then one of them pays for priority.");
+            title("[trust] Node 3 keeps only one link. Five fetches share it, and then one of them pays for priority.");
             fees.run(race);
             return true;
         } catch (CtlFailure e) {
@@ -97,6 +105,7 @@ public final class Demo {
 
     private void startAndShip() throws IOException, InterruptedException {
         out.println("This demo ships a folder to two servers, and then shows how the mesh carries and verifies data.");
+        out.println("Each step begins with the layer that does its work.");
         Path folder = mesh.home().resolve("releases");
         require(Files.notExists(folder), folder + " exists already; give --keep a new folder");
         for (DemoNode node : mesh.nodes()) {
@@ -112,7 +121,7 @@ public final class Demo {
     }
 
     private void awaitNodes() throws InterruptedException {
-        title("Five nodes start on this machine, each with its own identity, data folder and ports.");
+        title("[gateway] Five nodes start on this machine, each with its own identity, data folder and ports.");
         await("ready", mesh.nodes().size(), "nodes", ready ->
                 (int) mesh.nodes().stream().filter(DemoNode::isReady).count());
         for (DemoNode node : mesh.nodes()) {
@@ -124,7 +133,8 @@ public final class Demo {
     }
 
     private void discover() throws InterruptedException {
-        title("No node knows the address of another. They discover each other by signed multicast beacons.");
+        title(
+                "[discovery] No node knows the address of another. They discover each other by signed multicast beacons.");
         awaitLinks();
         PeerJson peer =
                 mesh.node(1).client().send(PeerApi.list().page(1, "")).items().getFirst();
@@ -145,7 +155,8 @@ public final class Demo {
     }
 
     private PublishedJson publish(DemoNode node, Path file) throws IOException {
-        title("Node " + node.number() + " publishes " + file.getFileName() + " as a capsule, with a proof receipt.");
+        title("[state] Node " + node.number() + " publishes " + file.getFileName()
+                + " as a capsule, with a proof receipt.");
         long begun = System.nanoTime();
         PublishedJson answer = node.publish(file);
         long millis = (System.nanoTime() - begun) / 1_000_000;
@@ -164,7 +175,7 @@ public final class Demo {
     }
 
     private void gossip(String capsuleId, String receiptId) throws InterruptedException {
-        title("Gossip spreads the manifest and the receipt. Each node verifies them before it passes them on.");
+        title("[gossip] The manifest and the receipt spread. Each node verifies them before it passes them on.");
         int size = mesh.nodes().size();
         await(
                 "manifest",
@@ -178,7 +189,7 @@ public final class Demo {
 
     private void attest(String capsuleId) throws InterruptedException {
         int size = mesh.nodes().size();
-        title("Node 2 attests the same run in zero knowledge, as one of the mesh's operators.");
+        title("[gossip] Node 2 attests the same run in zero knowledge, as one of the mesh's operators.");
         await("ring    ", 1, "node in a ring", ignored -> ReceiptSteps.chosenRing(mesh.node(2)) == null ? 0 : 1);
         ReceiptSteps steps = new ReceiptSteps(mesh, out);
         ReceiptJson receipt = steps.prove(mesh.node(2), capsuleId);
@@ -190,7 +201,7 @@ public final class Demo {
 
     private void fetch(String capsuleId, Path file) throws IOException, InterruptedException {
         DemoNode fetcher = mesh.node(mesh.nodes().size());
-        title("Node " + fetcher.number()
+        title("[routing] Node " + fetcher.number()
                 + " fetches the capsule over several onion circuits, while a relay is killed.");
         CapsuleJson before = fetcher.client().send(CapsuleApi.show(capsuleId));
         require(!before.held(), "node " + fetcher.number() + " holds the capsule already");
@@ -299,7 +310,7 @@ public final class Demo {
     }
 
     private void agree() throws InterruptedException {
-        title("All nodes reach the same Merkle root over their running capsules, manifests and receipts.");
+        title("[state] All nodes reach the same Merkle root over their running capsules, manifests and receipts.");
         await("agreement", mesh.nodes().size(), "nodes", ignored -> agreeing());
         for (DemoNode node : mesh.nodes()) {
             RootsJson state = node.client().send(NodeApi.roots());
@@ -309,9 +320,28 @@ public final class Demo {
         }
     }
 
+    private void showTrust() {
+        title(
+                "[trust] Node 1 has scored each peer by what it has seen of it. The demo probes uptime every 3 s instead of every 5 min.");
+        NodeClient client = mesh.node(1).client();
+        Table table = new Table("PEER", "VERDICT", "SCORE", "GOSSIP DELAY", "REASON");
+        for (GossipPeerJson peer : client.send(NodeApi.gossip()).peers()) {
+            ExplanationJson trust = client.send(TrustApi.explain(peer.onionAddress()));
+            table.row(
+                    names.getOrDefault(peer.onionAddress(), "?"),
+                    trust.verdict(),
+                    String.format(Locale.ROOT, "%.3f", trust.score()),
+                    peer.fastLane() ? "fast lane" : Sizes.seconds(peer.delayMillis()),
+                    peer.reason());
+        }
+        require(!table.isEmpty(), "node 1 has no peer to score");
+        table.print(out, "  ");
+    }
+
     private void killAndReturn() throws IOException, InterruptedException {
         DemoNode victim = mesh.node(3);
-        title("Node 3 (pid " + victim.pid() + ") is killed. The others go on, and it catches up when it comes back.");
+        title("[state] Node 3 (pid " + victim.pid()
+                + ") is killed. The others go on, and it catches up when it comes back.");
         Set<String> before = capsuleIds(victim);
         victim.kill();
         byte[] note = "node 3 was away when this was published\n".getBytes(StandardCharsets.UTF_8);

@@ -52,7 +52,7 @@ final class ReleaseSteps {
 
     /** This step needs no node, so it can run while the nodes start. */
     void makePolicy() {
-        out.println("\nThree maintainers agree that two of them must approve each release.");
+        out.println("\n[gateway] Three maintainers agree that two of them must approve each release.");
         for (String name : List.of("ann", "ben", "cho")) {
             shell.type(name, "approval key ./" + name + ".key").succeed();
         }
@@ -74,7 +74,7 @@ final class ReleaseSteps {
     }
 
     private void shipFirstRelease() throws IOException {
-        out.println("\nNode 1 ships an approved folder to its servers, nodes 4 and 5.");
+        out.println("\n[gateway] Node 1 ships an approved folder to its servers, nodes 4 and 5.");
         publishApproved(FIRST, "ann", "ben");
         shell.define("LINK", publisher.client().send(ZoneApi.show("shop")).link());
         servers.forEach(server -> shell.type(server, "name add shop LINK").succeed());
@@ -82,7 +82,7 @@ final class ReleaseSteps {
     }
 
     private void shipUpdate() throws IOException {
-        out.println("\nA small update changes " + Sizes.bytes(DemoRelease.CHANGED_BYTES)
+        out.println("\n[state] A small update changes " + Sizes.bytes(DemoRelease.CHANGED_BYTES)
                 + " in the middle of a large file.");
         RevisionJson update = publishApproved(UPDATE, "ben", "cho");
         awaitPatches(update);
@@ -96,7 +96,8 @@ final class ReleaseSteps {
     }
 
     private void refuseThief() throws IOException {
-        out.println("\nA thief takes over node 1, turns off its check of approvals, and publishes her own version.");
+        out.println(
+                "\n[gateway] A thief takes over node 1, turns off its check of approvals, and publishes her own version.");
         FORGED.writeTo(shell.path("shop"));
         changeZone("zone unset shop stable--approvals");
         RevisionJson forged = publish(FORGED, "--version-label " + FORGED.version() + " --no-patches");
