@@ -30,15 +30,12 @@ final class CircuitBuilder {
     private final CircuitHandshake handshake;
     private final AnchorChoice anchors;
     private final int keyBytes;
-    private final long hopMillis;
+    private final BuildPace pace;
     private final Map<Long, CircuitBuild> byHandle = new TreeMap<>();
     private final BuildHistory history = new BuildHistory();
     private long nextHandle;
 
-    /**
-     * @param keyBytes key material of a hop
-     * @param hopMillis how long a hop may take to answer
-     */
+    /** @param keyBytes key material of a hop */
     CircuitBuilder(
             Nodes nodes,
             RelayEvidence evidence,
@@ -46,7 +43,7 @@ final class CircuitBuilder {
             CircuitHandshake handshake,
             AnchorChoice anchors,
             int keyBytes,
-            long hopMillis,
+            BuildPace pace,
             long firstHandle) {
         this.nodes = nodes;
         this.evidence = evidence;
@@ -54,7 +51,7 @@ final class CircuitBuilder {
         this.handshake = handshake;
         this.anchors = anchors;
         this.keyBytes = keyBytes;
-        this.hopMillis = hopMillis;
+        this.pace = pace;
         this.nextHandle = firstHandle;
     }
 
@@ -151,6 +148,7 @@ final class CircuitBuilder {
         }
         return switch (asked.handshake().finish(reply, keyBytes)) {
             case Decoded.Ok<CircuitHandshake.Finished>(CircuitHandshake.Finished finished) -> {
+                pace.hopAnswered(clocks.steadyMillis() - circuit.askedAtMillis, clocks.steadyMillis());
                 evidence.answered(circuit.nextHop());
                 out.add(new RoutingEffect.InstallHop(handle, finished.keyMaterial()));
                 circuit.answered(asked.proven()
@@ -168,6 +166,7 @@ final class CircuitBuilder {
     private Optional<BuildOutcome> built(CircuitBuild circuit, Clocks clocks, Effects<RoutingEffect> out) {
         byHandle.remove(circuit.handle);
         history.add(true);
+        pace.built();
         Path path = circuit.path;
         evidence.built(path, clocks);
         if (circuit.isStem) {
@@ -203,6 +202,7 @@ final class CircuitBuilder {
         if (byHandle.isEmpty()) {
             return Optional.empty();
         }
+        long hopMillis = pace.hopMillis(clocks.steadyMillis());
         return byHandle.values().stream()
                 .filter(circuit -> clocks.steadyMillis() - circuit.askedAtMillis >= hopMillis)
                 .findFirst()
@@ -230,6 +230,12 @@ final class CircuitBuilder {
         }
         out.add(new RoutingEffect.BuildFailed(failure.code()));
         NodeId failedAt = circuit.hop(hop);
+        boolean timedOut = failure.code().equals(CircuitEnd.TIMEOUT.code());
+        boolean ownDelay = timedOut && pace.wasDelayedSince(circuit.askedAtMillis);
+        if (timedOut) {
+            pace.timedOut(ownDelay);
+        }
+        boolean ownDoing = failure.ownDoing() || ownDelay;
         boolean withAnchor = circuit.asked != null && circuit.asked.proven() && hop == circuit.hopsDone;
         if (withAnchor && failure.refusal()) {
             // It may be the anchor that was too old: nobody's fault.
@@ -239,8 +245,8 @@ final class CircuitBuilder {
             // silent.
             boolean answers = failedAt.equals(nodes.own().id())
                     || (hop > 0 && circuit.hopsDone > 0 && failedAt.equals(circuit.hop(0)));
-            evidence.failed(circuit.path, circuit.purpose(), failedAt, failure.ownDoing() || answers, clocks, out);
-            if (hop == 1 && circuit.hopsDone == 1 && !failure.ownDoing()) {
+            evidence.failed(circuit.path, circuit.purpose(), failedAt, ownDoing || answers, clocks, out);
+            if (hop == 1 && circuit.hopsDone == 1 && !ownDoing) {
                 vanguards.failedAsSecondHop(failedAt, clocks.steadyMillis());
             }
         }

@@ -27,9 +27,11 @@ final class CircuitPool {
     private final PathSelection paths;
     private final SpareDemand spares;
     private final RelayEvidence evidence;
+    private final BuildPace pace;
     private final Map<Long, OriginCircuit> byHandle = new TreeMap<>();
 
-    CircuitPool(RoutingLimits limits, PathSelection paths, SpareDemand spares, RelayEvidence evidence) {
+    CircuitPool(RoutingLimits limits, PathSelection paths, SpareDemand spares, RelayEvidence evidence, BuildPace pace) {
+        this.pace = pace;
         this.limits = limits;
         this.paths = paths;
         this.spares = spares;
@@ -209,7 +211,8 @@ final class CircuitPool {
             destroy(circuit, "lifetime", out);
             return;
         }
-        if (circuit.firstAnswer.timesOut(steadyMillis)) {
+        long graceMillis = pace.stretch(FirstAnswer.TIMEOUT_MILLIS, steadyMillis) - FirstAnswer.TIMEOUT_MILLIS;
+        if (circuit.firstAnswer.timesOut(steadyMillis - graceMillis)) {
             evidence.stalled(circuit, clocks);
         }
         switch (circuit.state) {

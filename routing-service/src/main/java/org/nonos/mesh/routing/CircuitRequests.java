@@ -26,6 +26,8 @@ final class CircuitRequests {
     /** How long a request prefers waiting to a short path, while nodes are known whose link-states are still to come. */
     private static final long PATIENCE_MILLIS = 3_000;
 
+    private static final long TICK_MILLIS = 250;
+
     private static final long SPARE_RETRY_MILLIS = 2_000;
 
     private final RoutingLimits limits;
@@ -36,8 +38,10 @@ final class CircuitRequests {
     private final CircuitBuilder builder;
     private final SpareDemand spares;
     private final CircuitStems stems;
+    private final BuildPace pace;
     private final Set<CircuitRequest> waiting = new LinkedHashSet<>();
     private boolean lineUp;
+    private long tickDueAtMillis = Long.MAX_VALUE;
     private long bypassedUntilMillis = Long.MIN_VALUE;
 
     CircuitRequests(
@@ -48,7 +52,9 @@ final class CircuitRequests {
             CircuitPool pool,
             CircuitBuilder builder,
             SpareDemand spares,
-            CircuitStems stems) {
+            CircuitStems stems,
+            BuildPace pace) {
+        this.pace = pace;
         this.stems = stems;
         this.limits = limits;
         this.refusals = refusals;
@@ -114,7 +120,7 @@ final class CircuitRequests {
 
     private void build(CircuitRequest request, Clocks clocks, Effects<RoutingEffect> out) {
         boolean paused = clocks.steadyMillis() < request.nextAttemptMillis;
-        if (!lineUp || paused || builder.size() >= limits.maxBuilding()) {
+        if (!lineUp || paused || isAtLimit(clocks)) {
             return;
         }
         if (isFull()) {
@@ -181,6 +187,10 @@ final class CircuitRequests {
         request.nextAttemptMillis = clocks.steadyMillis() + limits.hopMillis() / 3;
     }
 
+    private boolean isAtLimit(Clocks clocks) {
+        return builder.size() >= pace.maxBuilding(clocks.steadyMillis());
+    }
+
     private boolean isFull() {
         return pool.size() + builder.size() + stems.size() >= limits.maxCircuits();
     }
@@ -193,9 +203,9 @@ final class CircuitRequests {
     }
 
     void answered(long handle, byte[] reply, boolean extended, Clocks clocks, Effects<RoutingEffect> out) {
-        boolean atLimit = builder.size() >= limits.maxBuilding();
+        boolean atLimit = isAtLimit(clocks);
         settle(builder.answered(handle, reply, extended, clocks, out), clocks, out);
-        if (atLimit && builder.size() < limits.maxBuilding()) {
+        if (atLimit && !isAtLimit(clocks)) {
             serveWaiting(clocks, out);
         }
     }
@@ -293,6 +303,9 @@ final class CircuitRequests {
     // Time
 
     void tick(Clocks clocks, Effects<RoutingEffect> out) {
+        // While anything is being built, no tick is left out, so a late one shows that this node is short of processor
+        // time.
+        pace.delayed(Math.max(clocks.steadyMillis(), tickDueAtMillis) - tickDueAtMillis, clocks.steadyMillis());
         pool.tick(clocks, out);
         for (Optional<BuildOutcome> late = builder.late(clocks, out);
                 late.isPresent();
@@ -303,6 +316,7 @@ final class CircuitRequests {
         serveWaiting(clocks, out);
         buildSpares(clocks, out);
         keepStems(clocks, out);
+        tickDueAtMillis = builder.size() > 0 ? clocks.steadyMillis() + TICK_MILLIS : Long.MAX_VALUE;
     }
 
     /** When {@link #tick} may have something to do, on the steady clock. */
@@ -321,7 +335,10 @@ final class CircuitRequests {
 
     private void expire(long steadyMillis, Effects<RoutingEffect> out) {
         for (CircuitRequest request : List.copyOf(waiting)) {
-            long extraMillis = request.prolonged ? limits.longestAcquireMillis() - limits.acquireMillis() : 0;
+            long waitMillis = request.prolonged
+                    ? limits.longestAcquireMillis()
+                    : Math.min(limits.longestAcquireMillis(), pace.stretch(limits.acquireMillis(), steadyMillis));
+            long extraMillis = waitMillis - limits.acquireMillis();
             if (steadyMillis >= request.deadlineMillis + extraMillis || isForAbsentHolder(request, steadyMillis)) {
                 waiting.remove(request);
                 request.borrower.answer(CircuitRefusals.outOfTime(request, lineUp), out);
@@ -353,8 +370,10 @@ final class CircuitRequests {
         }
     }
 
-    private boolean hasRoomAhead() {
+    /** A slow mesh gets no circuits that nobody waits for. */
+    private boolean hasRoomAhead(Clocks clocks) {
         return lineUp
+                && !pace.isSlow(clocks.steadyMillis())
                 && builder.size() < limits.maxBuilding() / 2
                 && pool.size() + builder.size() + stems.size() < limits.maxCircuits() / 2;
     }
@@ -362,7 +381,7 @@ final class CircuitRequests {
     private void keepStems(Clocks clocks, Effects<RoutingEffect> out) {
         stems.expire(clocks.steadyMillis(), out);
         for (int hops : stems.takeDue(clocks.steadyMillis())) {
-            if (!hasRoomAhead()) {
+            if (!hasRoomAhead(clocks)) {
                 return;
             }
             paths.chooseStem(
@@ -377,7 +396,7 @@ final class CircuitRequests {
 
     private void buildSpares(Clocks clocks, Effects<RoutingEffect> out) {
         for (NodeId destination : spares.due(clocks.steadyMillis())) {
-            if (limits.idlePerDestination() > 0 && hasRoomAhead() && !hasSpare(destination)) {
+            if (limits.idlePerDestination() > 0 && hasRoomAhead(clocks) && !hasSpare(destination)) {
                 CircuitFare fare = market.fareFor(FareOrder.USUAL, clocks.wallMillis());
                 paths.choose(
                                 PathRequest.single(destination, Set.of()),

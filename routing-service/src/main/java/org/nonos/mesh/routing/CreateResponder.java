@@ -102,8 +102,9 @@ final class CreateResponder {
         verifications = accepted;
     }
 
-    void answer(RoutingInput.CreateIn create, long nowMillis, Effects<RoutingEffect> out) {
-        switch (judged(create, nowMillis)) {
+    /** @param maxQueuedMillis how long the request may have waited; origins wait longer in a slow mesh */
+    void answer(RoutingInput.CreateIn create, long maxQueuedMillis, long nowMillis, Effects<RoutingEffect> out) {
+        switch (judged(create, maxQueuedMillis, nowMillis)) {
             case Decoded.Ok<CircuitHandshake.Answer>(CircuitHandshake.Answer answer) -> {
                 hasAnswered = true;
                 out.add(new RoutingEffect.InstallRelay(create.request(), answer.keyMaterial(), answer.reply()));
@@ -115,7 +116,8 @@ final class CreateResponder {
         }
     }
 
-    private Decoded<CircuitHandshake.Answer> judged(RoutingInput.CreateIn create, long nowMillis) {
+    private Decoded<CircuitHandshake.Answer> judged(
+            RoutingInput.CreateIn create, long maxQueuedMillis, long nowMillis) {
         if (replays != null && !hasAnswered && nowMillis < beganAtMillis) {
             // The clock was wrong at the start, and there is nothing to remember yet.
             begin(nowMillis);
@@ -125,7 +127,7 @@ final class CreateResponder {
         if (own == null || filter == null) {
             return Decoded.refused("onion-key-not-ready", "the own onion key is not there yet");
         }
-        if (nowMillis - create.arrivedAtMillis() > MOST_QUEUED_MILLIS) {
+        if (nowMillis - create.arrivedAtMillis() > maxQueuedMillis) {
             return Decoded.refused("create-late", "the request waited for longer than its origin does");
         }
         if (!rates.allow(create.peer(), nowMillis)) {

@@ -85,6 +85,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private final StorerNews storers;
     private final NeighbourLinks neighbours;
     private final FareMarket market;
+    private final BuildPace pace;
     private final CircuitPool pool;
     private final CircuitRequests circuits;
     private final LegSets sets;
@@ -142,9 +143,10 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         RelayEvidence evidence = new RelayEvidence(nodes, guards, blocking, suspects);
         PathSelection paths = new PathSelection(nodes, topology, chooser, blocking, suspects, vanguards);
         this.market = new FareMarket(chooser);
-        this.pool = new CircuitPool(limits, paths, spares, evidence);
-        CircuitBuilder builder = new CircuitBuilder(
-                nodes, evidence, vanguards, handshake, anchors, keyBytes, limits.hopMillis(), firstHandle);
+        this.pace = new BuildPace(limits);
+        this.pool = new CircuitPool(limits, paths, spares, evidence, pace);
+        CircuitBuilder builder =
+                new CircuitBuilder(nodes, evidence, vanguards, handshake, anchors, keyBytes, pace, firstHandle);
         this.circuits = new CircuitRequests(
                 limits,
                 new CircuitRefusals(self, nodes),
@@ -153,7 +155,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 pool,
                 builder,
                 spares,
-                new CircuitStems(limits.idleMillis(), random));
+                new CircuitStems(limits.idleMillis(), random),
+                pace);
         this.sets = new LegSets(circuits, pool, new TransferPaths(chooser), limits.maxWaiting());
         this.report = new RoutingReport(nodes, topology, guards, blocking, pool, builder, circuits);
     }
@@ -306,7 +309,10 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.LinkStateIn in -> linkState(in.encoded(), clocks, out);
             case RoutingInput.LinkStateSigned signed -> signed(signed.state(), clocks, out);
             case RoutingInput.LinkStateUnpublished ignored -> publisher.again(clocks.steadyMillis());
-            case RoutingInput.CreateIn create -> responder.answer(create, nowMillis, out);
+            case RoutingInput.CreateIn create -> {
+                long queuedMillis = pace.stretch(CreateResponder.MOST_QUEUED_MILLIS, clocks.steadyMillis());
+                responder.answer(create, queuedMillis, nowMillis, out);
+            }
             case RoutingInput.OriginCreated created ->
                 circuits.answered(created.handle(), created.reply(), false, clocks, out);
             case RoutingInput.OriginExtended extended ->

@@ -159,6 +159,14 @@ final class MiniMesh {
         loops.get(node).repeat(new RoutingInput.Tick(), 250);
     }
 
+    /** Makes each end of a handshake cost that node this much processor time. */
+    void chargeHandshakes(int node, long millis) {
+        loops.get(node).charge(input -> switch (input) {
+            case RoutingInput.CreateIn _, RoutingInput.OriginCreated _, RoutingInput.OriginExtended _ -> 1_000 * millis;
+            default -> 0;
+        });
+    }
+
     void kill(int... nodes) {
         Arrays.stream(nodes).forEach(node -> hosts.get(node).kill());
     }

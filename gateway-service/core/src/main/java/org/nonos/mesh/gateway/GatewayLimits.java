@@ -95,7 +95,7 @@ public record GatewayLimits(
         circuitQueueCells = orDefault(circuitQueueCells, 2_500);
         circuitIdleMillis = orDefault(circuitIdleMillis, 300_000);
         circuitLifeMillis = orDefault(circuitLifeMillis, 600_000);
-        extendTimeoutMillis = orDefault(extendTimeoutMillis, 8_000);
+        extendTimeoutMillis = orDefault(extendTimeoutMillis, 20_000);
         streamConnectTimeoutMillis = orDefault(streamConnectTimeoutMillis, 8_000);
         cellMemoryBytes = orDefault(cellMemoryBytes, (int)
                 Math.min(128 * 1024 * 1024, Runtime.getRuntime().maxMemory() / 5));

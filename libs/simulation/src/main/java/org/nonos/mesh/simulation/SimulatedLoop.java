@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Durable;
@@ -29,6 +30,9 @@ public final class SimulatedLoop<I, E> {
     /** How many of the first effects wait for nothing. */
     private int ready;
 
+    private ToLongFunction<I> costMicros = _ -> 0;
+    private long busyUntilMicros = Long.MIN_VALUE;
+    private int queued;
     private boolean syncing;
     private boolean draining;
 
@@ -40,11 +44,31 @@ public final class SimulatedLoop<I, E> {
         this.carryOut = carryOut;
     }
 
-    /** Steps the core at once, unless its process has ended. */
+    /** From now on each input takes this much processor time before its step, and later inputs and ticks queue behind it. */
+    public void charge(ToLongFunction<I> micros) {
+        costMicros = micros;
+    }
+
+    /** Steps the core, unless its process has ended. That happens at once, unless inputs are {@link #charge charged}. */
     public void tell(I input) {
         if (!process.isAlive()) {
             return;
         }
+        long micros = costMicros.applyAsLong(input);
+        if (micros == 0 && queued == 0) {
+            step(input);
+            return;
+        }
+        long nowMicros = process.clocks().steadyMicros();
+        busyUntilMicros = Math.max(busyUntilMicros, nowMicros) + micros;
+        queued++;
+        process.after(busyUntilMicros - nowMicros, () -> {
+            queued--;
+            step(input);
+        });
+    }
+
+    private void step(I input) {
         Clocks clocks = process.clocks();
         core.step(input, clocks, sink);
         if (ticks != null) {

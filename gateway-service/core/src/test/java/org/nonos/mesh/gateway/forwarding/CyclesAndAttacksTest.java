@@ -223,7 +223,7 @@ class CyclesAndAttacksTest {
         assertThat(deaf.plane(0).originCircuits()).isBetween(2, limit + 1);
         assertThat(deaf.plane(1).relayedCircuits()).isBetween(1, limit);
         bystander.speaks();
-        deaf.pass(12_000);
+        deaf.pass(GatewayLimits.defaults().extendTimeoutMillis() + 4_000L);
         assertThat(deaf.plane(0).originCircuits()).isEqualTo(1);
         assertThat(deaf.plane(1).relayedCircuits()).isZero();
         assertThat(deaf.plane(1).figures().waitingBytes()).isZero();

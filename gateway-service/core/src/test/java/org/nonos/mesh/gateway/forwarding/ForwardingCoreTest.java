@@ -86,7 +86,7 @@ class ForwardingCoreTest {
         mesh.build(1, 1, 2, 3);
         mesh.put(0, new ForwardingInput.CreateOrigin(2, mesh.ids.get(1), mesh.material(1, 0)));
         mesh.loseWhatIsUnderWay();
-        mesh.passWithoutTicks(9_000);
+        mesh.passWithoutTicks(GatewayLimits.defaults().extendTimeoutMillis() + 1_000L);
         mesh.put(0, new ForwardingInput.Tick());
         assertThat(mesh.of(0, ForwardingEffect.CircuitClosed.class).getFirst())
                 .isEqualTo(new ForwardingEffect.CircuitClosed(2, CircuitEnd.TIMEOUT, 0));

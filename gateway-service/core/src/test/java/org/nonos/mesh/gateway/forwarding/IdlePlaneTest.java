@@ -106,7 +106,8 @@ class IdlePlaneTest {
         mesh.pass(5_000);
         assertThat(mesh.of(0, ForwardingEffect.CircuitUse.class))
                 .extracting(ForwardingEffect.CircuitUse::openStreams)
-                .containsExactly(0, 1);
+                .as("the idle circuit, the stream's opening, and its confirmation")
+                .containsExactly(0, 1, 1);
     }
 
     @ParameterizedTest
@@ -129,7 +130,7 @@ class IdlePlaneTest {
         mesh.pass(9_000);
         assertThat(mesh.of(0, ForwardingEffect.StreamEnded.class)).hasSize(1);
         mesh.put(0, new ForwardingInput.CreateOrigin(2, mesh.ids.get(2), new byte[] {1}));
-        mesh.pass(9_000);
+        mesh.pass(GatewayLimits.defaults().extendTimeoutMillis() + 1_000L);
         assertThat(mesh.of(0, ForwardingEffect.CircuitClosed.class)).hasSize(1);
         mesh.pass(300_000);
         assertThat(mesh.of(0, ForwardingEffect.CircuitClosed.class))

@@ -1,0 +1,93 @@
+package org.nonos.mesh.routing;
+
+import java.util.ArrayDeque;
+
+/**
+ * Learns how long hops take, and builds less at once when they are slow. With a fixed timeout, an overloaded mesh spends its processor time
+ * on handshakes whose origin has already given up. The timeout follows a quantile of measured times, as in Tor's path specification
+ * (section 2.4). Times are those of the steady clock.
+ */
+final class BuildPace {
+
+    private static final int MAX_SAMPLES = 16;
+    private static final long MEMORY_MILLIS = 60_000;
+
+    /** The timeout is this multiple of the upper quartile, because the times of a busy machine scatter widely. */
+    private static final int MARGIN = 4;
+
+    /** One request for a dead destination must not hold up all others. */
+    private static final int MIN_BUILDING = 2;
+
+    /** This is enough for the legs of one fetch. */
+    private static final int MAX_BUILDING_WHEN_SLOW = 4;
+
+    private record Sample(long millis, long atMillis) {}
+
+    private final RoutingLimits limits;
+    private final ArrayDeque<Sample> answers = new ArrayDeque<>();
+    private long quartileMillis;
+    private Sample ownDelay = new Sample(0, Long.MIN_VALUE);
+    private long delayedAtMillis = Long.MIN_VALUE;
+    private int building = MIN_BUILDING;
+
+    BuildPace(RoutingLimits limits) {
+        this.limits = limits;
+    }
+
+    void hopAnswered(long millis, long nowMillis) {
+        if (answers.size() == MAX_SAMPLES) {
+            answers.removeFirst();
+        }
+        answers.removeIf(it -> !isRecent(it, nowMillis));
+        answers.addLast(new Sample(millis, nowMillis));
+        quartileMillis = answers.stream().mapToLong(Sample::millis).sorted().toArray()[answers.size() * 3 / 4];
+    }
+
+    /** This node has got to a piece of its own work only after that time. */
+    void delayed(long millis, long nowMillis) {
+        if (MARGIN * millis > limits.hopMillis()) {
+            delayedAtMillis = nowMillis;
+            ownDelay =
+                    new Sample(Math.max(millis, isRecent(ownDelay, nowMillis) ? ownDelay.millis() / 2 : 0), nowMillis);
+        }
+    }
+
+    /** Returns whether this node's own slowness can explain why an answer to a request of that time is missing. */
+    boolean wasDelayedSince(long askedAtMillis) {
+        return delayedAtMillis >= askedAtMillis;
+    }
+
+    void built() {
+        building = Math.min(MAX_BUILDING_WHEN_SLOW, building + 1);
+    }
+
+    /** @param ownDelay whether this node was slow itself, so that the destination is not the likely cause */
+    void timedOut(boolean ownDelay) {
+        building = Math.max(ownDelay ? 1 : MIN_BUILDING, building / 2);
+    }
+
+    /** The upper limit stays below the 20 s after which gateways give up on a hop by default. */
+    long hopMillis(long nowMillis) {
+        long measured = Math.max(
+                answers.isEmpty() || !isRecent(answers.getLast(), nowMillis) ? 0 : quartileMillis,
+                isRecent(ownDelay, nowMillis) ? ownDelay.millis() : 0);
+        return Math.clamp(MARGIN * measured, limits.hopMillis(), limits.hopMillis() * 6);
+    }
+
+    /** Lengthens a time in the proportion in which the timeout of a hop has grown. */
+    long stretch(long millis, long nowMillis) {
+        return millis * hopMillis(nowMillis) / limits.hopMillis();
+    }
+
+    boolean isSlow(long nowMillis) {
+        return hopMillis(nowMillis) > limits.hopMillis();
+    }
+
+    int maxBuilding(long nowMillis) {
+        return isSlow(nowMillis) ? Math.min(building, limits.maxBuilding()) : limits.maxBuilding();
+    }
+
+    private static boolean isRecent(Sample sample, long nowMillis) {
+        return sample.atMillis() > nowMillis - MEMORY_MILLIS;
+    }
+}
