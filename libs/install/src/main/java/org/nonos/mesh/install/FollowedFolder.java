@@ -286,6 +286,7 @@ public final class FollowedFolder implements AutoCloseable {
 
     public void acknowledge() throws IOException {
         Files.write(staging.resolve(ACKNOWLEDGED), new byte[0]);
+        link.rememberStarted();
     }
 
     ReplacedFiles replaced() {

@@ -128,7 +128,10 @@ record ReleaseLink(Path root, Staging staging) {
         beforeStep.run();
         DurableFiles.replace(
                 staging.resolve(PREVIOUS),
-                live.or(() -> aside)
+                started()
+                        .filter(it -> live.isPresent() && !it.equals(folder))
+                        .or(() -> live)
+                        .or(() -> aside)
                         .map(it -> relative(it).toString())
                         .orElse("")
                         .getBytes(UTF_8));
@@ -148,6 +151,25 @@ record ReleaseLink(Path root, Staging staging) {
         beforeStep.run();
         DurableFiles.commit(staging.resolve(PENDING_LINK), root);
         return aside;
+    }
+
+    /** Notes in the hook's acknowledgement which folder has started, because somebody may redirect the link before the next switch. */
+    void rememberStarted() {
+        try {
+            Files.writeString(
+                    staging.resolve(FollowedFolder.ACKNOWLEDGED),
+                    target().map(ReleaseLink::nameOf).orElse(""));
+        } catch (IOException _) {
+            // On a full disk, the next switch takes the link's target for the previous release.
+        }
+    }
+
+    private Optional<Path> started() throws IOException {
+        Path file = staging.resolve(FollowedFolder.ACKNOWLEDGED);
+        return Optional.of(Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "")
+                .filter(RELEASE_NAME.asMatchPredicate())
+                .map(releases()::resolve)
+                .filter(Files::isDirectory);
     }
 
     /** Puts the previous folder back. This writes no file, so it also works on a full disk. */

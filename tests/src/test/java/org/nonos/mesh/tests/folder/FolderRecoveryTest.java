@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +54,26 @@ class FolderRecoveryTest extends WithFakeReleases {
         release("main=2");
         succeeds(NONE);
         assertThat(hooked).endsWith("main=2");
+    }
+
+    @Test
+    void aLinkThatWasRedirectedByHandDoesNotBecomeTheWayBack() throws Exception {
+        release("main=1");
+        succeeds(NONE);
+        Path good = out().toRealPath();
+        release("main=bad");
+        fails(NONE);
+        try (Stream<Path> releases = Files.list(good.getParent())) {
+            Path failed = releases.filter(it -> !it.equals(good)).findFirst().orElseThrow();
+            Files.delete(out());
+            Files.createSymbolicLink(out(), out().getParent().toRealPath().relativize(failed));
+        }
+
+        release("main=bad again");
+        fails(NONE);
+
+        assertThat(content()).isEqualTo("main=1");
+        assertThat(hooked).endsWith("main=bad again", "main=1");
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.Call;
@@ -29,6 +30,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class CapsuleFetch {
 
+    private static final Duration SILENCE_BEFORE_NOTE = Duration.ofSeconds(20);
     private static final long POLL_MILLIS = 250;
 
     /** A field of {@code --json} that no node sends. */
@@ -89,12 +91,21 @@ public final class CapsuleFetch {
     }
 
     private void showProgress(CountDownLatch ended, ProgressBar bar) {
+        long noteAtNanos = System.nanoTime() + SILENCE_BEFORE_NOTE.toNanos();
+        AtomicBoolean noted = new AtomicBoolean();
+        Consumer<TransferJson> explainSilence = transfer -> {
+            if (transfer.doneBytes() == 0 && System.nanoTime() - noteAtNanos > 0 && !noted.getAndSet(true)) {
+                err.println(
+                        "note: nothing of this release has arrived yet, so check that its publisher or a seed is online."
+                                + " This round gives up after five minutes without progress, and --keep then still keeps the job");
+            }
+        };
         try {
             while (!ended.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 client.list(CapsuleApi.transfers())
                         .filter(it -> it.capsuleId().equals(capsuleId) && it.knownState() == TransferJson.State.RUNNING)
                         .findFirst()
-                        .ifPresent(it -> TransferProgress.follow(client, it, bar));
+                        .ifPresent(it -> TransferProgress.follow(client, it, bar, explainSilence));
             }
         } catch (CtlFailure | InterruptedException _) {
             // The fetch itself reports its failure.

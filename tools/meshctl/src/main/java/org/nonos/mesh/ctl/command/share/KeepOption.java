@@ -69,6 +69,9 @@ final class KeepOption {
             if (stopped.isPresent()) {
                 jobs.replace(stopped.get(), earlier.orElseThrow());
                 System.err.println("note: the job " + wanted.id() + " goes on with its earlier options");
+            } else if (isExiting()) {
+                // A signal has ended the round, so the user does not want this job.
+                throw e;
             } else if (keep && despiteFailure.get().isPresent()) {
                 System.err.println(
                         "note: the first round has failed, but the job goes on trying, and takes a repaired release");
@@ -81,6 +84,16 @@ final class KeepOption {
                                         : ""));
             }
             throw e;
+        }
+    }
+
+    /** The JVM has no query for this, but it refuses to change its hooks once it has begun to exit. */
+    private static boolean isExiting() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException _) {
+            return true;
         }
     }
 
