@@ -11,8 +11,8 @@ compose=(docker compose)
 
 # This lets the manual's commands run under either Compose, and without a terminal.
 docker() {
-  case "$1 ${2:-}" in
-    'compose exec') command "${compose[@]}" exec -T "${@:3}" ;;
+  case "$1 ${2:-} ${3:-}" in
+    'compose exec '[!-]* | 'compose exec -'[!T]*) command "${compose[@]}" exec -T "${@:3}" ;;
     compose*) command "${compose[@]}" "${@:2}" ;;
     *) command docker "$@" ;;
   esac

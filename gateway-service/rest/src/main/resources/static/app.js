@@ -1,6 +1,6 @@
 // The page's frame. The URL's fragment names the view, or brings a token that is removed at once.
 
-import { ApiError, get } from './api.js';
+import { ApiError, send } from './api.js';
 import { nameNodes } from './format.js';
 import { FriendsView } from './friends/friends-view.js';
 import { Health } from './health.js';
@@ -12,6 +12,9 @@ import { OperatorView } from './operator/operator-view.js';
 import { usePoll } from './polling.js';
 import { ReleasesView } from './releases/releases-view.js';
 import { ShareView } from './share/share-view.js';
+
+// A frozen node accepts the request and never answers, whereas a busy layer delays the status by ten seconds at most.
+const STATUS_TIMEOUT_MILLIS = 15_000;
 
 const VIEWS = [
   { hash: '#share', title: 'Share', View: ShareView },
@@ -41,8 +44,9 @@ function useConnection() {
   const status = useRef(/** @type {Api.Status | undefined} */ (undefined));
   return usePoll(async () => {
     try {
-      status.current = await get('status');
-      nameNodes((await get('peer-names')).items);
+      const signal = AbortSignal.timeout(STATUS_TIMEOUT_MILLIS);
+      status.current = await send('GET', 'status', undefined, signal);
+      nameNodes((await send('GET', 'peer-names', undefined, signal)).items);
       return { state: 'up', status: status.current };
     } catch (error) {
       return { state: error instanceof ApiError && error.status === 401 ? 'signed-out' : 'down', status: status.current };

@@ -42,7 +42,7 @@ function summarise(status) {
  * @param {{status?: Api.Status, down: boolean}} props
  */
 export function Health({ status, down }) {
-  if (down) return html`<p id="health" role="status" class="state bad">The node does not answer; start it with <code>mesh up</code>.</p>`;
+  if (down) return html`<p id="health" role="status" class="state bad">The node does not answer; start it with <code>mesh up</code>. What you see below may be outdated.</p>`;
   if (!status) return html`<p id="health" role="status" class="state">Connecting…</p>`;
   const { level, sentence, alone } = summarise(status);
   const [hash, label] = alone ? ['#friends', 'Join a friend'] : ['#operator', 'Details'];

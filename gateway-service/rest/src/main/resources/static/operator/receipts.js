@@ -1,5 +1,5 @@
 import { get, send } from '../api.js';
-import { brief, plural, time } from '../format.js';
+import { brief, nameOf, plural, time } from '../format.js';
 import { html } from '../libraries.js';
 import { useList } from '../polling.js';
 import { Action } from '../ui/action.js';
@@ -29,7 +29,7 @@ async function showReceipt(id) {
     <${Facts} id="receipt-facts" of=${{
       receipt: id,
       says: `${receipt.kind}, capsule ${receipt.capsuleId}`,
-      'made by': receipt.prover || 'one of the operators in its ring; the receipt does not tell which',
+      'made by': nameOf(receipt.prover) || receipt.prover || 'one of the operators in its ring; the receipt does not tell which',
       counts: `from cycle ${receipt.cycle} to ${receipt.expiresCycle}`,
       'proof system': receipt.system,
       'verified here': verified,

@@ -65,7 +65,7 @@ final class StartingStanding {
         return Optional.of(
                         holds(earned)
                                 ? "The peer is trusted from the start, because " + reason
-                                        + ". Its first verified receipt opens the fast lane, and one invalid proof ends this standing."
+                                        + ". Its first verified receipt opens the fast lane, and one invalid proof ends this standing. The other reasons describe only what it has earned, and would count without that standing."
                                 : "The peer has lost its starting standing, because " + loss + ".")
                 .filter(_ -> linked.contains(earned.node()));
     }

@@ -1,9 +1,12 @@
 package org.nonos.mesh.ctl.view;
 
 import java.io.PrintStream;
+import java.util.Comparator;
 import java.util.Locale;
+import org.nonos.mesh.admin.node.BeaconJson;
 import org.nonos.mesh.admin.node.BeaconsJson;
 import org.nonos.mesh.admin.node.GossipJson;
+import org.nonos.mesh.admin.node.GossipPeerJson;
 import org.nonos.mesh.protocol.text.Plurals;
 
 /** Prints what discovery and gossip are doing. */
@@ -17,7 +20,8 @@ public final class LayerText {
                 + beacons.reason());
         out.println("It has heard beacons of " + Plurals.count(beacons.total(), "other node") + ".");
         Table table = new Table("NODE", "SENT", "STORAGE", "BANDWIDTH", "CLAIMED SCORE", "CAPABILITIES");
-        beacons.heard()
+        beacons.heard().stream()
+                .sorted(Comparator.comparing(BeaconJson::onionAddress))
                 .forEach(it -> table.row(
                         names.of(it.onionAddress()),
                         ZoneText.time(it.issuedAtMillis()),
@@ -47,7 +51,8 @@ public final class LayerText {
         out.println(Plurals.count(gossip.pendingItems(), "item waits", "items wait") + " for verification, and "
                 + Plurals.count(gossip.wantedItems(), "announced item is", "announced items are") + " still missing.");
         Table peers = new Table("PEER", "SENDS", "BACKOFF", "DELAY", "REASON");
-        gossip.peers()
+        gossip.peers().stream()
+                .sorted(Comparator.comparing(GossipPeerJson::onionAddress))
                 .forEach(it -> peers.row(
                         names.of(it.onionAddress()),
                         it.eager() ? "items" : "announcements",

@@ -17,6 +17,7 @@ import org.nonos.mesh.admin.peer.PeerNameJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /** Shows nodes by the names that their operator has given them, and finds the node that a typed word means. */
@@ -34,11 +35,12 @@ public final class NodeNames {
 
     /** Returns the node's name, or the beginning of its address if it has none. */
     public String of(String address) {
-        return find(address).orElse(Sizes.brief(address));
+        return byAddress().getOrDefault(address, Sizes.brief(address));
     }
 
-    public Optional<String> find(String address) {
-        return Optional.ofNullable(byAddress().get(address));
+    /** Returns the node's name, or its whole address if it has none. */
+    public String orAddress(String address) {
+        return byAddress().getOrDefault(address, address);
     }
 
     /** Replaces the shortened addresses of named nodes in a sentence. */
@@ -52,11 +54,20 @@ public final class NodeNames {
                         .orElse(word.group())));
     }
 
-    /** Accepts what the tables show. Anything else is returned as it is, so that the node can say what is wrong with it. */
+    /** Returns the address of the node that a table shows in this way. */
     public String address(String typed) {
+        return lookUp(typed)
+                .orElseThrow(
+                        () -> new CtlFailure(
+                                ExitCode.FAILED,
+                                "no node is known as \"" + PeerText.plain(typed)
+                                        + "\"; give its onion address, 64 hexadecimal digits, or what mesh peers shows for it"));
+    }
+
+    public Optional<String> lookUp(String typed) {
         String word = Normalizer.normalize(typed.strip(), Normalizer.Form.NFC);
         if (NodeId.parse(word).isOk()) {
-            return word;
+            return Optional.of(word);
         }
         List<String> found = byAddress().entrySet().stream()
                 .filter(it -> it.getValue().equalsIgnoreCase(word))
@@ -73,7 +84,7 @@ public final class NodeNames {
                     ExitCode.USAGE,
                     "several nodes begin with " + word + ": " + String.join(", ", found) + "; give the whole address");
         }
-        return found.isEmpty() ? word : found.getFirst();
+        return found.stream().findFirst();
     }
 
     private Stream<String> knownAddresses() {
@@ -93,7 +104,7 @@ public final class NodeNames {
         try {
             return client.send(PeerApi.names()).items().stream()
                     .collect(Collectors.toMap(PeerNameJson::onionAddress, it -> PeerText.plain(it.name())));
-        } catch (CtlFailure e) {
+        } catch (NodeRefusal e) {
             // A node of 0.5.0 has no names, and a publish token may not read them.
             return Map.of();
         }

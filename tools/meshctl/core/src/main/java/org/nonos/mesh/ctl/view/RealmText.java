@@ -69,7 +69,7 @@ public final class RealmText {
         if (!differing.isEmpty()) {
             Table table = new Table("MEMBER", "STATE", "KEYS", "LAST HEARD");
             differing.forEach(it -> table.row(
-                    names.find(it.node()).orElse(it.node()),
+                    names.orAddress(it.node()),
                     state(it, realm.keys().getFirst()),
                     String.join(" ", it.keys()),
                     lastHeard(it)));

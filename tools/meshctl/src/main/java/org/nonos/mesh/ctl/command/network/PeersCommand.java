@@ -1,8 +1,11 @@
 package org.nonos.mesh.ctl.command.network;
 
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.peer.BanJson;
 import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.admin.trust.TrustJson;
@@ -32,22 +35,27 @@ public final class PeersCommand implements Callable<Integer> {
         try (NodeClient client = listing.connect()) {
             Table peers = new Table("NODE", "LINK", "RTT", "PQ", "TRUST", "HEARD BY", "ENDPOINTS");
             NodeNames names = new NodeNames(client);
+            Set<String> banned = listing.json
+                    ? Set.of()
+                    : client.send(PeerApi.bans()).items().stream()
+                            .map(BanJson::onionAddress)
+                            .collect(Collectors.toSet());
             listing.showAll(
                     System.out,
                     client,
                     PeerApi.list(),
                     peers,
-                    it -> row(it, names),
+                    it -> row(it, names, banned.contains(it.onionAddress())),
                     "no other node is known yet; start one in the same network, or run mesh join INVITATION");
         }
         return ExitCode.OK;
     }
 
-    private static String[] row(PeerJson peer, NodeNames names) {
+    private static String[] row(PeerJson peer, NodeNames names, boolean banned) {
         TrustJson trust = peer.trust();
         return new String[] {
             names.of(peer.onionAddress()),
-            peer.linked() ? Boolean.TRUE.equals(peer.inbound()) ? "in" : "out" : "-",
+            peer.linked() ? Boolean.TRUE.equals(peer.inbound()) ? "in" : "out" : banned ? "banned" : "-",
             peer.rttMillis() != null ? String.format(Locale.ROOT, "%.1f ms", peer.rttMillis()) : "-",
             Boolean.TRUE.equals(peer.postQuantum()) ? "yes" : "-",
             (trust.verdict().isEmpty() ? "unscored" : trust.verdict())
@@ -101,7 +109,9 @@ public final class PeersCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true,
             description = "Lists the nodes that the operator has banned.")
     int bans(@Mixin NodeOptions node) {
-        return node.ask(PeerApi.bans(), all -> all.items().forEach(ban -> System.out.println(ban.onionAddress())));
+        return node.askWithNames(
+                PeerApi.bans(),
+                (all, names) -> all.items().forEach(ban -> System.out.println(names.orAddress(ban.onionAddress()))));
     }
 
     @Command(
@@ -139,11 +149,11 @@ public final class PeersCommand implements Callable<Integer> {
             description = "Lists the post-quantum keys that this node remembers for other nodes and requires when"
                     + " they connect.")
     int pins(@Mixin NodeOptions node) {
-        return node.ask(PeerApi.pins(), all -> {
+        return node.askWithNames(PeerApi.pins(), (all, names) -> {
             Table pins = new Table("NODE", "KEY", "SOURCE", "REFUSED LINKS");
             all.items()
                     .forEach(pin -> pins.row(
-                            pin.onionAddress(),
+                            names.orAddress(pin.onionAddress()),
                             Sizes.brief(pin.keyHash()),
                             pin.source(),
                             Long.toString(pin.refusedLinks())));
