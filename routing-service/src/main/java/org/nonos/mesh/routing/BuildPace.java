@@ -15,6 +15,9 @@ final class BuildPace {
     /** The timeout is this multiple of the upper quartile, because the times of a busy machine scatter widely. */
     private static final int MARGIN = 4;
 
+    /** This keeps the timeout below the 20 s after which gateways give up on a hop by default. */
+    private static final int MAX_STRETCH = 6;
+
     /** One request for a dead destination must not hold up all others. */
     private static final int MIN_BUILDING = 2;
 
@@ -28,6 +31,7 @@ final class BuildPace {
     private long quartileMillis;
     private Sample ownDelay = new Sample(0, Long.MIN_VALUE);
     private long delayedAtMillis = Long.MIN_VALUE;
+    private long timedOutAtMillis = Long.MIN_VALUE;
     private int building = MIN_BUILDING;
 
     BuildPace(RoutingLimits limits) {
@@ -62,16 +66,16 @@ final class BuildPace {
     }
 
     /** @param ownDelay whether this node was slow itself, so that the destination is not the likely cause */
-    void timedOut(boolean ownDelay) {
+    void timedOut(boolean ownDelay, long nowMillis) {
+        timedOutAtMillis = nowMillis;
         building = Math.max(ownDelay ? 1 : MIN_BUILDING, building / 2);
     }
 
-    /** The upper limit stays below the 20 s after which gateways give up on a hop by default. */
     long hopMillis(long nowMillis) {
         long measured = Math.max(
                 answers.isEmpty() || !isRecent(answers.getLast(), nowMillis) ? 0 : quartileMillis,
                 isRecent(ownDelay, nowMillis) ? ownDelay.millis() : 0);
-        return Math.clamp(MARGIN * measured, limits.hopMillis(), limits.hopMillis() * 6);
+        return Math.clamp(MARGIN * measured, limits.hopMillis(), limits.hopMillis() * MAX_STRETCH);
     }
 
     /** Lengthens a time in the proportion in which the timeout of a hop has grown. */
@@ -79,12 +83,23 @@ final class BuildPace {
         return millis * hopMillis(nowMillis) / limits.hopMillis();
     }
 
-    boolean isSlow(long nowMillis) {
-        return hopMillis(nowMillis) > limits.hopMillis();
+    /** Other nodes can observe this time, so it depends on this node's own delay and not on what its circuits have measured. */
+    long maxQueuedMillis(long nowMillis) {
+        return isRecent(ownDelay, nowMillis)
+                ? Math.min(limits.hopMillis() * MAX_STRETCH, MARGIN * ownDelay.millis())
+                        * CreateResponder.MOST_QUEUED_MILLIS
+                        / limits.hopMillis()
+                : CreateResponder.MOST_QUEUED_MILLIS;
+    }
+
+    /** Slow answers alone are no overload, because a line through Tor or a satellite is always slow. */
+    boolean isOverloaded(long nowMillis) {
+        return hopMillis(nowMillis) > limits.hopMillis()
+                && Math.max(timedOutAtMillis, delayedAtMillis) > nowMillis - MEMORY_MILLIS;
     }
 
     int maxBuilding(long nowMillis) {
-        return isSlow(nowMillis) ? Math.min(building, limits.maxBuilding()) : limits.maxBuilding();
+        return isOverloaded(nowMillis) ? Math.min(building, limits.maxBuilding()) : limits.maxBuilding();
     }
 
     private static boolean isRecent(Sample sample, long nowMillis) {

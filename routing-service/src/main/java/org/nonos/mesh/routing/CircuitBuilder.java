@@ -233,7 +233,7 @@ final class CircuitBuilder {
         boolean timedOut = failure.code().equals(CircuitEnd.TIMEOUT.code());
         boolean ownDelay = timedOut && pace.wasDelayedSince(circuit.askedAtMillis);
         if (timedOut) {
-            pace.timedOut(ownDelay);
+            pace.timedOut(ownDelay, clocks.steadyMillis());
         }
         boolean ownDoing = failure.ownDoing() || ownDelay;
         boolean withAnchor = circuit.asked != null && circuit.asked.proven() && hop == circuit.hopsDone;

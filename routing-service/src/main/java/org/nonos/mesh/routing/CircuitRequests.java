@@ -370,10 +370,10 @@ final class CircuitRequests {
         }
     }
 
-    /** A slow mesh gets no circuits that nobody waits for. */
+    /** An overloaded mesh gets no circuits that nobody waits for. */
     private boolean hasRoomAhead(Clocks clocks) {
         return lineUp
-                && !pace.isSlow(clocks.steadyMillis())
+                && !pace.isOverloaded(clocks.steadyMillis())
                 && builder.size() < limits.maxBuilding() / 2
                 && pool.size() + builder.size() + stems.size() < limits.maxCircuits() / 2;
     }

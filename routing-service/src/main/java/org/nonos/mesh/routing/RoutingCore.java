@@ -309,10 +309,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.LinkStateIn in -> linkState(in.encoded(), clocks, out);
             case RoutingInput.LinkStateSigned signed -> signed(signed.state(), clocks, out);
             case RoutingInput.LinkStateUnpublished ignored -> publisher.again(clocks.steadyMillis());
-            case RoutingInput.CreateIn create -> {
-                long queuedMillis = pace.stretch(CreateResponder.MOST_QUEUED_MILLIS, clocks.steadyMillis());
-                responder.answer(create, queuedMillis, nowMillis, out);
-            }
+            case RoutingInput.CreateIn create ->
+                responder.answer(create, pace.maxQueuedMillis(clocks.steadyMillis()), nowMillis, out);
             case RoutingInput.OriginCreated created ->
                 circuits.answered(created.handle(), created.reply(), false, clocks, out);
             case RoutingInput.OriginExtended extended ->

@@ -91,7 +91,10 @@ class BlockingGuardsTest {
         mesh.forgetSeen();
         assertThat(visit(guard)).isPresent();
         mesh.pass(250);
-        assertThat(mesh.effects(0, RoutingEffect.Dial.class)).isNotEmpty();
+        assertThat(mesh.effects(0, RoutingEffect.Dial.class))
+                .as("a dial would reveal the circuit's origin")
+                .isEmpty();
+        assertThat(blockers()).isEmpty();
         mesh.give(0, new RoutingInput.DialFailed(id(guard)));
 
         assertThat(blockers()).containsExactly(new Blocker(id(guard), Symptom.REFUSES_LINK));

@@ -55,6 +55,19 @@ class OverloadTest {
         assertThat(mesh.effects(0, RoutingEffect.Observe.class)).isEmpty();
     }
 
+    @Test
+    void aLineThatIsMerelySlowGetsLongerTimeoutsButNoFewerBuilds() {
+        BuildPace pace = new BuildPace(MiniMesh.LIMITS);
+        pace.hopAnswered(1_500, 0);
+        assertThat(pace.hopMillis(0)).isEqualTo(6_000);
+        assertThat(pace.maxBuilding(0)).isEqualTo(MiniMesh.LIMITS.maxBuilding());
+        assertThat(pace.maxQueuedMillis(0)).isEqualTo(CreateResponder.MOST_QUEUED_MILLIS);
+
+        pace.timedOut(false, 0);
+        assertThat(pace.maxBuilding(0)).isEqualTo(2);
+        assertThat(pace.hopMillis(60_000)).isEqualTo(MiniMesh.LIMITS.hopMillis());
+    }
+
     /** Each node asks at this rate, and uses each circuit up. */
     private Phase run(int perTenSeconds) {
         int first = requests;

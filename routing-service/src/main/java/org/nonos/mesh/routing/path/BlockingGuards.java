@@ -52,7 +52,7 @@ public final class BlockingGuards implements FirstHops {
         long droppedAtMillis = NEVER;
         long ignoredAtMillis = NEVER;
         boolean dialFailed;
-        long redialledAtMillis = NEVER;
+        long reachedAtMillis = NEVER;
         long refusedAtMillis = NEVER;
 
         int failures(NodeId destination, long nowMillis) {
@@ -118,17 +118,14 @@ public final class BlockingGuards implements FirstHops {
                 .ifPresent(it -> it.ignoredAtMillis = nowMillis);
     }
 
-    /** A guard that answers as a later hop is alive. If it could not be dialled, it is dialled once more. */
+    /** A guard that answers as a later hop is alive. It must not be dialled for that, because the dial would tell it whose circuit this is. */
     public void built(Path path, long nowMillis) {
         for (NodeId hop : path.hops()) {
             Trouble trouble = byGuard.get(hop);
             if (trouble != null && hop.equals(path.hops().getFirst())) {
                 trouble.ignoredAtMillis = NEVER;
-            } else if (trouble != null
-                    && trouble.dialFailed
-                    && !isWithin(VERDICT_MILLIS, trouble.redialledAtMillis, nowMillis)) {
-                trouble.redialledAtMillis = nowMillis;
-                guards.retry(hop);
+            } else if (trouble != null && trouble.dialFailed) {
+                trouble.reachedAtMillis = nowMillis;
             }
         }
     }
@@ -150,7 +147,7 @@ public final class BlockingGuards implements FirstHops {
     public void dialFailed(NodeId node, long nowMillis) {
         trouble(node).filter(_ -> !guards.isLinked(node)).ifPresent(it -> {
             it.dialFailed = true;
-            if (isWithin(LINK_TIMEOUT_MILLIS, it.redialledAtMillis, nowMillis)) {
+            if (isWithin(VERDICT_MILLIS, it.reachedAtMillis, nowMillis)) {
                 it.refusedAtMillis = nowMillis;
             }
         });
@@ -162,7 +159,7 @@ public final class BlockingGuards implements FirstHops {
         if (trouble != null) {
             trouble.dialFailed = false;
             trouble.ignoredAtMillis = NEVER;
-            trouble.redialledAtMillis = NEVER;
+            trouble.reachedAtMillis = NEVER;
             trouble.refusedAtMillis = NEVER;
         }
     }

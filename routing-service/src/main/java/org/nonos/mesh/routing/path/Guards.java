@@ -231,11 +231,6 @@ public final class Guards implements FirstHops {
         byId.values().stream().filter(guard -> !isLinked(guard.id)).forEach(guard -> guard.retryAtMillis = 0);
     }
 
-    /** Lets this guard be dialled at once. */
-    void retry(NodeId node) {
-        guard(node).ifPresent(guard -> guard.retryAtMillis = 0);
-    }
-
     boolean keeps(NodeId node) {
         return byId.containsKey(node);
     }

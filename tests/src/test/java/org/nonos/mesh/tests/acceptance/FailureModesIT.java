@@ -38,6 +38,8 @@ class FailureModesIT {
 
     private static TestMesh mesh;
     private static ServerSocket greeter;
+    /** Each drill takes a new victim, which remembers no earlier attack. */
+    private static int victims;
 
     @BeforeAll
     static void start() throws IOException {
@@ -68,7 +70,7 @@ class FailureModesIT {
     @EnumSource
     void theVictimOfAThirdOfTheNodesIsServedAgainAndItsOperatorIsTold(Blacklister.Method method) throws IOException {
         linkAll();
-        TestNode victim = mesh.node(1 + method.ordinal());
+        TestNode victim = mesh.node(++victims);
         List<TestNode> others = new ArrayList<>(mesh.nodes());
         others.remove(victim);
         TestNode server = others.removeLast();

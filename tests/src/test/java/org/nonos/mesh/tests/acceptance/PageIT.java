@@ -161,7 +161,7 @@ class PageIT {
         user.submit("#node-name input", "berlin");
         user.sees("#peers", "berlin");
         user.press("#parts", "Routing");
-        user.sees("#mesh", "berlin");
+        shows(user.browser(), "document.getElementById('mesh')?.textContent.includes('berlin')", "true");
     }
 
     private static void highlightsACircuit(PageUser user) throws IOException {
