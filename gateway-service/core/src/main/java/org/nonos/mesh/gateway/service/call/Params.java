@@ -46,8 +46,10 @@ public final class Params {
     public static NodeId node(@Nullable String text) {
         return NodeId.parse(Objects.requireNonNullElse(text, ""))
                 .asOptional()
-                .orElseThrow(() -> CallFailure.badRequest(
-                        ErrorCodes.BAD_NODE, "Give the node as its onion address, or as 64 hexadecimal digits."));
+                .orElseThrow(
+                        () -> CallFailure.badRequest(
+                                ErrorCodes.BAD_NODE,
+                                "Give the node as its onion address, or as 64 hexadecimal digits. The mesh command also takes what mesh peers shows for a known node."));
     }
 
     /** One that the admin API allows. */

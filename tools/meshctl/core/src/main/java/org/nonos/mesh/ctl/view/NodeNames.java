@@ -1,14 +1,13 @@
 package org.nonos.mesh.ctl.view;
 
 import java.text.Normalizer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.peer.PeerApi;
@@ -54,27 +53,18 @@ public final class NodeNames {
                         .orElse(word.group())));
     }
 
-    /** Returns the address of the node that a table shows in this way. */
+    /** Accepts what the tables show. Anything else is returned as it is, so that the node can say what is wrong with it. */
     public String address(String typed) {
-        return lookUp(typed)
-                .orElseThrow(
-                        () -> new CtlFailure(
-                                ExitCode.FAILED,
-                                "no node is known as \"" + PeerText.plain(typed)
-                                        + "\"; give its onion address, 64 hexadecimal digits, or what mesh peers shows for it"));
-    }
-
-    public Optional<String> lookUp(String typed) {
         String word = Normalizer.normalize(typed.strip(), Normalizer.Form.NFC);
         if (NodeId.parse(word).isOk()) {
-            return Optional.of(word);
+            return word;
         }
         List<String> found = byAddress().entrySet().stream()
                 .filter(it -> it.getValue().equalsIgnoreCase(word))
                 .map(Map.Entry::getKey)
                 .toList();
         if (found.isEmpty() && word.length() >= MIN_PREFIX_CHARS) {
-            found = knownAddresses()
+            found = knownAddresses().stream()
                     .filter(it -> it.startsWith(word.toLowerCase(Locale.ROOT)))
                     .distinct()
                     .toList();
@@ -84,13 +74,18 @@ public final class NodeNames {
                     ExitCode.USAGE,
                     "several nodes begin with " + word + ": " + String.join(", ", found) + "; give the whole address");
         }
-        return found.stream().findFirst();
+        return found.isEmpty() ? word : found.getFirst();
     }
 
-    private Stream<String> knownAddresses() {
-        return Stream.concat(
-                Stream.concat(Stream.of(client.send(NodeApi.status()).onionAddress()), byAddress().keySet().stream()),
-                client.list(PeerApi.list()).map(PeerJson::onionAddress));
+    private List<String> knownAddresses() {
+        List<String> known = new ArrayList<>(byAddress().keySet());
+        try {
+            client.list(PeerApi.list()).map(PeerJson::onionAddress).forEach(known::add);
+            known.add(client.send(NodeApi.status()).onionAddress());
+        } catch (NodeRefusal e) {
+            // The command's own request then reports the refusal.
+        }
+        return known;
     }
 
     private Map<String, String> byAddress() {

@@ -48,8 +48,7 @@ public final class FeesCommand implements Callable<Integer> {
             NodeNames names = new NodeNames(client);
             node.show(
                     System.out,
-                    client.exchange(
-                            FeeApi.bill(address(client, names.lookUp(peer).orElse(peer)))),
+                    client.exchange(FeeApi.bill(address(client, names.address(peer)))),
                     it -> printBill(it, names));
         }
         return ExitCode.OK;

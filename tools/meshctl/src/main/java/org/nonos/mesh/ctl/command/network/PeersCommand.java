@@ -11,6 +11,7 @@ import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.admin.trust.TrustJson;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.LayerText;
 import org.nonos.mesh.ctl.view.NodeNames;
@@ -35,11 +36,7 @@ public final class PeersCommand implements Callable<Integer> {
         try (NodeClient client = listing.connect()) {
             Table peers = new Table("NODE", "LINK", "RTT", "PQ", "TRUST", "HEARD BY", "ENDPOINTS");
             NodeNames names = new NodeNames(client);
-            Set<String> banned = listing.json
-                    ? Set.of()
-                    : client.send(PeerApi.bans()).items().stream()
-                            .map(BanJson::onionAddress)
-                            .collect(Collectors.toSet());
+            Set<String> banned = listing.json ? Set.of() : banned(client);
             listing.showAll(
                     System.out,
                     client,
@@ -49,6 +46,17 @@ public final class PeersCommand implements Callable<Integer> {
                     "no other node is known yet; start one in the same network, or run mesh join INVITATION");
         }
         return ExitCode.OK;
+    }
+
+    /** A node that refuses to list its bans can still list its peers. */
+    private static Set<String> banned(NodeClient client) {
+        try {
+            return client.send(PeerApi.bans()).items().stream()
+                    .map(BanJson::onionAddress)
+                    .collect(Collectors.toSet());
+        } catch (NodeRefusal e) {
+            return Set.of();
+        }
     }
 
     private static String[] row(PeerJson peer, NodeNames names, boolean banned) {

@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.command.network;
 
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.node.PeerRootJson;
@@ -36,9 +37,8 @@ public final class StateCommand implements Callable<Integer> {
         roots.print(System.out, "");
         System.out.println("cycle " + answer.cycle() + ", anchor " + Sizes.brief(answer.anchor()));
         for (PeerRootJson peer : answer.peers()) {
-            System.out.println((peer.agrees() ? "agrees    " : "differs   ")
-                    + names.of(peer.onionAddress())
-                    + (peer.agrees() ? "" : "  " + peer.difference()));
+            String line = (peer.agrees() ? "agrees    " : "differs   ") + names.of(peer.onionAddress());
+            System.out.println((line + "  " + Objects.toString(peer.difference(), "")).stripTrailing());
         }
     }
 }
