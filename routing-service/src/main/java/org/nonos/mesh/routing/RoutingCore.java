@@ -309,8 +309,10 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.LinkStateIn in -> linkState(in.encoded(), clocks, out);
             case RoutingInput.LinkStateSigned signed -> signed(signed.state(), clocks, out);
             case RoutingInput.LinkStateUnpublished ignored -> publisher.again(clocks.steadyMillis());
-            case RoutingInput.CreateIn create ->
+            case RoutingInput.CreateIn create -> {
                 responder.answer(create, pace.maxQueuedMillis(clocks.steadyMillis()), nowMillis, out);
+                pace.delayed(nowMillis - create.arrivedAtMillis(), clocks.steadyMillis());
+            }
             case RoutingInput.OriginCreated created ->
                 circuits.answered(created.handle(), created.reply(), false, clocks, out);
             case RoutingInput.OriginExtended extended ->
