@@ -15,13 +15,13 @@ final class BuildPace {
     /** The timeout is this multiple of the upper quartile, because the times of a busy machine scatter widely. */
     private static final int MARGIN = 4;
 
-    /** This keeps the timeout below the 20 s after which gateways give up on a hop by default. */
+    /** This factor keeps the timeout of a hop below the 20 s after which gateways give up on a hop by default. */
     private static final int MAX_STRETCH = 6;
 
     /** One request for a dead destination must not hold up all others. */
     private static final int MIN_BUILDING = 2;
 
-    /** This is enough for the legs of one fetch. */
+    /** Four concurrent builds are enough for the legs of one fetch. */
     private static final int MAX_BUILDING_WHEN_SLOW = 4;
 
     private record Sample(long millis, long atMillis) {}
@@ -30,7 +30,6 @@ final class BuildPace {
     private final ArrayDeque<Sample> answers = new ArrayDeque<>();
     private long quartileMillis;
     private Sample ownDelay = new Sample(0, Long.MIN_VALUE);
-    private long delayedAtMillis = Long.MIN_VALUE;
     private long timedOutAtMillis = Long.MIN_VALUE;
     private int building = MIN_BUILDING;
 
@@ -47,10 +46,9 @@ final class BuildPace {
         quartileMillis = answers.stream().mapToLong(Sample::millis).sorted().toArray()[answers.size() * 3 / 4];
     }
 
-    /** This node has got to a piece of its own work only after that time. */
+    /** Records that a tick or a handshake has waited this many milliseconds for the routing thread. Short waits are ignored. */
     void delayed(long millis, long nowMillis) {
         if (MARGIN * millis > limits.hopMillis()) {
-            delayedAtMillis = nowMillis;
             ownDelay =
                     new Sample(Math.max(millis, isRecent(ownDelay, nowMillis) ? ownDelay.millis() / 2 : 0), nowMillis);
         }
@@ -58,7 +56,7 @@ final class BuildPace {
 
     /** Returns whether this node's own slowness can explain why an answer to a request of that time is missing. */
     boolean wasDelayedSince(long askedAtMillis) {
-        return delayedAtMillis >= askedAtMillis;
+        return ownDelay.atMillis() >= askedAtMillis;
     }
 
     void built() {
@@ -83,7 +81,7 @@ final class BuildPace {
         return millis * hopMillis(nowMillis) / limits.hopMillis();
     }
 
-    /** Other nodes can observe this time, so it depends on this node's own delay and not on what its circuits have measured. */
+    /** Returns how long a handshake may wait in this relay's queue. Other nodes can observe the limit, so it depends only on this node's own delay. */
     long maxQueuedMillis(long nowMillis) {
         return isRecent(ownDelay, nowMillis)
                 ? Math.min(limits.hopMillis() * MAX_STRETCH, MARGIN * ownDelay.millis())
@@ -92,10 +90,10 @@ final class BuildPace {
                 : CreateResponder.MOST_QUEUED_MILLIS;
     }
 
-    /** Slow answers alone are no overload, because a line through Tor or a satellite is always slow. */
+    /** Returns whether the node should build fewer circuits. Slow answers alone are no overload, because a line through Tor or a satellite is always slow. */
     boolean isOverloaded(long nowMillis) {
         return hopMillis(nowMillis) > limits.hopMillis()
-                && Math.max(timedOutAtMillis, delayedAtMillis) > nowMillis - MEMORY_MILLIS;
+                && Math.max(timedOutAtMillis, ownDelay.atMillis()) > nowMillis - MEMORY_MILLIS;
     }
 
     int maxBuilding(long nowMillis) {

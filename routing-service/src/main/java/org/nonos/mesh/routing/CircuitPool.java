@@ -39,7 +39,6 @@ final class CircuitPool {
     }
 
     void add(OriginCircuit circuit, CircuitPurpose purpose) {
-        circuit.reusable = purpose == CircuitPurpose.GENERAL;
         circuit.purpose = purpose;
         byHandle.put(circuit.handle, circuit);
     }
@@ -100,7 +99,7 @@ final class CircuitPool {
     }
 
     private void wantSpare(OriginCircuit circuit, long steadyMillis) {
-        if (circuit.reusable) {
+        if (circuit.isReusable()) {
             spares.wanted(circuit.path.destination(), steadyMillis);
         }
     }
@@ -131,7 +130,7 @@ final class CircuitPool {
         circuit.state = new CircuitState.Idle(clocks.steadyMillis());
         if (release.outcome() != CircuitOutcome.WORKED) {
             destroy(circuit, "stream-failed", out);
-        } else if (!circuit.reusable
+        } else if (!circuit.isReusable()
                 || !circuit.fare.order().isOrdinary()
                 || isOld(circuit, clocks)
                 || idleTo(circuit.path.destination()) > limits.idlePerDestination()) {
@@ -141,7 +140,7 @@ final class CircuitPool {
 
     /** Nobody waits for it; it is kept if it is reusable, unless it would pay by another's order. */
     void unwanted(OriginCircuit circuit, Effects<RoutingEffect> out) {
-        if (!circuit.reusable || !circuit.fare.order().isOrdinary()) {
+        if (!circuit.isReusable() || !circuit.fare.order().isOrdinary()) {
             destroy(circuit, "finished", out);
         }
     }

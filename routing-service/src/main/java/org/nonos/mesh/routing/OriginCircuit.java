@@ -17,8 +17,6 @@ final class OriginCircuit {
 
     final long createdAtMillis;
     final long readyAtMillis;
-    /** False for a hidden service's: a destination for which a circuit stands ready would answer sooner than others. */
-    boolean reusable = true;
 
     CircuitPurpose purpose = CircuitPurpose.GENERAL;
     final FirstAnswer firstAnswer = new FirstAnswer();
@@ -45,6 +43,11 @@ final class OriginCircuit {
         this.readyAtMillis = readyAtMillis;
         this.state = new CircuitState.Idle(readyAtMillis);
         this.use = new RoutingInput.CircuitUse(handle, 0, 0, 0);
+    }
+
+    /** A hidden service's circuit is not reused, because a destination with a ready circuit would answer sooner than others. */
+    boolean isReusable() {
+        return purpose == CircuitPurpose.GENERAL;
     }
 
     long ageMillis(long steadyMillis) {

@@ -44,7 +44,7 @@ public final class SimulatedLoop<I, E> {
         this.carryOut = carryOut;
     }
 
-    /** From now on each input takes this much processor time before its step, and later inputs and ticks queue behind it. */
+    /** Simulates a busy processor. The function returns how many microseconds an input costs. The loop steps the core only after that time, and later inputs and ticks wait in order. */
     public void charge(ToLongFunction<I> micros) {
         costMicros = micros;
     }

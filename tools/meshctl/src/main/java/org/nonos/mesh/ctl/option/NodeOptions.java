@@ -197,7 +197,7 @@ public final class NodeOptions {
         return ExitCode.OK;
     }
 
-    /** Does the same for a view that shows nodes. */
+    /** Makes one call, and gives the view both the answer and the names that the operator has given to nodes. */
     public <T> int askWithNames(Call<T> call, BiConsumer<T, NodeNames> view) {
         try (NodeClient client = connect()) {
             show(System.out, client.exchange(call), it -> view.accept(it, new NodeNames(client)));

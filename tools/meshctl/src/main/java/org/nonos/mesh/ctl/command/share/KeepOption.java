@@ -87,7 +87,7 @@ final class KeepOption {
         }
     }
 
-    /** The JVM has no query for this, but it refuses to change its hooks once it has begun to exit. */
+    /** Returns whether the JVM has begun to exit. Java has no query for that, but it then refuses changes to shutdown hooks. */
     private static boolean isExiting() {
         try {
             Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
