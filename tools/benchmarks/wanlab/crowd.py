@@ -15,6 +15,7 @@ import sys
 import time
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from contextlib import ExitStack
 from itertools import product
 from pathlib import Path
 
@@ -23,6 +24,8 @@ from crowd_lines import FAMILIES, FETCHERS, PUBLISHER
 from crowd_mesh import MeshCrowd
 from crowd_torrent import TorrentCrowd
 from lines import Lines
+from nodes import SETTLE_SECONDS
+from results import median_and_worst, record
 
 # The systems of one group take turns on the same running programs.
 GROUPS = [["mesh", "direct"], ["libtorrent"], ["super-seeding"]]
@@ -37,7 +40,9 @@ COLUMNS = [
     "÷ libtorrent",
     "publisher's copies",
     "CPU s per GB sent",
+    "idle cores",
 ]
+CPU_BOUND_IDLE_SHARE = 0.2
 INSERTED_BYTES = 100_000
 # The queues of the previous measurement empty during this pause.
 PAUSE_SECONDS = 2
@@ -54,7 +59,9 @@ def distribute(
     lines = crowd.lines
     before = {host: crowd_lines.sent_bytes(lines, host) for host in lines.hosts}
     cpu_before = crowd_lines.cpu_seconds(lines)
+    idle_before, began = crowd_lines.idle_seconds(), time.monotonic()
     seconds = crowd.fetch(fetchers)
+    idle = (crowd_lines.idle_seconds() - idle_before) / (time.monotonic() - began)
     cpu_seconds = crowd_lines.cpu_seconds(lines) - cpu_before
     sent = {it: crowd_lines.sent_bytes(lines, it) - before[it] for it in lines.hosts}
     verified = [took for it, took in seconds.items() if crowd.content(it) == content]
@@ -64,6 +71,7 @@ def distribute(
         "copies": round(sent[PUBLISHER] / len(content), 4),
         "sent_bytes": list(sent.values()),
         "cpu_seconds": round(cpu_seconds, 1),
+        "idle": round(idle, 2),
         "load": round(os.getloadavg()[0], 1),
     }
 
@@ -79,42 +87,52 @@ def workloads(crowd: Crowd, size: int, alone: bool) -> Iterator[tuple[str, dict]
         yield "update", distribute(crowd, name, second, FETCHERS[-1:])
 
 
-def start(options: argparse.Namespace, system: str, lines: Lines) -> Crowd:
+def start(
+    options: argparse.Namespace, family: str, system: str, stack: ExitStack
+) -> dict[str, Crowd]:
+    """Starts the programs of one group, each on lines of its own, and returns them by what their results add to the system's name."""
     behind_nat = FETCHERS[len(FETCHERS) - options.nat :]
-    for host in behind_nat:
-        crowd_lines.refuse_incoming(lines, host)
-    if system in GROUPS[0]:
-        return MeshCrowd(lines, options.mesh.resolve(), behind_nat, options.verbose)
-    return TorrentCrowd(lines, system == "super-seeding")
+
+    def new_lines() -> Lines:
+        lines = stack.enter_context(Lines())
+        lines.build(crowd_lines.draw_lines(family, options.sets[0]), "cubic")
+        for host in behind_nat:
+            crowd_lines.refuse_incoming(lines, host)
+        return lines
+
+    if system not in GROUPS[0]:
+        return {"": TorrentCrowd(new_lines(), system == "super-seeding")}
+    launchers = {"": options.mesh} | {f" of {it}": it for it in options.beside}
+    meshes = {
+        suffix: MeshCrowd(new_lines(), it.resolve(), behind_nat, options.verbose, 0)
+        for suffix, it in launchers.items()
+    }
+    time.sleep(SETTLE_SECONDS)
+    for mesh in meshes.values():
+        mesh.warm_up()
+    return dict(meshes)
 
 
 def measure(options: argparse.Namespace, family: str, systems: list[str]) -> None:
     """The programs start on the family's first set, and the lines then change under them."""
     megabytes = options.megabytes or FAMILIES[family]
     name = family + (f", {options.nat} behind NAT" if options.nat else "")
-    with Lines() as lines:
-        lines.build(crowd_lines.draw_lines(family, options.sets[0]), "cubic")
-        crowd = start(options, systems[0], lines)
+    with ExitStack() as stack:
+        crowds = start(options, family, systems[0], stack)
         for divisor, number in product(options.divisors, options.sets):
             shape = crowd_lines.slowed(crowd_lines.draw_lines(family, number), divisor)
             size = megabytes * 1_000_000 // divisor
             label = name + (f", rates ÷ {divisor}" if divisor > 1 else "")
-            lines.change(shape)
-            for system in systems:
+            for system, (suffix, crowd) in product(systems, crowds.items()):
+                crowd.lines.change(shape)
                 if isinstance(crowd, MeshCrowd):
                     crowd.direct = system == "direct"
-                case = {"system": system, "lines": label, "shape": shape, "size": size}
+                case = {"system": system + suffix, "lines": label}
+                case |= {"shape": shape, "size": size}
                 # Super-seeding waits for pieces to spread, so it is not meant for one fetcher.
                 alone = options.alone and system != "super-seeding"
                 for work, figures in workloads(crowd, size, alone):
                     record(options.results, case | {"work": work} | figures)
-
-
-def record(file: Path, result: dict) -> None:
-    line = json.dumps(result) + "\n"
-    sys.stderr.write(line)
-    with file.open("a") as results:
-        results.write(line)
 
 
 def last_seconds(runs: list[dict]) -> float | None:
@@ -139,17 +157,19 @@ def duration(run: dict) -> float:
     return last_seconds([run]) or math.inf
 
 
-def median_and_worst(values: list[float], digits: int = 2) -> str:
-    if not values:
+def idle_share(runs: list[dict]) -> str:
+    shares = [run["idle"] for run in runs if "idle" in run]
+    if not shares:
         return "–"
-    return f"{statistics.median(values):.{digits}f} ({max(values):.{digits}f})"
+    share = statistics.median(shares)
+    return f"{share:.0%}" + (", CPU-bound" if share < CPU_BOUND_IDLE_SHARE else "")
 
 
 def figures_of(runs: list[dict], torrents: list[dict]) -> list[str]:
     """Each run is compared with libtorrent's median on the same lines."""
     to_bound, to_torrent = [], []
     for run in runs:
-        shape, relayed = run["shape"], run["system"] == "mesh"
+        shape, relayed = run["shape"], run["system"].startswith("mesh")
         if run["work"] == "crowd":
             bound = crowd_lines.bound_seconds(shape, run["size"], relayed)
             to_bound.append(duration(run) / bound)
@@ -165,6 +185,7 @@ def figures_of(runs: list[dict], torrents: list[dict]) -> list[str]:
         median_and_worst(to_torrent),
         median_and_worst([run["copies"] for run in runs]),
         median_and_worst(cpu, 0),
+        idle_share(runs),
     ]
 
 
@@ -177,8 +198,8 @@ def print_table(file: Path) -> None:
     print("Each cell shows the median of all runs, and the worst in brackets.\n")
     print(f"| {' | '.join(COLUMNS)} |\n{'|---' * len(COLUMNS)}|")
     for case, runs in sorted(cases.items()):
-        for system in filter(runs.get, SYSTEMS):
-            figures = figures_of(runs[system], runs["libtorrent"])
+        for system in sorted(runs, key=lambda it: SYSTEMS.index(it.split()[0])):
+            figures = figures_of(runs[system], runs.get("libtorrent", []))
             print(f"| {' | '.join([*case, system, *figures])} |")
 
 
@@ -195,6 +216,7 @@ def parse_options() -> argparse.Namespace:
     add("--divisors", nargs="+", type=int, default=[1], help="divide rates and size")
     add("--alone", action="store_true", help="add a lone fetch and its update")
     add("--mesh", type=Path, default=launcher, help="a built launcher; or set $MESH")
+    add("--beside", type=Path, nargs="+", default=[], help="launchers that take turns")
     add("--verbose", action="store_true", help="print each transfer of the mesh")
     parser.set_defaults(systems=SYSTEMS[:3], families=list(FAMILIES), sets=[1, 2, 3])
     options = parser.parse_args()

@@ -3,6 +3,7 @@
 import os
 import random
 import subprocess
+from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 
@@ -62,15 +63,47 @@ def sent_bytes(lines: Lines, host: int) -> int:
     return int(counters[8])
 
 
-def cpu_seconds(lines: Lines) -> float:
-    """Returns the CPU time of this process, which runs libtorrent, and of all programs on the hosts except the emulator."""
-    pids = {os.getpid()}
+def processes(lines: Lines) -> set[int]:
+    """Returns the ids of all programs on the hosts, except the emulator."""
+    pids: set[int] = set()
     for name in lines.names.values():
         listed = subprocess.check_output(["ip", "netns", "pids", name])
         pids.update(map(int, listed.split()))
+    return pids - {lines.wire.pid}
+
+
+def name_of(pid: int) -> str:
+    with suppress(OSError):
+        return Path(f"/proc/{pid}/comm").read_text().strip()
+    return ""
+
+
+def cpu_seconds(lines: Lines) -> float:
+    """Returns the CPU time of the programs on the hosts, and of this process, which runs libtorrent."""
+    return cpu_seconds_of(processes(lines) | {os.getpid()})
+
+
+def cpu_seconds_of(pids: Iterable[int]) -> float:
     ticks = 0
-    for pid in pids - {lines.wire.pid}:
-        with suppress(FileNotFoundError):
+    for pid in pids:
+        with suppress(OSError):
             fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
             ticks += int(fields[11]) + int(fields[12])
     return ticks / os.sysconf("SC_CLK_TCK")
+
+
+def sleeps_of(pids: Iterable[int]) -> int:
+    """Counts how often the living threads of these programs have waited for something."""
+    sleeps = 0
+    for pid in pids:
+        for status in Path(f"/proc/{pid}/task").glob("*/status"):
+            with suppress(OSError):
+                after = status.read_text().partition("\nvoluntary_ctxt_switches:")[2]
+                sleeps += int(after.split()[0])
+    return sleeps
+
+
+def idle_seconds() -> float:
+    """Returns how long an average core of this machine has been idle."""
+    ticks = Path("/proc/stat").read_text().split()[4:6]
+    return sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK") / (os.cpu_count() or 1)

@@ -12,7 +12,7 @@ from pathlib import Path
 from crowd_lines import FETCHERS, PUBLISHER, TIMEOUT_SECONDS
 from crowd_proof import proof_options
 from lines import Lines, until
-from nodes import Nodes
+from nodes import SETTLE_SECONDS, Nodes
 
 WARM_UP_BYTES = 20_000_000
 
@@ -21,24 +21,34 @@ class MeshCrowd(Nodes):
     """Fetches start over REST, because eight starting commands would take the nodes' CPU."""
 
     def __init__(
-        self, lines: Lines, launcher: Path, behind_nat: Sequence[int], verbose: bool
+        self,
+        lines: Lines,
+        launcher: Path,
+        behind_nat: Sequence[int] = (),
+        verbose: bool = False,
+        settle_seconds: int = SETTLE_SECONDS,
     ) -> None:
         self.behind_nat, self.verbose = behind_nat, verbose
         self.version = 0
         self.direct = False
-        super().__init__(lines, launcher)
-        # The JIT compilers of nine nodes would otherwise slow down the first set.
+        super().__init__(lines, launcher, settle_seconds)
+
+    def warm_up(self) -> None:
+        """The JIT compilers of nine nodes would otherwise slow down the first set."""
         self.publish("warm-up", os.urandom(WARM_UP_BYTES), FETCHERS)
         self.fetch(FETCHERS)
 
     def settings(self, host: int) -> list[str]:
         return [] if host in self.behind_nat else [self.advertisement(host)]
 
-    def publish(self, name: str, content: bytes, fetchers: Sequence[int]) -> None:
+    def publish(
+        self, name: str, content: bytes, fetchers: Sequence[int], proved: bool = True
+    ) -> None:
         self.version += 1
         file = self.lines.folder / "content"
         file.write_bytes(content)
-        words = ["capsule", "publish", file, "--json", *proof_options(file)]
+        proof = proof_options(file) if proved else []
+        words = ["capsule", "publish", file, "--json", *proof]
         naming = [f"--name={name}", f"--version-label={self.version}"]
         published = json.loads(self.cli(PUBLISHER, *words, *naming))
         self.capsule = f"capsules/{published['capsule']['capsuleId']}"

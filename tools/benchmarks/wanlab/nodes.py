@@ -24,7 +24,9 @@ def find(pattern: str, printed: str) -> re.Match[str]:
 
 
 class Nodes:
-    def __init__(self, lines: Lines, launcher: Path) -> None:
+    def __init__(
+        self, lines: Lines, launcher: Path, settle_seconds: int = SETTLE_SECONDS
+    ) -> None:
         self.lines, self.launcher = lines, launcher
         for host in lines.hosts:
             self.up(host)
@@ -36,7 +38,7 @@ class Nodes:
         )[0]
         for host in lines.hosts[1:]:
             until("a link", partial(self.cli, host, "join", invitation))
-        time.sleep(SETTLE_SECONDS)
+        time.sleep(settle_seconds)
 
     def advertisement(self, host: int) -> str:
         return f"--set=mesh.gateway.advertised-endpoints={address(host)}:{LINK_PORT}"

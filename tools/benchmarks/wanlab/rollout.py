@@ -16,9 +16,10 @@ from functools import partial
 from pathlib import Path
 from statistics import median
 
-from crowd import PAUSE_SECONDS, last_seconds, record
+from crowd import PAUSE_SECONDS, last_seconds
 from crowd_lines import PUBLISHER, sent_bytes
 from lines import Lines
+from results import record
 from rollout_fleets import (
     CHANGED_PAGE,
     FOLLOWERS,
