@@ -1,12 +1,14 @@
 package org.nonos.mesh.discovery;
 
 import java.util.random.RandomGenerator;
+import org.nonos.mesh.protocol.retry.Backoff;
 
 /** How dials to one node have gone, and when the next may be: after 2 s, doubling to 10 minutes. */
 final class DialHistory {
 
     static final long FIRST_BACKOFF_MILLIS = 2_000;
     static final long LAST_BACKOFF_MILLIS = 600_000;
+    private static final Backoff RETRIES = new Backoff(FIRST_BACKOFF_MILLIS, LAST_BACKOFF_MILLIS);
     static final int HOPELESS_FAILURES = 6;
 
     /** What became of a link that this node had chosen. */
@@ -62,7 +64,7 @@ final class DialHistory {
     }
 
     void backOff(long nowMillis, RandomGenerator random) {
-        long wait = Math.min(LAST_BACKOFF_MILLIS, FIRST_BACKOFF_MILLIS << Math.min(failures, 10));
+        long wait = RETRIES.pauseMillis(failures);
         failures++;
         notBeforeMillis = nowMillis + wait / 2 + random.nextLong(wait / 2 + 1);
         if (loss == Loss.HEARD_AGAIN) {

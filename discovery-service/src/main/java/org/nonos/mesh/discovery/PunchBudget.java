@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.retry.Backoff;
 
 /**
  * How often this node dials where a mediator tells it to, so that a lying one gains next to nothing against a third host: six
@@ -15,8 +16,7 @@ final class PunchBudget {
     private static final int MOST_A_MINUTE = 6;
     private static final int FREE_TRIES = 3;
     private static final long PUNCH_MILLIS = 8_000;
-    private static final long FIRST_REST_MILLIS = 10 * MINUTE_MILLIS;
-    private static final long LAST_REST_MILLIS = 1_440 * MINUTE_MILLIS;
+    private static final Backoff RESTS = new Backoff(10 * MINUTE_MILLIS, 1_440 * MINUTE_MILLIS);
     private static final int MOST_NODES = 1_024;
 
     private record Tries(int count, long notBeforeMillis) {}
@@ -35,9 +35,7 @@ final class PunchBudget {
     void spend(NodeId mediator, NodeId other, long nowMillis) {
         lastByMediator.put(mediator, nowMillis);
         int count = byNode.getOrDefault(other, new Tries(0, 0)).count() + 1;
-        long restMillis = count < FREE_TRIES
-                ? PUNCH_MILLIS
-                : Math.min(LAST_REST_MILLIS, FIRST_REST_MILLIS << Math.min(count - FREE_TRIES, 8));
+        long restMillis = count < FREE_TRIES ? PUNCH_MILLIS : RESTS.pauseMillis(count - FREE_TRIES);
         byNode.put(other, new Tries(count, nowMillis + restMillis));
     }
 

@@ -3,6 +3,7 @@ package org.nonos.mesh.gossip;
 import org.nonos.mesh.gossip.GossipEffect.Refused;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 
 /** Turns what peers do wrong into penalties for the gateway and observations for trust. */
@@ -18,8 +19,7 @@ final class Conduct {
     private static final int TOLERATED_WITHHELD = 12;
     private static final int TOLERATED_REPEATS = 256;
     private static final int TOLERATED_UNKNOWN_PULLS = 64;
-    private static final long MUTE_MILLIS = 30_000;
-    private static final int MAX_MUTE_DOUBLINGS = 6;
+    private static final Backoff MUTES = new Backoff(30_000, 1_920_000);
 
     private final Peers peers;
     private final Choking choking;
@@ -90,7 +90,7 @@ final class Conduct {
     }
 
     private static void mute(PeerState peer, long now, Effects<GossipEffect> out) {
-        peer.mutedUntilMillis = now + (MUTE_MILLIS << Math.min(peer.mutes, MAX_MUTE_DOUBLINGS));
+        peer.mutedUntilMillis = now + MUTES.pauseMillis(peer.mutes);
         peer.mutes++;
         peer.withheld = 0;
         peer.withheldInARow = 0;

@@ -27,6 +27,9 @@ final class Wants {
     private static final long MAX_AGE_MILLIS = 60_000;
     private static final long CROWDED_MILLIS = 200;
 
+    /** A deadline that is noticed later than this shows that this node is short of processor time. */
+    private static final long MAX_OWN_DELAY_MILLIS = 1_000;
+
     /** One missing item. */
     static final class Want {
         final PeerState owner;
@@ -35,6 +38,7 @@ final class Wants {
         final List<PeerState> announcers = new ArrayList<>(2);
         final List<PeerState> heardFrom = new ArrayList<>(2);
         int attempt;
+        long answerDueMillis;
 
         /** The least that an announcer has said. */
         int ageMinutes;
@@ -122,6 +126,13 @@ final class Wants {
             return;
         }
         PeerState silent = want.asked;
+        long lateMillis = now - want.answerDueMillis;
+        if (silent != null && lateMillis > MAX_OWN_DELAY_MILLIS) {
+            // The answer may be waiting in this node's own queue, so the peer gets that time once more.
+            want.answerDueMillis = Long.MAX_VALUE;
+            want.due.setBy(now + Math.min(lateMillis, LAST_DEADLINE_MILLIS));
+            return;
+        }
         if (silent != null) {
             conduct.overdue(silent, salted, now);
             silent.pullsInFlight--;
@@ -158,6 +169,7 @@ final class Wants {
                 ? LAST_DEADLINE_MILLIS
                 : PULL_DEADLINE_MILLIS + 2 * peer.rttMillis << Math.min(want.attempt, 5);
         want.attempt++;
+        want.answerDueMillis = now + patience;
         want.due.setBy(now + patience);
     }
 

@@ -196,6 +196,30 @@ class GossipHostilityTest {
         assertThat(near.penalties).containsEntry(silent.id, Conduct.WITHHOLDING_WEIGHT);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNodeThatWasLateItselfWaitsBeforeItAsksTheNextAnnouncer(boolean frozen) {
+        GossipNetwork network = new GossipNetwork(5);
+        network.add(3, LIMITS);
+        GossipNetwork.Node near = network.nodes.getFirst();
+        List<GossipNetwork.Node> announcers = network.nodes.subList(1, 3);
+        announcers.forEach(announcer -> network.link(near, announcer, 5));
+        network.run(100);
+        for (GossipNetwork.Node announcer : announcers) {
+            announcer.host.kill();
+            announcer.transmit(near.id, new GossipFrame.Announce(List.of(7L)));
+            network.run(100);
+        }
+        network.run(2_700);
+
+        near.freeze(frozen ? 2_000 : 0);
+        network.run(3_000);
+        assertThat(near.pulls).isEqualTo(frozen ? 1 : 2);
+
+        network.run(2_000);
+        assertThat(near.pulls).isEqualTo(2);
+    }
+
     @Test
     void aSlowButHonestPeerIsNotTakenForOneThatWithholds() {
         GossipNetwork network = new GossipNetwork(16);

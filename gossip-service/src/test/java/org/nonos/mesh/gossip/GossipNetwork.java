@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
@@ -70,6 +71,7 @@ final class GossipNetwork {
         final int index;
         final NodeId id;
         final long salt;
+        int pulls;
         final SimulatedHost host = new SimulatedHost(time, 0);
         private final SimulatedLoop<GossipInput, GossipEffect> loop;
         private final Map<NodeId, SimulatedWire> wires = new HashMap<>();
@@ -119,7 +121,16 @@ final class GossipNetwork {
             loop.tell(input);
         }
 
+        /** The node needs this long for its next input, and later inputs wait. */
+        void freeze(long millis) {
+            AtomicLong micros = new AtomicLong(1_000 * millis);
+            loop.charge(_ -> micros.getAndSet(0));
+        }
+
         private void carryOut(GossipEffect effect) {
+            if (effect instanceof GossipEffect.Send(NodeId _, GossipFrame.Pull _)) {
+                pulls++;
+            }
             switch (effect) {
                 case GossipEffect.Send(NodeId peer, GossipFrame frame) -> {
                     if (sends.test(peer, frame)) {

@@ -10,6 +10,7 @@ import org.nonos.mesh.protocol.bound.TokenBuckets;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
 import org.nonos.mesh.routing.topology.Subnet;
@@ -19,8 +20,8 @@ import org.nonos.mesh.routing.topology.Subnet;
  * comes from.
  */
 final class DialBack {
-    private static final long FIRST_PAUSE_MILLIS = 60_000;
     private static final long MAX_PAUSE_MILLIS = 3_600_000;
+    private static final Backoff PAUSES = new Backoff(60_000, MAX_PAUSE_MILLIS);
     private static final int MAX_ASKING = 256;
 
     private final Nodes nodes;
@@ -30,7 +31,7 @@ final class DialBack {
     private final Map<NodeId, Endpoint> checking = new NewestMap<>(MAX_ASKING);
     private Optional<Integer> port = Optional.empty();
     private @Nullable NodeId asked;
-    private long pauseMillis = FIRST_PAUSE_MILLIS;
+    private long pauseMillis = PAUSES.firstMillis();
     private long askAtMillis = Long.MIN_VALUE;
 
     DialBack(Nodes nodes, RollLinePublisher publisher, RandomGenerator random) {
@@ -54,7 +55,7 @@ final class DialBack {
         if (!peers.isEmpty()) {
             asked = peers.get(random.nextInt(peers.size())).id();
             askAtMillis = steadyMillis + pauseMillis;
-            pauseMillis = Math.min(MAX_PAUSE_MILLIS, 2 * pauseMillis);
+            pauseMillis = PAUSES.after(pauseMillis);
             out.add(new RoutingEffect.Send(asked, new RollMessage.AskDialBack(port.get())));
         }
     }

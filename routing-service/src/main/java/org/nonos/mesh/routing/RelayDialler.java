@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.Nodes;
@@ -24,7 +25,7 @@ final class RelayDialler {
     static final long DIAL_MILLIS = 2_000;
 
     static final long FIRST_REST_MILLIS = 30_000;
-    private static final long LAST_REST_MILLIS = 600_000;
+    private static final Backoff RESTS = new Backoff(FIRST_REST_MILLIS, 600_000);
     private static final int MOST_RESTING = 4_096;
 
     private final Nodes nodes;
@@ -65,7 +66,7 @@ final class RelayDialler {
     void failed(NodeId peer, long steadyMillis, Effects<RoutingEffect> out) {
         if (deadlines.remove(peer) != null) {
             Rest last = resting.get(peer);
-            long lengthMillis = last == null ? FIRST_REST_MILLIS : Math.min(LAST_REST_MILLIS, 2 * last.lengthMillis);
+            long lengthMillis = RESTS.after(last == null ? 0 : last.lengthMillis);
             resting.put(peer, new Rest(steadyMillis, lengthMillis));
             refuse(peer, "dial-failed", out);
         }

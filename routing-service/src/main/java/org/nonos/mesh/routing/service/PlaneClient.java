@@ -29,6 +29,7 @@ import org.nonos.mesh.local.gateway.RefuseRelay;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.routing.RoutingEffect;
 import org.nonos.mesh.routing.RoutingInput;
 
@@ -40,8 +41,7 @@ import org.nonos.mesh.routing.RoutingInput;
  */
 final class PlaneClient implements AutoCloseable {
 
-    private static final long FIRST_RETRY_MILLIS = 100;
-    private static final long LAST_RETRY_MILLIS = 2_000;
+    private static final Backoff RETRIES = new Backoff(100, 2_000);
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(30);
 
     private final LocalChannels channels;
@@ -51,7 +51,7 @@ final class PlaneClient implements AutoCloseable {
             Thread.ofPlatform().name("mesh-routing-line").daemon(true).factory());
     private volatile @Nullable ClientCallStreamObserver<CircuitUp> upstream;
     private boolean up;
-    private long retryMillis = FIRST_RETRY_MILLIS;
+    private long retryMillis = RETRIES.firstMillis();
     private volatile boolean running = true;
 
     PlaneClient(LocalChannels channels, Consumer<RoutingInput> core, LongSupplier clock) {
@@ -108,7 +108,7 @@ final class PlaneClient implements AutoCloseable {
         if (!up) {
             up = true;
             upstream = stream;
-            retryMillis = FIRST_RETRY_MILLIS;
+            retryMillis = RETRIES.firstMillis();
             core.accept(new RoutingInput.CircuitLineUp());
         }
     }
@@ -121,7 +121,7 @@ final class PlaneClient implements AutoCloseable {
         }
         if (running) {
             timer.schedule(this::open, retryMillis, TimeUnit.MILLISECONDS);
-            retryMillis = Math.min(LAST_RETRY_MILLIS, retryMillis * 2);
+            retryMillis = RETRIES.after(retryMillis);
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.topology.EstablishedNodes;
 import org.nonos.mesh.protocol.topology.VerifiedNodes;
 import org.nonos.mesh.protocol.trust.TrustLevel;
@@ -12,14 +13,13 @@ import org.nonos.mesh.protocol.trust.TrustLevel;
 /** Ranks the {@link EstablishedNodes} from public facts alone, and tells the door table: hourly, and sooner after a start, while trust and address checks report. */
 public final class Seniority {
 
-    private static final long FIRST_PAUSE_MILLIS = 15_000;
-    private static final long MAX_PAUSE_MILLIS = 3_600_000;
+    private static final Backoff PAUSES = new Backoff(15_000, 3_600_000);
 
     private final Nodes nodes;
     private final FirstSeen seen;
     private final int limit;
     private long dueAtMillis = Long.MIN_VALUE;
-    private long pauseMillis = FIRST_PAUSE_MILLIS;
+    private long pauseMillis = PAUSES.firstMillis();
 
     public Seniority(Nodes nodes, FirstSeen seen, int limit) {
         this.nodes = nodes;
@@ -33,7 +33,7 @@ public final class Seniority {
             return Optional.empty();
         }
         dueAtMillis = now.steadyMillis() + pauseMillis;
-        pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
+        pauseMillis = PAUSES.after(pauseMillis);
         List<NodeId> seniors = seen.seniors(now.wallMillis());
         List<NodeId> trusted = nodes.all().stream()
                 .filter(it -> it.verdict() == TrustLevel.TRUSTED)

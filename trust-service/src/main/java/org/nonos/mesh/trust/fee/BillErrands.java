@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.retry.Backoff;
 
 /**
  * What a bill waits for: an answer of the wallet, or of the peer. Either is asked again, after ever longer pauses, until the
@@ -12,8 +13,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
  */
 final class BillErrands {
 
-    private static final long FIRST_PAUSE_MILLIS = 2_000;
-    private static final long LONGEST_PAUSE_MILLIS = 3_600_000;
+    private static final Backoff RETRIES = new Backoff(2_000, 3_600_000);
 
     private final BillTable bills;
     private final FeeLinks links;
@@ -22,7 +22,7 @@ final class BillErrands {
     private boolean walletAway;
 
     private static final class Errand {
-        long pauseMillis = FIRST_PAUSE_MILLIS;
+        long pauseMillis = RETRIES.firstMillis();
         long dueAtMillis;
     }
 
@@ -78,7 +78,7 @@ final class BillErrands {
 
     private void pause(Errand errand, FeeStep step) {
         errand.dueAtMillis = step.steadyMillis + errand.pauseMillis;
-        errand.pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, 2 * errand.pauseMillis);
+        errand.pauseMillis = RETRIES.after(errand.pauseMillis);
         links.wakeAt(errand.dueAtMillis);
     }
 

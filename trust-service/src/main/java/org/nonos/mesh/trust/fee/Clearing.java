@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** When this node clears a debt by a ring: once it owes a peer more than half of its credit there, or a stranger anything. */
@@ -69,7 +70,7 @@ final class Clearing {
 
     private static long pauseMillis(FeeLink link) {
         int slow = link.failedRings - QUICK_TRIES;
-        return slow <= 0 ? 0 : Math.min(LONGEST_PAUSE_MILLIS, SEARCH_MILLIS << Math.min(slow, Integer.SIZE));
+        return slow <= 0 ? 0 : new Backoff(SEARCH_MILLIS, LONGEST_PAUSE_MILLIS).pauseMillis(slow);
     }
 
     private void begin(FeeLink creditor, long debt, FeeStep step) {

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkMessage;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -25,12 +26,12 @@ public final class RateProbe {
     private static final int MIN_FRAMES = 4;
     private static final long MAX_BURST_MILLIS = 1_500;
     private static final long AGAIN_MILLIS = 86_400_000;
-    private static final long FIRST_RETRY_MILLIS = 2_000;
+    private static final Backoff RETRIES = new Backoff(2_000, AGAIN_MILLIS);
 
     private final long[] arrivedAtMillis = new long[MAX_FRAMES];
     private boolean asked;
     private int arrived;
-    private long retryMillis = FIRST_RETRY_MILLIS;
+    private long retryMillis = RETRIES.firstMillis();
     private volatile long askAtMillis = Long.MIN_VALUE;
     private long serveAtMillis = Long.MIN_VALUE;
     private long burstEndsMillis;
@@ -46,7 +47,7 @@ public final class RateProbe {
     public Frame ask(long nowMillis) {
         asked = true;
         askAtMillis = nowMillis + retryMillis;
-        retryMillis = Math.min(2 * retryMillis, AGAIN_MILLIS);
+        retryMillis = RETRIES.after(retryMillis);
         return frame(LinkMessage.PROBE_ASK, new byte[0]);
     }
 

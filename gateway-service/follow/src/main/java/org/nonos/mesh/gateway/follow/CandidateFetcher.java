@@ -6,6 +6,7 @@ import java.util.function.BooleanSupplier;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
@@ -13,14 +14,14 @@ import org.nonos.mesh.zone.rollout.RolloutFailure;
 /** Fetches a follow's candidates under its requirement and the node's limits. It never probes or serves them. */
 final class CandidateFetcher {
 
-    private static final long FIRST_RETRY_MILLIS = Intervals.SECOND;
+    private static final Backoff RETRIES = new Backoff(Intervals.SECOND, 20 * Intervals.MINUTE);
 
     private final CapsuleHost host;
     private final LabelFollow follow;
     private final FollowCopies copies;
     private final Map<Bytes32, String> logged = new BoundedMap<>(64);
     private List<Bytes32> lastNeeded = List.of();
-    private long retryMillis = FIRST_RETRY_MILLIS;
+    private long retryMillis = RETRIES.firstMillis();
 
     CandidateFetcher(CapsuleHost host, LabelFollow follow) {
         this.host = host;
@@ -36,13 +37,13 @@ final class CandidateFetcher {
         List<Bytes32> needed = copies.needed();
         if (!needed.equals(lastNeeded)) {
             lastNeeded = needed;
-            retryMillis = FIRST_RETRY_MILLIS;
+            retryMillis = RETRIES.firstMillis();
         }
         if (fetchAll(needed)) {
             return Intervals.MINUTE;
         }
         long pauseMillis = retryMillis;
-        retryMillis = Math.min(2 * retryMillis, 20 * Intervals.MINUTE);
+        retryMillis = RETRIES.after(retryMillis);
         return pauseMillis;
     }
 

@@ -13,6 +13,7 @@ import org.nonos.mesh.approval.ReleaseContent;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.rollout.Release;
@@ -30,7 +31,7 @@ final class ReleaseJudge implements ApprovalGate.Host {
             (ledger, out) -> out.bytes(ledger.encode()),
             in -> RowFormat.stored(ApprovalLedger.decode(in.bytes(in.remaining()))));
 
-    private static final long MAX_PAUSE_MILLIS = 20 * Intervals.MINUTE;
+    private static final Backoff RETRIES = new Backoff(Intervals.SECOND, 20 * Intervals.MINUTE);
 
     private final LabelFollow follow;
     private final FollowParts parts;
@@ -130,7 +131,7 @@ final class ReleaseJudge implements ApprovalGate.Host {
             return Intervals.MINUTE;
         } catch (RolloutFailure _) {
             // A release that needs the companion meets the same failure, and reports it.
-            retryMillis = Math.clamp(2 * retryMillis, Intervals.SECOND, MAX_PAUSE_MILLIS);
+            retryMillis = RETRIES.after(retryMillis);
             return retryMillis;
         }
     }

@@ -30,6 +30,7 @@ import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -43,8 +44,7 @@ public final class GatewayAttachment implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayAttachment.class);
     private static final int QUEUE_LIMIT = 4_096;
-    private static final long FIRST_RETRY_MILLIS = 100;
-    private static final long LAST_RETRY_MILLIS = 2_000;
+    private static final Backoff RETRIES = new Backoff(100, 2_000);
 
     private final Layer layer;
     private final LocalChannels channels;
@@ -54,7 +54,7 @@ public final class GatewayAttachment implements SmartLifecycle {
     private @Nullable ClientCallStreamObserver<LayerUp> upstream;
     private boolean attached;
     private volatile boolean running;
-    private volatile long retryMillis = FIRST_RETRY_MILLIS;
+    private volatile long retryMillis = RETRIES.firstMillis();
 
     public GatewayAttachment(Layer layer, LocalChannels channels, GatewayListener listener) {
         this.layer = layer;
@@ -230,7 +230,7 @@ public final class GatewayAttachment implements SmartLifecycle {
                 synchronized (this) {
                     attached = true;
                 }
-                retryMillis = FIRST_RETRY_MILLIS;
+                retryMillis = RETRIES.firstMillis();
                 channels.clock().correctBy(message.getWelcome().getClockOffsetMillis());
                 listener.onSavingTraffic(message.getWelcome().getSavingTraffic());
                 listener.onAttached(message.getWelcome().getIdentity());
@@ -281,7 +281,7 @@ public final class GatewayAttachment implements SmartLifecycle {
         }
         if (running) {
             timer.schedule(this::attach, retryMillis, TimeUnit.MILLISECONDS);
-            retryMillis = Math.min(LAST_RETRY_MILLIS, retryMillis * 2);
+            retryMillis = RETRIES.after(retryMillis);
         }
     }
 

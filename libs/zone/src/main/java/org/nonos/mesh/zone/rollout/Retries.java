@@ -3,12 +3,13 @@ package org.nonos.mesh.zone.rollout;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.nonos.mesh.protocol.retry.Backoff;
 
 /** Spaces the attempts at one release. Even a refused release is tried again, because a probe can fail on an overloaded machine. */
 final class Retries {
-    private static final long FIRST_PAUSE_MILLIS = Duration.ofSeconds(2).toMillis();
-    private static final long FIRST_LONG_PAUSE_MILLIS = Duration.ofMinutes(1).toMillis();
     private static final long MAX_PAUSE_MILLIS = Duration.ofMinutes(20).toMillis();
+    private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(2).toMillis(), MAX_PAUSE_MILLIS);
+    private static final Backoff LONG_PAUSES = new Backoff(Duration.ofMinutes(1).toMillis(), MAX_PAUSE_MILLIS);
     /** A label can arrive before its capsule's records do, so the first faults of the network are not reported. */
     private static final int SILENT_FAILURES = 3;
 
@@ -28,8 +29,7 @@ final class Retries {
         boolean lasting = failure.kind() != RolloutFailure.Kind.TRANSIENT;
         failures++;
         last = Optional.of(failure);
-        pauseMillis =
-                Math.clamp(2 * pauseMillis, lasting ? FIRST_LONG_PAUSE_MILLIS : FIRST_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
+        pauseMillis = (lasting ? LONG_PAUSES : PAUSES).after(pauseMillis);
         dueAtMillis = nowMillis + random.nextLong(pauseMillis / 2, pauseMillis + 1);
         if (!lasting && failures <= SILENT_FAILURES) {
             return false;

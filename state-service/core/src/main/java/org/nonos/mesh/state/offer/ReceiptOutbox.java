@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.Way;
@@ -81,7 +82,7 @@ public final class ReceiptOutbox {
         }
 
         long backOff(long millis) {
-            return Math.min(MAX_PAUSE_MILLIS, millis << Math.min(passes, 16));
+            return new Backoff(millis, MAX_PAUSE_MILLIS).pauseMillis(passes);
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.catalogue.Catalogue;
@@ -33,7 +34,7 @@ public final class MissingProofs {
     private static final long TIMEOUT_MILLIS = 20_000;
 
     /** The pause after a failed attempt doubles up to about an hour. */
-    private static final int MAX_DOUBLINGS = 9;
+    private static final Backoff RETRIES = new Backoff(ROUND_MILLIS, 512 * ROUND_MILLIS);
 
     private record Retry(int attempts, long dueMillis) {}
 
@@ -109,9 +110,7 @@ public final class MissingProofs {
         List<StreamMessage> requests = new ArrayList<>();
         for (Manifest manifest : manifests) {
             int attempts = retryOf(manifest).attempts();
-            retries.put(
-                    manifest.capsuleId(),
-                    new Retry(attempts + 1, nowMillis + (ROUND_MILLIS << Math.min(attempts, MAX_DOUBLINGS))));
+            retries.put(manifest.capsuleId(), new Retry(attempts + 1, nowMillis + RETRIES.pauseMillis(attempts)));
             requests.add(new StreamMessage.GetAbout(
                     requests.size() + 1, StreamMessage.Records.RECEIPTS, manifest.capsuleId()));
         }

@@ -11,6 +11,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.state.api.Limits;
@@ -312,7 +313,9 @@ public final class RootExchange implements Reconciliation.Listener {
             peer.vain = learned > 0 ? 0 : peer.vain + 1;
             peer.settled = peer.vain >= 2 ? peer.before : null;
             long least = parts.timing().reconcileRetryMillis();
-            peer.pauseMillis = learned > 0 ? least : Math.clamp(peer.pauseMillis * 2, least, LONGEST_VAIN_PAUSE_MILLIS);
+            peer.pauseMillis = learned > 0
+                    ? least
+                    : new Backoff(least, Math.max(least, LONGEST_VAIN_PAUSE_MILLIS)).after(peer.pauseMillis);
             peer.notBeforeMillis = nowMillis + jittered(peer.pauseMillis);
         }
         if (learned > 0) {
@@ -331,7 +334,7 @@ public final class RootExchange implements Reconciliation.Listener {
         if (peer != null) {
             ended(from, peer, peer.pauseMillis < LONGEST_VAIN_PAUSE_MILLIS);
             peer.pauseMillis =
-                    Math.clamp(peer.pauseMillis * 2, parts.timing().reconcileRetryMillis(), LONGEST_PAUSE_MILLIS);
+                    new Backoff(parts.timing().reconcileRetryMillis(), LONGEST_PAUSE_MILLIS).after(peer.pauseMillis);
             peer.notBeforeMillis = nowMillis + jittered(peer.pauseMillis);
         }
     }

@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.nonos.mesh.protocol.retry.Backoff;
 
 /** Runs each kept job on a thread, and starts it again when it has ended or its file has changed. One thread calls this class. */
 public final class JobThreads {
-    private static final long FIRST_PAUSE_MILLIS = 10_000;
     private static final long MAX_PAUSE_MILLIS = 300_000;
+    private static final Backoff RESTARTS = new Backoff(10_000, MAX_PAUSE_MILLIS);
 
     /** A thread is interrupted again after this time, in case a library has swallowed the first interrupt. */
     private static final long STOP_MILLIS = 10_000;
@@ -58,8 +59,8 @@ public final class JobThreads {
         Run last = runs.get(id);
         if (last == null || (!last.thread().isAlive() && nowMillis - last.startedAtMillis() >= last.pauseMillis())) {
             long pauseMillis = last != null && nowMillis - last.startedAtMillis() < 2 * MAX_PAUSE_MILLIS
-                    ? Math.min(2 * last.pauseMillis(), MAX_PAUSE_MILLIS)
-                    : FIRST_PAUSE_MILLIS;
+                    ? RESTARTS.after(last.pauseMillis())
+                    : RESTARTS.firstMillis();
             Thread thread = Thread.ofPlatform().daemon().name("mesh-job-" + id).start(() -> command.accept(job));
             runs.put(id, new Run(job, thread, nowMillis, pauseMillis));
         }

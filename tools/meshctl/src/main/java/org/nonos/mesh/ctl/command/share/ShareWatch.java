@@ -35,13 +35,13 @@ import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.watch.FileEvents;
 import org.nonos.mesh.ctl.watch.Settling;
 import org.nonos.mesh.platform.file.SystemPaths;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.zone.selection.SelectionRules;
 
 /** Shares the files of a {@link Watch} whenever they have changed and settled. A round that fails is reported and tried again. */
 final class ShareWatch {
     private static final long TICK_MILLIS = 100;
-    private static final long FIRST_RETRY_MILLIS = 5_000;
-    private static final long MAX_RETRY_MILLIS = 300_000;
+    private static final Backoff RETRIES = new Backoff(5_000, 300_000);
     private static final int MAX_RESTARTS = 16;
     private static final long RESTART_PAUSE_MILLIS = 1_000;
 
@@ -54,7 +54,7 @@ final class ShareWatch {
     private final Function<ShareSource, ShareOptions> options;
     private final Polling polling = Polling.every(TICK_MILLIS);
     private final Settling settling = new Settling();
-    private long retryMillis = FIRST_RETRY_MILLIS;
+    private long retryMillis = RETRIES.firstMillis();
     private long checkedAtMillis;
 
     ShareWatch(
@@ -176,7 +176,7 @@ final class ShareWatch {
 
     private void retryLater() {
         settling.rescanAt(polling.elapsedMillis() + retryMillis);
-        retryMillis = Math.min(2 * retryMillis, MAX_RETRY_MILLIS);
+        retryMillis = RETRIES.after(retryMillis);
     }
 
     /** A file that changes during the upload is held back for the rest of this round, so that it cannot stop the others again. */
@@ -223,7 +223,7 @@ final class ShareWatch {
             }
             status.shared(zone.version(), files.skipped().describe());
             if (files.skipped().held().isEmpty()) {
-                retryMillis = FIRST_RETRY_MILLIS;
+                retryMillis = RETRIES.firstMillis();
             } else {
                 // Not every obstacle causes an event when it ends.
                 retryLater();

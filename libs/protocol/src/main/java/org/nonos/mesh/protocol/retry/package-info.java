@@ -1,0 +1,5 @@
+/** How long to pause before trying something again. */
+@NullMarked
+package org.nonos.mesh.protocol.retry;
+
+import org.jspecify.annotations.NullMarked;
