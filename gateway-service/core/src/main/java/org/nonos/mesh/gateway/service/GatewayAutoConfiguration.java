@@ -378,7 +378,7 @@ public class GatewayAutoConfiguration {
                         caller -> new OpenedStream(gatewayForwarding, channels, caller, acquireMillis),
                         gatewayStatus::current,
                         gatewayMonthlyTraffic::downloadLeftBytes),
-                Set.of(GatewayGrpc.getCircuitsMethod()));
+                Set.of(GatewayGrpc.getCircuitsMethod(), GatewayGrpc.getOpenStreamMethod()));
     }
 
     @Bean(destroyMethod = "")

@@ -287,7 +287,12 @@ public final class ForwardingLoop implements LinkListener, AutoCloseable {
             takeWaiting();
         }
         takeSafely(new Arrived(link, arrived));
-        pump();
+        if (arrived.size() >= ForwardingCore.BATCH_CELLS) {
+            pump();
+        } else {
+            // The thread first reads the other links that are ready, so each link is written once for all of them.
+            wake();
+        }
     }
 
     @Override

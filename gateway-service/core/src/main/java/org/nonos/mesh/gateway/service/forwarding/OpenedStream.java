@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.forwarding;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.CallStreamObserver;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -33,6 +34,8 @@ public final class OpenedStream implements StreamObserver<StreamData>, StreamPip
     private final long acquireMillis;
     private volatile @Nullable StreamPipe pipe;
     private volatile boolean cancelled;
+    private boolean completed;
+    private boolean opening;
     private long handle;
 
     /** @param acquireMillis how long routing may take for a circuit */
@@ -49,7 +52,7 @@ public final class OpenedStream implements StreamObserver<StreamData>, StreamPip
         caller.setOnReadyHandler(() -> {
             StreamPipe open = pipe;
             if (open != null) {
-                open.pumpIn();
+                open.localReady();
             }
         });
         caller.setOnCancelHandler(this::cancelled);
@@ -69,6 +72,7 @@ public final class OpenedStream implements StreamObserver<StreamData>, StreamPip
     }
 
     private void open(StreamOpen target, ByteString first, boolean last) {
+        opening = true;
         boolean service = target.getService().matches("[a-z0-9-]{1,32}");
         if (!service || target.getDestination().size() != 32 || target.getAvoidCount() > MAX_AVOIDED) {
             refuse("a stream needs a destination of 32 bytes, a service of a-z, 0-9 and -, and at most " + MAX_AVOIDED
@@ -83,6 +87,11 @@ public final class OpenedStream implements StreamObserver<StreamData>, StreamPip
             start(target.getService(), first, last);
             return;
         }
+        // The caller's own thread brings the messages, and must not wait for routing.
+        Thread.startVirtualThread(Context.current().wrap(() -> acquire(target, first, last)));
+    }
+
+    private void acquire(StreamOpen target, ByteString first, boolean last) {
         try {
             AcquireResponse circuit = RoutingGrpc.newBlockingStub(channels.to(Layer.ROUTING))
                     .withDeadlineAfter(acquireMillis, TimeUnit.MILLISECONDS)
@@ -110,8 +119,14 @@ public final class OpenedStream implements StreamObserver<StreamData>, StreamPip
         StreamPipe made = new StreamPipe(stream, loop, this);
         loop.register(stream, made);
         loop.submit(new ForwardingInput.OpenStream(stream, handle, service));
-        pipe = made;
-        made.fromLocal(first, last);
+        // The end of the caller's messages must not overtake the first one.
+        synchronized (this) {
+            pipe = made;
+            made.fromLocal(first, last);
+            if (completed) {
+                made.localDone();
+            }
+        }
         if (cancelled) {
             made.localFailed(EndReason.FAILED);
         }
@@ -137,10 +152,14 @@ public final class OpenedStream implements StreamObserver<StreamData>, StreamPip
 
     @Override
     public void onCompleted() {
-        StreamPipe open = pipe;
+        StreamPipe open;
+        synchronized (this) {
+            completed = true;
+            open = pipe;
+        }
         if (open != null) {
             open.localDone();
-        } else {
+        } else if (!opening) {
             caller.onCompleted();
         }
     }

@@ -25,7 +25,8 @@ final class StateStream implements StreamPipe.Local, ClientResponseObserver<Stre
 
     static StreamSide open(long stream, ForwardingLoop loop, Channel state) {
         StateStream served = new StateStream(stream, loop);
-        StateGrpc.newStub(state).serveStream(served);
+        // The pipe never waits, so no thread needs to be woken for its messages.
+        StateGrpc.newStub(state).withExecutor(Runnable::run).serveStream(served);
         return served.pipe;
     }
 
@@ -33,7 +34,7 @@ final class StateStream implements StreamPipe.Local, ClientResponseObserver<Stre
     public void beforeStart(ClientCallStreamObserver<StreamData> call) {
         upstream = call;
         call.disableAutoRequestWithInitial(1);
-        call.setOnReadyHandler(pipe::pumpIn);
+        call.setOnReadyHandler(pipe::localReady);
     }
 
     @Override

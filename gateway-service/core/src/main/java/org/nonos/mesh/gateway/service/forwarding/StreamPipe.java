@@ -13,6 +13,9 @@ import org.nonos.mesh.onion.cell.RelayMessage;
 /**
  * Joins a stream of a circuit with a local gRPC stream. Towards the circuit one local message is held until credit lets
  * all of it go, and only then is the next asked for. Towards the local reader no more waits than the stream's window.
+ *
+ * <p>All the pipe's work happens on the plane's thread, so the pipe needs no lock. The methods for the local end may be
+ * called from any thread, and never wait.
  */
 final class StreamPipe implements StreamSide {
 
@@ -36,7 +39,7 @@ final class StreamPipe implements StreamSide {
     private boolean endDelivered;
     private boolean over;
 
-    /** The local end. Everything here is called under the pipe's lock. */
+    /** The local end. Everything here is called on the plane's thread. */
     interface Local {
         CallStreamObserver<StreamData> observer();
 
@@ -62,17 +65,22 @@ final class StreamPipe implements StreamSide {
     }
 
     @Override
-    public synchronized void writable(int pieces) {
+    public void writable(int pieces) {
         leave += pieces;
         pumpOut();
     }
 
     /** A local message; the next one only after {@link Local#requestNext}. */
-    synchronized void fromLocal(ByteString data, boolean last) {
+    void fromLocal(ByteString data, boolean last) {
+        byte[] bytes = data.toByteArray();
+        loop.execute(() -> take(bytes, last));
+    }
+
+    private void take(byte[] message, boolean last) {
         if (over || localFinished) {
             return;
         }
-        pending = data.toByteArray();
+        pending = message;
         pendingSent = 0;
         pendingMessage = true;
         localFinished = last;
@@ -80,17 +88,26 @@ final class StreamPipe implements StreamSide {
     }
 
     /** The local end is done. */
-    synchronized void localDone() {
-        localFinished = true;
-        pumpOut();
+    void localDone() {
+        loop.execute(() -> {
+            localFinished = true;
+            pumpOut();
+        });
     }
 
     /** The local end broke off. */
-    synchronized void localFailed(EndReason reason) {
-        if (!over) {
-            loop.submit(new ForwardingInput.StreamFinish(stream, reason));
-            finish("");
-        }
+    void localFailed(EndReason reason) {
+        loop.execute(() -> {
+            if (!over) {
+                loop.submit(new ForwardingInput.StreamFinish(stream, reason));
+                finish("");
+            }
+        });
+    }
+
+    /** The local end takes messages again. */
+    void localReady() {
+        loop.execute(this::pumpIn);
     }
 
     private void pumpOut() {
@@ -113,7 +130,7 @@ final class StreamPipe implements StreamSide {
     }
 
     @Override
-    public synchronized void data(byte[] data) {
+    public void data(byte[] data) {
         toLocal.add(data);
         if (toLocal.size() == 1) {
             // Behind the cells that came with this one: each local message wakes a thread.
@@ -122,14 +139,13 @@ final class StreamPipe implements StreamSide {
     }
 
     @Override
-    public synchronized void ended(EndReason reason, String detail) {
+    public void ended(EndReason reason, String detail) {
         heardEnd = reason;
         heardDetail = detail;
         pumpIn();
     }
 
-    /** Also called when the local stream becomes ready. */
-    synchronized void pumpIn() {
+    private void pumpIn() {
         while (!over && !toLocal.isEmpty() && local.observer().isReady()) {
             ByteString joined = ByteString.EMPTY;
             int pieces = Math.min(JOIN_PIECES, toLocal.size());

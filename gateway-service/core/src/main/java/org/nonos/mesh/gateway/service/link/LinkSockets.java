@@ -159,8 +159,10 @@ final class LinkSockets {
         SslHandler secure = handler.opening().inbound()
                 ? tls.serverHandler(channel.alloc(), timeoutMillis)
                 : tls.clientHandler(channel.alloc(), timeoutMillis);
+        BatchedReads.widen(channel);
         channel.pipeline()
                 .addLast(meter)
+                .addLast(new BatchedReads())
                 .addLast(secure)
                 .addLast(new FrameDecoder(Hello.MAX_BYTES, node.arena()))
                 .addLast(handler);

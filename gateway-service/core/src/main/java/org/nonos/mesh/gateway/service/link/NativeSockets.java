@@ -38,6 +38,8 @@ public final class NativeSockets {
     private static final boolean EPOLL = Epoll.isAvailable();
     private static final ChannelOption<Integer> REUSE_PORT = new IntegerUnixChannelOption("SO_REUSEPORT", 1, 15);
 
+    private static final ChannelOption<Integer> READ_THRESHOLD = new IntegerUnixChannelOption("SO_RCVLOWAT", 1, 18);
+
     /** Linux's {@code TCP_CA_NAME_MAX}. */
     private static final int ALGORITHM_NAME_BYTES = 16;
 
@@ -144,6 +146,13 @@ public final class NativeSockets {
     static void limitUnsent(Channel channel, long bytes) {
         if (channel instanceof EpollSocketChannel socket && socket.isActive()) {
             socket.config().setTcpNotSentLowAt(bytes);
+        }
+    }
+
+    /** The kernel reports the socket as readable only when it holds this many bytes, is full, or has been closed. */
+    static void reportFrom(Channel channel, int bytes) {
+        if (channel instanceof EpollSocketChannel socket && socket.isActive()) {
+            socket.config().setOption(READ_THRESHOLD, bytes);
         }
     }
 

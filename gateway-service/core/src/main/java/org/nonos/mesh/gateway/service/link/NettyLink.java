@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -46,8 +47,11 @@ final class NettyLink implements Link {
 
     private static final long CELL_BYTES_LOW = 256 * 1024;
 
-    /** Both of them on a link that leaves this machine or carries fares, and what may lie unsent in its socket. */
-    private static final int SHORT_QUEUE_BYTES = 32 * 1024;
+    /**
+     * A link that leaves this machine or carries fares has at most one batch on its way to the socket, and this much unsent in
+     * the socket. A batch fits in, so a relay writes it with one system call and is not woken for a remainder.
+     */
+    private static final int UNSENT_BYTES = 64 * 1024;
 
     /** A link that is so far behind the bandwidth cap drops what can be asked for again. */
     private static final long MOST_DEBT_MILLIS = 10_000;
@@ -76,6 +80,7 @@ final class NettyLink implements Link {
     private final AtomicLong queuedCells = new AtomicLong();
     private final AtomicLong writtenAtMillis = new AtomicLong();
     private final AtomicInteger cellsWaiting = new AtomicInteger();
+    private final AtomicBoolean awaitsRoom = new AtomicBoolean();
     private volatile boolean up = true;
     private volatile @Nullable LinkEnd reason;
     private volatile int rttMicros;
@@ -268,13 +273,22 @@ final class NettyLink implements Link {
 
     @Override
     public boolean wantsCells() {
-        return !capped && queuedCells.get() <= (shortQueue ? SHORT_QUEUE_BYTES : CELL_BYTES_HIGH - 1);
+        if (hasRoomForCells()) {
+            return !capped;
+        }
+        // The second look finds a write that has ended on another thread before the flag was set.
+        awaitsRoom.set(true);
+        return !capped && hasRoomForCells();
+    }
+
+    private boolean hasRoomForCells() {
+        return queuedCells.get() < (shortQueue ? 1 : CELL_BYTES_HIGH);
     }
 
     @Override
     public void keepQueueShort() {
         shortQueue = true;
-        NativeSockets.limitUnsent(channel, SHORT_QUEUE_BYTES);
+        NativeSockets.limitUnsent(channel, UNSENT_BYTES);
     }
 
     private ChannelFuture write(ByteBuf buffer, int size, boolean cells) {
@@ -288,8 +302,7 @@ final class NettyLink implements Link {
             }
             if (cells) {
                 long left = queuedCells.addAndGet(-size);
-                long low = shortQueue ? SHORT_QUEUE_BYTES : CELL_BYTES_LOW;
-                if (left <= low && left + size > low) {
+                if (left <= (shortQueue ? 0 : CELL_BYTES_LOW) && awaitsRoom.compareAndSet(true, false)) {
                     node.listener().writable(this);
                 }
             }
