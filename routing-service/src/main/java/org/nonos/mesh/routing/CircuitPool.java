@@ -16,6 +16,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathRequest;
 import org.nonos.mesh.routing.path.PathSelection;
+import org.nonos.mesh.routing.path.Traffic;
 
 /** The circuits that stand: lent to one user at a time, kept for the next, drained and destroyed when old. */
 final class CircuitPool {
@@ -99,7 +100,8 @@ final class CircuitPool {
     }
 
     private void wantSpare(OriginCircuit circuit, long steadyMillis) {
-        if (circuit.isReusable()) {
+        // A public fetch keeps its legs, and its spares would double the handshakes of a crowd.
+        if (circuit.isReusable() && circuit.traffic != Traffic.ANNOUNCED_LEG) {
             spares.wanted(circuit.path.destination(), steadyMillis);
         }
     }

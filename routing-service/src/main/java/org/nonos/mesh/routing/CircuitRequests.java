@@ -16,6 +16,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathRequest;
 import org.nonos.mesh.routing.path.PathSelection;
+import org.nonos.mesh.routing.path.Traffic;
 
 /**
  * Who wants a circuit: served from the pool, else by a new one, tried over other relays when it fails. Where requests
@@ -151,7 +152,10 @@ final class CircuitRequests {
         request.attempts++;
 
         request.building = true;
-        settle(start(request, path.get(), fare, clocks, out), clocks, out);
+        Path chosen = fare.order().fare() == 0
+                ? paths.spread(path.get(), request.path, request.failedAt, announcedLegs(), clocks)
+                : path.get();
+        settle(start(request, chosen, fare, clocks, out), clocks, out);
     }
 
     private Optional<BuildOutcome> start(
@@ -199,6 +203,19 @@ final class CircuitRequests {
         return Stream.concat(
                         pool.circuits().map(circuit -> circuit.path),
                         builder.circuits().map(circuit -> circuit.path))
+                .toList();
+    }
+
+    private List<Path> announcedLegs() {
+        return Stream.concat(
+                        pool.circuits()
+                                .filter(circuit -> !circuit.isIdle() && circuit.traffic == Traffic.ANNOUNCED_LEG)
+                                .map(circuit -> circuit.path),
+                        builder.circuits()
+                                .filter(circuit -> circuit.request
+                                        .filter(request -> request.path.traffic() == Traffic.ANNOUNCED_LEG)
+                                        .isPresent())
+                                .map(circuit -> circuit.path))
                 .toList();
     }
 

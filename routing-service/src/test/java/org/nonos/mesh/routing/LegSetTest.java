@@ -7,8 +7,10 @@ import static org.nonos.mesh.routing.MiniMesh.id;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,6 +89,25 @@ class LegSetTest {
     }
 
     @Test
+    @Tag("slow")
+    void theLegsOfAPublicFetchAreSpreadOverAllRelaysAndBeginAtItsGuards() {
+        for (int seed = 1; seed <= 3; seed++) {
+            MiniMesh mesh = new MiniMesh(9, seed);
+            List<LentCircuit> legs = IntStream.rangeClosed(1, 8)
+                    .mapToObj(source -> leg(mesh, true, source))
+                    .toList();
+
+            Map<NodeId, Long> uses = legs.stream()
+                    .flatMap(leg -> leg.path().relays().stream())
+                    .collect(Collectors.groupingBy(relay -> relay, Collectors.counting()));
+            assertThat(uses.values()).as("seed " + seed).hasSize(8).allMatch(count -> count <= 3);
+            assertThat(legs).noneMatch(leg -> leg.path().reduced());
+            assertThat(legs.stream().map(leg -> leg.path().hops().getFirst()).distinct())
+                    .hasSizeLessThanOrEqualTo(4);
+        }
+    }
+
+    @Test
     void legsAndSingleCircuitsNeverTakeEachOthersPlace() {
         MiniMesh mesh = new MiniMesh(9, 2);
         long leg = handles(acquire(mesh, 1, Set.of(), 8)).getFirst();
@@ -111,6 +132,12 @@ class LegSetTest {
     }
 
     private static long usedOnce(MiniMesh mesh, boolean announced, int destination) {
+        long handle = leg(mesh, announced, destination).handle();
+        mesh.give(0, new RoutingInput.Release(handle, CircuitOutcome.WORKED));
+        return handle;
+    }
+
+    private static LentCircuit leg(MiniMesh mesh, boolean announced, int destination) {
         mesh.give(
                 0,
                 new RoutingInput.AcquireSet(
@@ -124,9 +151,7 @@ class LegSetTest {
                         Optional.empty(),
                         TransferLeg.NONE,
                         announced));
-        long handle = handles(mesh.lentSets(0).getLast()).getFirst();
-        mesh.give(0, new RoutingInput.Release(handle, CircuitOutcome.WORKED));
-        return handle;
+        return mesh.lentSets(0).getLast().legs().getFirst();
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.nonos.mesh.routing.path;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,6 +102,32 @@ public final class PathSelection {
                 kept,
                 speedsFor(request, nowMillis),
                 wanted -> destination.flatMap(last -> forPurpose.apply(last, wanted.withSecondHops(secondHops))));
+    }
+
+    /**
+     * Moves the drawn path of a public fetch's leg to the relays that such legs use least for their rate. This happens only in a
+     * small mesh, where a crowd loads every relay, and only for a leg that pays no fare.
+     *
+     * @param failed where circuits for this request failed
+     * @param legs the paths of the public legs that are in use or being built
+     */
+    public Path spread(Path drawn, PathRequest request, Set<NodeId> failed, Collection<Path> legs, Clocks clocks) {
+        long nowMillis = clocks.wallMillis();
+        if (request.traffic() != Traffic.ANNOUNCED_LEG || !isSmallMesh()) {
+            return drawn;
+        }
+        Set<NodeId> shunned = new HashSet<>(request.avoid());
+        shunned.addAll(failed);
+        shunned.addAll(suspects.at(clocks.steadyMillis()));
+        shunned.addAll(guards.avoidedFor(request.destination(), nowMillis));
+        Optional<Path> better = new LegSpread(chooser, chooser.speeds(nowMillis).shortfalls(), legs)
+                .improve(
+                        drawn,
+                        guards.inOrder(nowMillis),
+                        shunned,
+                        wanted -> chooser.choose(request.destination(), wanted, nowMillis));
+        better.ifPresent(request::take);
+        return better.orElse(drawn);
     }
 
     /**

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Question;
@@ -196,17 +197,20 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         // One transaction, before all else: a publication is its manifest and its receipt, or nothing.
         List<Write> writes = new ArrayList<>();
         List<StateEffect> effects = new ArrayList<>();
+        List<Durable> durables = new ArrayList<>();
         take(input, clocks, effect -> {
-            if (effect instanceof Persist persist) {
-                writes.addAll(persist.writes());
+            if (effect instanceof Durable durable) {
+                durables.add(durable);
+                writes.addAll(durable.writes());
             } else {
                 bindings.besideContent(effect).ifPresent(effects::add);
                 effects.add(effect);
             }
         });
-        writes.addAll(rows.take());
+        boolean hasRows = writes.addAll(rows.take());
         if (!writes.isEmpty()) {
-            out.add(new Persist(writes));
+            boolean onlyProgress = !hasRows && durables.stream().allMatch(Durable::mayBeLost);
+            out.add(onlyProgress ? new StateEffect.PersistProgress(writes) : new Persist(writes));
         }
         out.addAll(effects);
     }

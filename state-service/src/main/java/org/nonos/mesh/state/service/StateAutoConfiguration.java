@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.service;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Set;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.gateway.GatewayAttachment;
 import org.nonos.mesh.kit.gateway.RemoteSigner;
@@ -11,6 +12,7 @@ import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.kit.ring.RingSubscription;
 import org.nonos.mesh.local.gossip.GossipItem;
+import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.trust.RingsView;
 import org.nonos.mesh.proof.triptych.RingTable;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -68,7 +70,7 @@ public class StateAutoConfiguration {
 
     @Bean
     LocalService stateLocalService(StateRuntime stateRuntime) {
-        return new LocalService(Layer.STATE, new StateRpc(stateRuntime));
+        return new LocalService(Layer.STATE, new StateRpc(stateRuntime), Set.of(StateGrpc.getServeStreamMethod()));
     }
 
     @Bean

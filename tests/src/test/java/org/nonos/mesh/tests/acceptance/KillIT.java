@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.FetchOptions;
 import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.receipt.ReceiptApi;
@@ -51,6 +55,10 @@ class KillIT {
     private static final int KILLS = Integer.getInteger("mesh.kills", 5);
     private static final long SEED = Long.getLong("mesh.seed", new Random().nextLong(1L << 40));
     private static final int MAX_CAPSULE_BYTES = 200_000;
+
+    /** At the capped rate, this many bytes take half a minute, so the kill meets a fetch that is under way. */
+    private static final int FETCHED_BYTES = 16_000_000;
+
     private static final long PUBLISH_PAUSE_MILLIS = 400;
 
     /** Publications that a victim misses at least, and has to catch up on. */
@@ -111,9 +119,56 @@ class KillIT {
         }
     }
 
-    /** The killed nodes' mesh serves once more; afterwards one of its nodes is an outcast. */
+    /** A fetch syncs its file only at its end, so a power cut can leave records of content that never reached the disk. */
     @Test
     @Order(2)
+    void aKilledFetchKeepsNoWrongByteAndAFinishedOneLosesNone() throws Exception {
+        TestNode fetcher = mesh.node(2);
+        fetcher.restart("--mesh.gateway.bandwidth-cap-bytes=500000");
+        mesh.awaitLinked();
+        byte[] content = new byte[FETCHED_BYTES];
+        new Random(SEED).nextBytes(content);
+        PublishedJson published = TestMesh.publishCapsule(mesh.node(1), content, "killed-fetch");
+        String id = published.capsule().capsuleId();
+        mesh.awaitEverywhere(id, published.receipt().receiptId());
+
+        String transfer = fetcher.client()
+                .send(CapsuleApi.fetch(id, FetchOptions.DEFAULT))
+                .transferId();
+        await("a part has been stored")
+                .atMost(TestMesh.LIMIT)
+                .until(() ->
+                        fetcher.client().send(CapsuleApi.transfer(transfer)).readableBytes() > 500_000);
+        fetcher.process().kill();
+        loseFirstBytes(fetcher, id);
+
+        fetcher.start();
+        fetcher.awaitReady();
+        await("the resumed fetch is done")
+                .atMost(TestMesh.LIMIT)
+                .ignoreException(LayerUnavailable.class)
+                .until(() -> fetcher.client()
+                        .send(CapsuleApi.transfer(transfer))
+                        .state()
+                        .equals("done"));
+        fetcher.process().kill();
+
+        fetcher.start();
+        fetcher.awaitReady();
+        assertThat(fetcher.client().send(CapsuleApi.show(id)).held()).isTrue();
+        assertThat(Hashes.sha256(TestMesh.content(fetcher, id))).isEqualTo(Hashes.sha256(content));
+    }
+
+    private static void loseFirstBytes(TestNode node, String capsuleId) throws IOException {
+        Path file = node.folder().resolve("state/content", capsuleId.substring(0, 2), capsuleId);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            assertThat(channel.write(ByteBuffer.allocate(300_000), 0)).isEqualTo(300_000);
+        }
+    }
+
+    /** The killed nodes' mesh serves once more; afterwards one of its nodes is an outcast. */
+    @Test
+    @Order(3)
     void whoSaysTwoThingsInOneSlotIsConvictedByEveryOtherNode(@TempDir Path work) throws Exception {
         mesh.awaitLinked();
         TestNode offender = mesh.node(NODES);

@@ -20,6 +20,7 @@ import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.core.Answered;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Core;
+import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.core.Write;
@@ -179,7 +180,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
                 for (Traced<I> input : inputs) {
                     input.handle(it -> stepSafely(it, effects));
                 }
-                if (commit(writesOf(effects))) {
+                if (commit(writesOf(effects), needsSync(effects))) {
                     effects.forEach(effect -> effect.handle(this::carryOutSafely));
                     flushSafely();
                 }
@@ -246,8 +247,18 @@ public final class CoreLoop<I, E> implements AutoCloseable {
         return writes;
     }
 
+    private boolean needsSync(List<Traced<E>> effects) {
+        for (Traced<E> effect : effects) {
+            if (!(effect.value() instanceof Durable durable && durable.mayBeLost())
+                    && !handler.writesOf(effect.value()).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns once the writes are durable; false when the loop ends before. */
-    private boolean commit(List<Write> writes) throws InterruptedException {
+    private boolean commit(List<Write> writes, boolean synced) throws InterruptedException {
         if (writes.isEmpty()) {
             return true;
         }
@@ -255,11 +266,11 @@ public final class CoreLoop<I, E> implements AutoCloseable {
         if (durable == null) {
             throw new IllegalStateException(name + " persists, but has no store");
         }
-        boolean written = isWritten(durable, writes);
+        boolean written = isWritten(durable, writes, synced);
         while (!written && running) {
             heldUp = true;
             answerFor(STORE_RETRY_MILLIS);
-            written = isWritten(durable, writes);
+            written = isWritten(durable, writes, synced);
         }
         if (heldUp) {
             heldUp = false;
@@ -268,10 +279,14 @@ public final class CoreLoop<I, E> implements AutoCloseable {
         return written;
     }
 
-    private boolean isWritten(Store durable, List<Write> writes) {
+    private boolean isWritten(Store durable, List<Write> writes, boolean synced) {
         String code = code("STORE-UNAVAILABLE");
         try {
-            durable.commit(writes);
+            if (synced) {
+                durable.commit(writes);
+            } else {
+                durable.commitUnsynced(writes);
+            }
             if (heldUp) {
                 LOG.info("{}: the store can be written again, so the layer continues", name);
             }

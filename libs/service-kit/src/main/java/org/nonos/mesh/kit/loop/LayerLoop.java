@@ -104,6 +104,11 @@ public final class LayerLoop<I, E> implements AutoCloseable {
         return taken;
     }
 
+    /** Tells the core something only if there is room at once. A refusal is not counted, because the caller keeps the input. */
+    public boolean offer(I input) {
+        return loop.offer(input);
+    }
+
     /** As {@link #tell}, for what must not get lost; from any thread, the core's own too. */
     public void tellSurely(I input) {
         if (!loop.offer(input)) {

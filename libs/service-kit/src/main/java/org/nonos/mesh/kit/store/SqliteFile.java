@@ -33,6 +33,7 @@ final class SqliteFile implements AutoCloseable {
     private final Connection connection;
     private final Set<String> tables = new HashSet<>();
     private final Map<String, PreparedStatement> statements = new HashMap<>();
+    private boolean syncs = true;
 
     private SqliteFile(Connection connection) {
         this.connection = connection;
@@ -100,10 +101,18 @@ final class SqliteFile implements AutoCloseable {
         execute("PRAGMA journal_mode=DELETE");
     }
 
+    /** In a write-ahead log, a commit that is not synced can be lost but cannot damage the file, and the next synced one covers it. */
+    void syncCommits(boolean wanted) throws SQLException {
+        if (wanted != syncs) {
+            execute("PRAGMA synchronous=" + (wanted ? "FULL" : "NORMAL"));
+            syncs = wanted;
+        }
+    }
+
     /** All of it or nothing. */
     void write(List<Write> writes) throws SQLException {
         Set<String> created = new HashSet<>();
-        execute("BEGIN IMMEDIATE");
+        prepared("BEGIN IMMEDIATE", PreparedStatement::execute);
         boolean done = false;
         try {
             for (Write write : writes) {
@@ -113,7 +122,7 @@ final class SqliteFile implements AutoCloseable {
                 }
                 apply(write);
             }
-            execute("COMMIT");
+            prepared("COMMIT", PreparedStatement::execute);
             done = true;
         } finally {
             if (!done) {

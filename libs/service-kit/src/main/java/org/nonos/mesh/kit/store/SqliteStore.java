@@ -53,7 +53,16 @@ public final class SqliteStore implements Store {
     }
 
     @Override
-    public synchronized void commit(List<Write> writes) {
+    public void commit(List<Write> writes) {
+        commit(writes, true);
+    }
+
+    @Override
+    public void commitUnsynced(List<Write> writes) {
+        commit(writes, false);
+    }
+
+    private synchronized void commit(List<Write> writes, boolean synced) {
         if (writes.isEmpty()) {
             return;
         }
@@ -64,6 +73,7 @@ public final class SqliteStore implements Store {
                 throw new StoreException(
                         "cannot write " + file + ": " + StoreTrouble.MISSING.sentence(), StoreTrouble.MISSING, null);
             }
+            sqlite.syncCommits(synced);
             sqlite.write(writes);
             return true;
         });

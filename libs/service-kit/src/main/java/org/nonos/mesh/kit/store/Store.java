@@ -17,6 +17,11 @@ public interface Store extends Rows, AutoCloseable {
      */
     void commit(List<Write> writes);
 
+    /** Commits likewise, but need not wait for the disk. A power cut may undo these writes until the next {@link #commit} returns. */
+    default void commitUnsynced(List<Write> writes) {
+        commit(writes);
+    }
+
     @Override
     Optional<byte[]> get(String table, byte[] key);
 

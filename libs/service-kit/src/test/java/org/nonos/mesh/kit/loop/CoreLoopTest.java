@@ -17,6 +17,7 @@ import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.core.Core;
+import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.core.Write;
 
 class CoreLoopTest {
@@ -67,6 +68,11 @@ class CoreLoopTest {
         }
 
         @Override
+        public void commitUnsynced(List<Write> writes) {
+            writes.forEach(write -> log.add("unsynced " + new String(write.key(), UTF_8)));
+        }
+
+        @Override
         public Optional<byte[]> get(String table, byte[] key) {
             return Optional.empty();
         }
@@ -82,6 +88,33 @@ class CoreLoopTest {
         @Override
         public void close() {}
     };
+
+    private record Saved(String what) implements Durable {
+
+        @Override
+        public List<Write> writes() {
+            return List.of(Write.put("t", what.getBytes(UTF_8), new byte[0]));
+        }
+
+        @Override
+        public boolean mayBeLost() {
+            return what.startsWith("hint");
+        }
+    }
+
+    @Test
+    void aBatchSkipsTheSyncOnlyIfAllItsWritesMayBeLost() {
+        Core<String, Saved> saving = (input, _) -> List.of(new Saved(input));
+        try (var loop = new CoreLoop<>("test", saving, () -> 0, _ -> {}, store, findings, 10)) {
+            assertThat(loop.offer("hint 1") && loop.offer("promise") && loop.offer("hint 2"))
+                    .isTrue();
+            loop.start();
+            await().until(() -> log.size() == 3);
+            assertThat(loop.offer("hint 3")).isTrue();
+            await().until(() -> log.size() == 4);
+        }
+        assertThat(log).containsExactly("saved hint 1", "saved promise", "saved hint 2", "unsynced hint 3");
+    }
 
     @Test
     void everyReplyComesAfterItsSave() {

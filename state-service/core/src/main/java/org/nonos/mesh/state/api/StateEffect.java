@@ -125,12 +125,30 @@ public sealed interface StateEffect {
     record ReleaseRoom(String transferId) implements StateEffect {}
 
     /**
-     * Writes the chunks of a generation; together with others it is made durable, and {@link StateInput} told. An empty
-     * chunk stands for one that {@link ReuseChunks} has written already.
+     * Writes the chunks of a generation, and answers with {@link StateInput.GenerationsStored}. An empty chunk stands for one
+     * that {@link ReuseChunks} has written already.
+     *
+     * @param hashes the verified hashes of the generation's shards
+     * @param last whether no other generation is missing; the file is then synced before all writes have been answered
      */
     record StoreGeneration(
-            String transferId, Bytes32 capsuleId, ShardLayout layout, int generation, List<byte[]> chunks)
+            String transferId,
+            Bytes32 capsuleId,
+            ShardLayout layout,
+            int generation,
+            List<byte[]> chunks,
+            List<Bytes32> hashes,
+            boolean last)
             implements StateEffect {}
+
+    /** Records how far a fetch has come. A resumed fetch verifies its content again, so a power cut may undo these writes. */
+    record PersistProgress(List<Write> writes) implements StateEffect, Durable {
+
+        @Override
+        public boolean mayBeLost() {
+            return true;
+        }
+    }
 
     /** Finds out what the content hashes to that lies on the disk for a capsule. There is time. */
     record CheckContent(Manifest manifest) implements StateEffect {}

@@ -315,7 +315,7 @@ public sealed interface StateInput {
     /** @param reserved false: the room is taken by content that is in use, so asking again may help */
     record RoomAnswered(String transferId, boolean reserved) implements StateInput {}
 
-    /** These generations of a transfer are durable. */
+    /** These generations of a transfer are in its file. */
     record GenerationsStored(String transferId, List<Integer> generations) implements StateInput {
         public GenerationsStored {
             generations = List.copyOf(generations);

@@ -88,7 +88,7 @@ final class ArrivingContent {
         sink.accept(complete, out);
     }
 
-    /** These generations are durable; the records that say so. */
+    /** These generations are in the capsule's file. Returns the records that say so. */
     List<Write> stored(List<Integer> generations) {
         List<Write> writes = new ArrayList<>();
         for (int generation : generations) {

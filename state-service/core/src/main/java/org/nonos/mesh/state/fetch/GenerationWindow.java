@@ -1,5 +1,6 @@
 package org.nonos.mesh.state.fetch;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class GenerationWindow {
     record Place(int generation, int shard) {}
 
     /** A generation whose chunks are all there. Those that were reused are empty. */
-    record Complete(int generation, List<byte[]> chunks, int rebuilt) {}
+    record Complete(int generation, List<byte[]> chunks, List<Bytes32> hashes, int rebuilt) {}
 
     /** @param paritiesAhead whether parities are asked for with the chunks */
     GenerationWindow(ShardLayout layout, int most, boolean paritiesAhead, RandomGenerator random) {
@@ -122,38 +123,47 @@ final class GenerationWindow {
 
     /**
      * Returns a shard that nobody has been asked for yet, for a leg in a swarm. Only whole generations can be passed on,
-     * so a leg finishes its own generation first. It helps with another leg's generation only if it can begin no new one.
+     * so a leg {@linkplain #nextOfOwn finishes its own generation} first. It helps with another leg's generation only if it can begin no new one.
      *
-     * @param offered holds the generations that the leg's node has
-     * @param allowed holds those of them that the leg may take up
+     * @param allowed holds the generations that the leg may take up
      * @param rare holds those that no other leg offers
      */
-    Optional<Place> freshInSwarm(int leg, BitSet offered, BitSet allowed, BitSet rare) {
-        return pickOpen(
-                        leg,
-                        it -> it.shareOf(leg) > 0
-                                ? offered.get(it.number())
-                                : allowed.get(it.number()) && !it.isRequested())
+    Optional<Place> freshInSwarm(int leg, BitSet allowed, BitSet rare) {
+        return pickOpen(leg, it -> allowed.get(it.number()) && !it.isRequested())
                 .or(() -> draw(allowed, rare).flatMap(number -> pick(begin(number), leg, 1)))
                 .or(() -> pickOpen(leg, it -> allowed.get(it.number())));
     }
 
+    /** Returns the next shard of a generation that the leg has begun, and that its node still offers. */
+    Optional<Place> nextOfOwn(int leg, BitSet offered) {
+        return pickOpen(leg, it -> it.shareOf(leg) > 0 && offered.get(it.number()));
+    }
+
     private Optional<Place> pickOpen(int leg, Predicate<OpenGeneration> eligible) {
-        return open.values().stream()
-                .filter(eligible)
-                .flatMap(generation -> pick(generation, leg, 1).stream())
-                .findFirst();
+        for (OpenGeneration generation : open.values()) {
+            Optional<Place> place = eligible.test(generation) ? pick(generation, leg, 1) : Optional.empty();
+            if (place.isPresent()) {
+                return place;
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<Integer> draw(BitSet allowed, BitSet rare) {
-        List<Integer> lowest = without(allowed, begun).stream()
-                .limit(DRAWN_GENERATIONS)
-                .boxed()
-                .toList();
-        if (lowest.isEmpty() || open.size() >= most) {
+        BitSet unbegun = without(allowed, begun);
+        if (unbegun.isEmpty() || isFull()) {
             return Optional.empty();
         }
-        List<Integer> rarest = lowest.stream().filter(rare::get).toList();
+        List<Integer> lowest = new ArrayList<>();
+        List<Integer> rarest = new ArrayList<>();
+        for (int number = unbegun.nextSetBit(0);
+                number >= 0 && lowest.size() < DRAWN_GENERATIONS;
+                number = unbegun.nextSetBit(number + 1)) {
+            lowest.add(number);
+            if (rare.get(number)) {
+                rarest.add(number);
+            }
+        }
         List<Integer> choices = rarest.isEmpty() ? lowest : rarest;
         return Optional.of(choices.get(random.nextInt(choices.size())));
     }
@@ -272,7 +282,7 @@ final class GenerationWindow {
         int rebuilt = generation.lostChunks();
         return generation
                 .solve()
-                .<Taken>map(chunks -> new Taken.Completed(new Complete(place.generation(), chunks, rebuilt)))
+                .<Taken>map(chunks -> new Taken.Completed(new Complete(place.generation(), chunks, hashes, rebuilt)))
                 .orElseGet(Taken.FalseParities::new);
     }
 
@@ -312,6 +322,10 @@ final class GenerationWindow {
 
     boolean allStored() {
         return stored.cardinality() == layout.generations();
+    }
+
+    boolean isFull() {
+        return open.size() >= most;
     }
 
     int open() {

@@ -1,8 +1,10 @@
 package org.nonos.mesh.state.fetch;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -39,6 +41,11 @@ final class LegLoad {
     private final int window;
     private final RandomGenerator random;
 
+    /** Holds the legs that had room at the last {@link #fill}, but for which there was no work. */
+    private final Set<Leg> starved = new HashSet<>();
+
+    private double lastBestMillis;
+
     LegLoad(int window, RandomGenerator random) {
         this.window = window;
         this.random = random;
@@ -47,6 +54,8 @@ final class LegLoad {
     /** Gives every leg that has room something to do, as long as there is something for it. */
     void fill(List<Leg> open, Function<Leg, Optional<Want>> next, BiConsumer<Leg, Want> ask) {
         double best = bestAnswerMillis(open);
+        lastBestMillis = best;
+        starved.clear();
         List<Leg> ready = new ArrayList<>(open);
         ready.removeIf(leg -> room(leg, best) < refill(leg, best));
         while (!ready.isEmpty()) {
@@ -57,6 +66,7 @@ final class LegLoad {
                 Optional<Want> want = next.apply(leg);
                 if (want.isEmpty()) {
                     ready.remove(leg);
+                    starved.add(leg);
                     break;
                 }
                 ask.accept(leg, want.get());
@@ -67,13 +77,24 @@ final class LegLoad {
         }
     }
 
+    /** Returns whether a leg that has just answered has run dry, or has room for requests that {@link #fill} may find. */
+    boolean isReady(Leg leg) {
+        return leg.asked() == 0 || (!starved.contains(leg) && hasRoom(leg));
+    }
+
+    /** Returns whether the leg can take its next batch of requests. */
+    boolean hasRoom(Leg leg) {
+        return room(leg, lastBestMillis) >= refill(leg, lastBestMillis);
+    }
+
     /** Returns the lowest mean answer time, or 0 if no leg has answered. */
     static double bestAnswerMillis(List<Leg> legs) {
-        return legs.stream()
-                .mapToDouble(leg -> leg.pace().meanAnswerMillis())
-                .filter(millis -> millis > 0)
-                .min()
-                .orElse(0);
+        double best = 0;
+        for (Leg leg : legs) {
+            double millis = leg.pace().meanAnswerMillis();
+            best = millis > 0 && (best == 0 || millis < best) ? millis : best;
+        }
+        return best;
     }
 
     /** Each request that travels alone takes a whole cell, and in a swarm that cell competes with content on every hop. */

@@ -1,7 +1,5 @@
 package org.nonos.mesh.state.fetch;
 
-import java.util.Arrays;
-
 /**
  * How fast a leg answers. An answer time runs from a request to its answer, and so includes the requests queued before
  * it. A gap runs from one answer to the next while the leg has work, and so does not.
@@ -29,6 +27,7 @@ final class LegPace {
     private double meanGapMillis;
     private long longestGapMillis;
     private final long[] waitsMillis = new long[KEPT_WAITS];
+    private long allWaitsMillis;
     private long answers;
 
     /**
@@ -43,14 +42,21 @@ final class LegPace {
         quickestAnswerMillis = heard ? Math.min(quickestAnswerMillis, answerMillis) : answerMillis;
         latestAnswerMillis = answerMillis;
         heard = true;
-        waitsMillis[(int) (answers++ % KEPT_WAITS)] = silentMillis;
+        int slot = (int) (answers++ % KEPT_WAITS);
+        allWaitsMillis += silentMillis - waitsMillis[slot];
+        waitsMillis[slot] = silentMillis;
     }
 
     private void addGap(long millis) {
         gapsMillis[(int) (gaps % KEPT_GAPS)] = millis;
         gaps++;
-        meanGapMillis = (double) Arrays.stream(gapsMillis).sum() / Math.min(gaps, KEPT_GAPS);
-        longestGapMillis = Arrays.stream(gapsMillis).max().orElseThrow();
+        long allMillis = 0;
+        longestGapMillis = 0;
+        for (long gapMillis : gapsMillis) {
+            allMillis += gapMillis;
+            longestGapMillis = Math.max(longestGapMillis, gapMillis);
+        }
+        meanGapMillis = (double) allMillis / Math.min(gaps, KEPT_GAPS);
     }
 
     /** Whether the leg has answered at all. Until then, all times are 0. */
@@ -79,7 +85,7 @@ final class LegPace {
 
     /** Returns the working time that a recent answer took. Unlike a gap, it includes the round trip after each pause. */
     double shardMillis() {
-        return (double) Arrays.stream(waitsMillis).sum() / Math.clamp(answers, 1, KEPT_WAITS);
+        return (double) allWaitsMillis / Math.clamp(answers, 1, KEPT_WAITS);
     }
 
     double meanGapMillis() {

@@ -6,16 +6,19 @@ import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateEffect.Behaviour;
 import org.nonos.mesh.state.api.StateEffect.Observe;
 import org.nonos.mesh.state.api.Timing;
+import org.nonos.mesh.state.remote.Sessions;
 
 /** How long the legs of a fetch may be silent: the first answer may take its time, later ones less. */
 final class LegPatience {
 
     private final TransferLegs legs;
     private final Timing timing;
+    private final Sessions sessions;
     private final Leg.User user;
 
     /** @param user told of legs that are lost */
-    LegPatience(TransferLegs legs, Timing timing, Leg.User user) {
+    LegPatience(TransferLegs legs, Timing timing, Sessions sessions, Leg.User user) {
+        this.sessions = sessions;
         this.legs = legs;
         this.timing = timing;
         this.user = user;
@@ -28,7 +31,7 @@ final class LegPatience {
             if (!leg.isHeard() && waits && quiet > timing.openMillis()) {
                 user.lost(leg, "no circuit to a holder came up in time", nowMillis, out);
             } else if (leg.isHeard() && waits && quiet > timing.replyMillis()) {
-                if (isSilentEverywhere(leg.holder(), nowMillis)) {
+                if (!sessions.wasDelayedSince(nowMillis - quiet) && isSilentEverywhere(leg.holder(), nowMillis)) {
                     out.add(new Observe(leg.holder(), Behaviour.SILENT, "holder-silent"));
                 }
                 user.lost(leg, "a holder stopped responding", nowMillis, out);

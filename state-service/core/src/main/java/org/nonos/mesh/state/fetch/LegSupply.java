@@ -13,10 +13,10 @@ import org.nonos.mesh.state.message.SwarmCodec;
 final class LegSupply {
 
     /** A leg that has run out of work asks this often, and a busy holder half as often. Each question and each answer costs a cell on every hop. */
-    private static final long IDLE_POLL_MILLIS = 400;
+    private static final long IDLE_POLL_MILLIS = 500;
 
-    /** A leg that has work still asks this often, to learn of referrals and of rare generations. */
-    private static final long WORKING_POLL_MILLIS = 1_500;
+    /** A leg that has work asks at most this often, together with its requests, to learn of referrals and of rare generations. */
+    private static final long WORKING_POLL_MILLIS = 1_000;
 
     /** After this many shards another question costs little in comparison, so an idle leg asks at once. */
     private static final int SHARDS_PER_POLL = 16;

@@ -33,7 +33,6 @@ final class Lookup {
     static final long PATIENCE_MILLIS = 9_000;
 
     private static final int AT_ONCE = 2;
-    private static final long PAUSE_MILLIS = 1_500;
 
     /** One node might name only its friends. */
     private static final int HOLDER_LISTS = 2;
@@ -45,6 +44,7 @@ final class Lookup {
     private final Deque<NodeId> unasked;
     private final Sessions sessions;
     private final PrivateIntake intake;
+    private final long pauseMillis;
     private final long deadlineMillis;
     private final Map<NodeId, Inquiry> open = new LinkedHashMap<>();
 
@@ -52,6 +52,7 @@ final class Lookup {
     private long widenAtMillis;
     private int lists;
     private int denials;
+    private boolean answered;
 
     Lookup(
             Bytes32 capsuleId,
@@ -59,7 +60,9 @@ final class Lookup {
             List<NodeId> nodes,
             Sessions sessions,
             PrivateIntake intake,
+            long pauseMillis,
             long nowMillis) {
+        this.pauseMillis = pauseMillis;
         this.capsuleId = capsuleId;
         this.announced = announced;
         this.unasked = new ArrayDeque<>(nodes);
@@ -78,7 +81,7 @@ final class Lookup {
             return false;
         }
         if (nowMillis >= widenAtMillis) {
-            widenAtMillis = nowMillis + PAUSE_MILLIS;
+            widenAtMillis = nowMillis + pauseMillis;
             wanted += AT_ONCE;
         }
         while (denials < DENIALS && !unasked.isEmpty() && open.size() + lists < wanted) {
@@ -87,12 +90,21 @@ final class Lookup {
         return true;
     }
 
+    boolean isAnnounced() {
+        return announced;
+    }
+
+    boolean wasAnswered() {
+        return answered;
+    }
+
     private void ask(NodeId node, Effects<StateEffect> out) {
         List<StreamMessage> requests = List.of(
                 new GetRecords(1, Records.MANIFESTS, List.of(capsuleId)), new GetAbout(2, Records.HOLDERS, capsuleId));
         Inquiry inquiry = new Inquiry(sessions, requests, deadlineMillis, (replies, effects) -> {
             open.remove(node);
             if (!replies.isEmpty()) {
+                answered = true;
                 take(replies.getFirst(), replies.getLast(), effects);
             }
         });

@@ -2,6 +2,7 @@ package org.nonos.mesh.state.fetch;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
@@ -33,6 +35,9 @@ public final class Lookups {
     private static final int HOLDERS_ASKED = 2;
     private static final int MOST_DRAWS = 32;
 
+    /** Each further node needs another circuit. After lookups that nobody has answered, the next ones therefore widen more slowly. */
+    private static final Backoff WIDENING = new Backoff(1_500, 4_000);
+
     private final NodeId self;
     private final Catalogue catalogue;
     private final RecordIntake intake;
@@ -40,6 +45,10 @@ public final class Lookups {
     private final AnchorChain cycles;
     private final RandomGenerator random;
     private final Map<Bytes32, Lookup> running = new LinkedHashMap<>();
+
+    /** Counts the unanswered lookups in a row. Public and unlisted lookups count apart, so that neither shows in the other. */
+    private final Map<Boolean, Integer> unanswered = new HashMap<>();
+
     private final List<StateInput.NeedsManifest<?>> waiting = new ArrayList<>();
 
     public Lookups(
@@ -93,7 +102,10 @@ public final class Lookups {
     private boolean start(Bytes32 capsuleId, boolean announced, List<NodeId> nodes, long nowMillis) {
         if (running.size() < MOST && !running.containsKey(capsuleId)) {
             catalogue.use(capsuleId);
-            running.put(capsuleId, new Lookup(capsuleId, announced, nodes, sessions, intake.privately(), nowMillis));
+            long pauseMillis = WIDENING.pauseMillis(unanswered.getOrDefault(announced, 0));
+            running.put(
+                    capsuleId,
+                    new Lookup(capsuleId, announced, nodes, sessions, intake.privately(), pauseMillis, nowMillis));
         }
         return running.containsKey(capsuleId);
     }
@@ -138,6 +150,11 @@ public final class Lookups {
         new LinkedHashMap<>(running).forEach((capsuleId, lookup) -> {
             if (!lookup.advance(nowMillis, out)) {
                 running.remove(capsuleId);
+                if (lookup.wasAnswered()) {
+                    unanswered.remove(lookup.isAnnounced());
+                } else {
+                    unanswered.merge(lookup.isAnnounced(), 1, Integer::sum);
+                }
                 catalogue.release(capsuleId);
             }
         });

@@ -86,7 +86,12 @@ final class OpenGeneration {
 
     /** Returns whether some leg still owes a shard of this generation. */
     boolean isRequested() {
-        return Arrays.stream(outstanding).anyMatch(count -> count > 0);
+        for (int count : outstanding) {
+            if (count > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** How many of the first shards have come. */

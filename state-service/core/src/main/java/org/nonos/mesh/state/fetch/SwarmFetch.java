@@ -32,16 +32,17 @@ final class SwarmFetch {
 
     private static final long STALLED_MILLIS = 3_000;
 
-    /** The legs are looked after this often, and whenever a node has sent news. */
-    private static final long MAINTAIN_MILLIS = 100;
+    /** The legs are looked after this often. */
+    private static final long MAINTAIN_MILLIS = 250;
+
+    /** For this long after the fetch has entered the swarm, the legs are also looked after whenever a node has sent news. */
+    private static final long FORMING_MILLIS = 3_000;
 
     /** A longer gap between two calls means that the fetch was waiting for a slot, which is not the swarm's fault. */
     private static final long MAX_STEP_MILLIS = 1_000;
 
     /** Shorter gaps between answers are bursts, and do not show that one leg is faster than another. */
     private static final double MIN_GAP_MILLIS = 40;
-
-    private static final double SLOW_SHARD_MILLIS = 100;
 
     private enum Stage {
         ALONE,
@@ -95,8 +96,13 @@ final class SwarmFetch {
         return stage == Stage.IN_SWARM;
     }
 
-    /** Sends the questions that are due. The caller calls this before it requests shards, once reuse is over. */
-    void poll(BiConsumer<Leg, Want> ask, long nowMillis) {
+    /**
+     * Sends the questions that are due. The caller calls this before it requests shards, once reuse is over. A leg that has work
+     * asks only with its next batch, so that the question shares a cell with the requests and the bitmap comes with the shards.
+     *
+     * @param hasRoom tells whether a leg can take its next batch
+     */
+    void poll(BiConsumer<Leg, Want> ask, Predicate<Leg> hasRoom, long nowMillis) {
         if (stage == Stage.ALONE) {
             legs.open().stream()
                     .filter(leg -> !leg.supply().wasPolled() && !window.allArrived())
@@ -106,20 +112,12 @@ final class SwarmFetch {
             for (Leg leg : legs.open()) {
                 boolean hasWork = window.hasUnbegun(leg.supply().generations());
                 if (leg.supply().isPollDue(need, hasWork, leg.shards(), nowMillis)
-                        && !awaitsNextBatch(leg)
+                        && (!hasWork || !leg.supply().isAware() || leg.supply().isBusyHolder() || hasRoom.test(leg))
                         && !(window.allArrived() && leg.supply().isAware())) {
                     poll(leg, need, ask, nowMillis);
                 }
             }
         }
-    }
-
-    /** A question that travels with requests shares their cell. That is worth a wait on a slow leg, which gets one batch at a time. */
-    private static boolean awaitsNextBatch(Leg leg) {
-        return leg.asked() > 0
-                && leg.supply().isAware()
-                && !leg.supply().isBusyHolder()
-                && leg.pace().shardMillis() > SLOW_SHARD_MILLIS;
     }
 
     private Need need(long nowMillis) {
@@ -228,7 +226,7 @@ final class SwarmFetch {
     /** Keeps the legs in the swarm, or leaves a swarm that delivers nothing. */
     void maintain(long nowMillis, Effects<StateEffect> out) {
         long stepMillis = Math.min(MAX_STEP_MILLIS, nowMillis - maintainedAtMillis);
-        if (stepMillis < MAINTAIN_MILLIS && !hasNews) {
+        if (stepMillis < MAINTAIN_MILLIS && !(hasNews && nowMillis - enteredAtMillis < FORMING_MILLIS)) {
             return;
         }
         hasNews = false;
@@ -265,6 +263,11 @@ final class SwarmFetch {
         if (!window.needsAnyOf(offered) || (supply.isTurnedAway() && fruitlessMillis < STALLED_MILLIS)) {
             return Optional.empty();
         }
+        // The legs are compared once for each generation, and not for each of its shards.
+        Optional<Place> own = window.nextOfOwn(leg.number(), offered);
+        if (own.isPresent()) {
+            return own;
+        }
         Predicate<Leg> slow = slowMembers();
         BitSet rare = (BitSet) offered.clone();
         rare.andNot(offeredBy(
@@ -277,7 +280,7 @@ final class SwarmFetch {
                 ? Lateness.ofStalledLegs(leg, legs.live(), nowMillis)
                 : Lateness.atTheEnd(leg, legs.live(), nowMillis);
         return window.substitute(leg.number(), lateness, supply.isRationed() ? offered::get : allowed::get)
-                .or(() -> window.freshInSwarm(leg.number(), offered, allowed, rare));
+                .or(() -> window.freshInSwarm(leg.number(), allowed, rare));
     }
 
     /** A slow member needs its uplink for the generations that nobody else has. */

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.LegState;
 import org.nonos.mesh.state.api.StateEffect;
@@ -26,8 +27,14 @@ final class SwarmLegs {
     /** The legs are compared this often. */
     private static final long REVIEW_MILLIS = 1_000;
 
-    /** A leg that is this long without an answer, or without anything to deliver, no longer counts as a source. */
+    /** A leg that is this long without an answer no longer counts as a source. */
     static final long IDLE_MILLIS = 2_000;
+
+    /** A leg whose node has had nothing to deliver for this long is replaced. Each new leg costs three handshakes. */
+    private static final long KEPT_MILLIS = 8_000;
+
+    /** A member keeps this many more legs than a lone fetch, so that its load spreads over many uplinks. */
+    private static final int MEMBER_LEGS = 4;
 
     /** On congested lines a leg may be silent for this many answer times of the best leg, because more legs would add to the congestion. */
     private static final int OVERDUE_ANSWERS = 6;
@@ -35,7 +42,7 @@ final class SwarmLegs {
     private static final long MAX_OVERDUE_MILLIS = 5_000;
 
     /** A node that was left is not tried again for this time, which doubles with each visit that brings nothing. */
-    private static final long PAUSE_MILLIS = 2_000;
+    private static final Backoff PAUSES = new Backoff(2_000, 8_000);
 
     /** Legs that no longer count may still answer, so they stay open up to this total. */
     private static final int MAX_LIVE_LEGS = 12;
@@ -53,7 +60,6 @@ final class SwarmLegs {
     private final SwarmMembership membership;
     private final Map<NodeId, Visits> visits = new BoundedMap<>(MAX_REMEMBERED);
     private final Set<NodeId> busyHolders = Collections.newSetFromMap(new BoundedMap<>(MAX_BUSY_HOLDERS));
-    private final Detours detours = new Detours(busyHolders);
     private long reviewAtMillis = Long.MIN_VALUE;
 
     private record Visits(int fruitless, long pausedUntilMillis) {}
@@ -93,7 +99,7 @@ final class SwarmLegs {
     }
 
     void delivered(NodeId node, long nowMillis) {
-        visits.put(node, new Visits(0, nowMillis + PAUSE_MILLIS));
+        visits.put(node, new Visits(0, nowMillis + PAUSES.firstMillis()));
     }
 
     /**
@@ -110,7 +116,6 @@ final class SwarmLegs {
         boolean reviewing = nowMillis >= reviewAtMillis;
         if (reviewing) {
             reviewAtMillis = nowMillis + REVIEW_MILLIS;
-            reroute(nowMillis, out);
             worst = leastUseful(nowMillis);
         }
         int missing = wanted() - sources(nowMillis).size();
@@ -129,25 +134,12 @@ final class SwarmLegs {
         }
         if (!chosen.isEmpty()) {
             chosen.forEach(node -> visiting(node, nowMillis));
-            legs.openTo(chosen, detours.avoided(chosen), false, nowMillis, out);
+            legs.openTo(chosen, Set.copyOf(busyHolders), false, nowMillis, out);
         }
     }
 
     private int wanted() {
-        return legs.wanted() + (membership.isSharing() ? 2 : 1);
-    }
-
-    /** A source can feign slowness, so speed never steers the paths of a reader, who must stay unknown. */
-    private void reroute(long nowMillis, Effects<StateEffect> out) {
-        if (membership.isSharing() && !window.allBegun() && legs.live().size() < MAX_LIVE_LEGS) {
-            // A circuit that is still being built may mean that the relays are short of CPU.
-            boolean settled = legs.live().stream().allMatch(leg -> leg.isOpen() || leg.isDraining());
-            detours.review(legs.open(), nowMillis).filter(_ -> settled).ifPresent(leg -> {
-                List<NodeId> source = List.of(leg.holder());
-                leg.drain();
-                legs.openTo(source, detours.avoided(source), false, nowMillis, out);
-            });
-        }
+        return legs.wanted() + (membership.isSharing() ? MEMBER_LEGS : 1);
     }
 
     private void drainUnwanted(boolean stalled, boolean insisting, long nowMillis) {
@@ -178,7 +170,7 @@ final class SwarmLegs {
 
     private Optional<Leg> leastUseful(long nowMillis) {
         return sources(nowMillis).stream()
-                .filter(leg -> leg.isOpen() && leg.fruitlessMillis(nowMillis) >= IDLE_MILLIS && leg.asked() == 0)
+                .filter(leg -> leg.isOpen() && leg.fruitlessMillis(nowMillis) >= KEPT_MILLIS && leg.asked() == 0)
                 .max(Comparator.comparingLong(leg -> leg.fruitlessMillis(nowMillis)));
     }
 
@@ -238,6 +230,6 @@ final class SwarmLegs {
     private void visiting(NodeId node, long nowMillis) {
         Visits earlier = visits.get(node);
         int fruitless = earlier == null ? 0 : earlier.fruitless();
-        visits.put(node, new Visits(Math.min(2, fruitless + 1), nowMillis + (PAUSE_MILLIS << fruitless)));
+        visits.put(node, new Visits(fruitless + 1, nowMillis + PAUSES.pauseMillis(fruitless)));
     }
 }

@@ -165,7 +165,7 @@ public final class Transfer implements Leg.User {
         this.reuse = new Reuse(id, manifest, whole, parts.catalogue(), parts.limits(), window, copy);
         this.legs = new TransferLegs(manifest, whole, membership.isSharing(), options, fare, parts, this);
         this.swarm = new SwarmFetch(manifest, whole, window, legs, membership, parts);
-        this.patience = new LegPatience(legs, parts.timing(), this);
+        this.patience = new LegPatience(legs, parts.timing(), parts.sessions(), this);
         this.turn = new TransferTurn(id, manifest, whole ? parts.slots() : new TransferSlots(1), whole);
         this.load = new LegLoad(parts.limits().legWindow(), parts.random());
         this.volume = new TransferVolume(layout, options.profile(), this::isPadded);
@@ -181,7 +181,14 @@ public final class Transfer implements Leg.User {
     }
 
     private void store(GenerationWindow.Complete complete, Effects<StateEffect> out) {
-        out.add(new StateEffect.StoreGeneration(id, capsuleId, layout, complete.generation(), complete.chunks()));
+        out.add(new StateEffect.StoreGeneration(
+                id,
+                capsuleId,
+                layout,
+                complete.generation(),
+                complete.chunks(),
+                complete.hashes(),
+                window.allArrived()));
     }
 
     /** Advances the work on patches, and returns whether it is over, so that {@link #advance} may be called. */
@@ -250,7 +257,7 @@ public final class Transfer implements Leg.User {
                 return;
             }
             if (reuse.isOver()) {
-                swarm.poll((leg, want) -> ask(leg, want, nowMillis, out), nowMillis);
+                swarm.poll((leg, want) -> ask(leg, want, nowMillis, out), load::hasRoom, nowMillis);
             }
             load.fill(legs.open(), leg -> next(leg, nowMillis), (leg, want) -> ask(leg, want, nowMillis, out));
             if (window.allArrived() && legs.open().isEmpty()) {
@@ -407,7 +414,17 @@ public final class Transfer implements Leg.User {
             when want instanceof Want.Padding && bytes == TransferShape.ANSWER_BYTES -> {}
             default -> lied(leg, "unasked-reply", nowMillis, out);
         }
-        goOn(nowMillis, out);
+        if (!(answer instanceof StreamMessage.Shard) || !plansInBatches() || load.isReady(leg)) {
+            goOn(nowMillis, out);
+        }
+    }
+
+    /**
+     * In a swarm, a shard changes the plan only when its leg is ready for its next batch. A lone fetch, and any fetch near its end,
+     * plans after every answer, because it may have to make up for a stalled leg at once.
+     */
+    private boolean plansInBatches() {
+        return swarm.isActive() && !window.allBegun();
     }
 
     private void refused(Leg leg, Want want, StreamMessage.Refusal why, long nowMillis, Effects<StateEffect> out) {
@@ -478,11 +495,14 @@ public final class Transfer implements Leg.User {
         }
     }
 
-    /** These generations are durable; the records that say so. */
+    /** These generations are in the capsule's file. Returns the records that say so. */
     List<Write> stored(List<Integer> generations, long nowMillis, Effects<StateEffect> out) {
         checkedBytes = 0;
+        boolean mayUnblock = window.isFull() || !plansInBatches();
         List<Write> writes = content.stored(generations);
-        goOn(nowMillis, out);
+        if (mayUnblock) {
+            goOn(nowMillis, out);
+        }
         return writes;
     }
 

@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.LegInfo;
@@ -216,8 +217,8 @@ final class TransferLegs {
     }
 
     private void pause(long nowMillis) {
-        long pause = parts.timing().fetchRetryMillis() << Math.min(10, fruitlessAttempts);
-        attemptAtMillis = nowMillis + Math.min(LONGEST_PAUSE_MILLIS, pause);
+        Backoff retries = new Backoff(parts.timing().fetchRetryMillis(), LONGEST_PAUSE_MILLIS);
+        attemptAtMillis = nowMillis + retries.pauseMillis(fruitlessAttempts);
         fruitlessAttempts++;
         failedThisAttempt.clear();
     }
@@ -386,11 +387,22 @@ final class TransferLegs {
     }
 
     List<Leg> live() {
-        return legs.stream().filter(Leg::isLive).toList();
+        return select(Leg::isLive);
     }
 
     List<Leg> open() {
-        return legs.stream().filter(Leg::isOpen).toList();
+        return select(Leg::isOpen);
+    }
+
+    /** Each plan asks for these lists many times, and a loop costs a fraction of a stream until the code is optimised. */
+    private List<Leg> select(Predicate<Leg> wanted) {
+        List<Leg> selected = new ArrayList<>(legs.size());
+        for (Leg leg : legs) {
+            if (wanted.test(leg)) {
+                selected.add(leg);
+            }
+        }
+        return selected;
     }
 
     /** Among how many legs a generation is divided. */
@@ -399,9 +411,7 @@ final class TransferLegs {
     }
 
     List<Leg> endingAt(NodeId holder) {
-        return legs.stream()
-                .filter(leg -> leg.isLive() && leg.holder().equals(holder))
-                .toList();
+        return select(leg -> leg.isLive() && leg.holder().equals(holder));
     }
 
     /** Why {@link #maintain} has given up, and what to do. */

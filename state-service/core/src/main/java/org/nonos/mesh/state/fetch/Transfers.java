@@ -269,7 +269,7 @@ public final class Transfers {
                         parts.catalogue().marks().isUnlisted(transfer.manifest().capsuleId()));
     }
 
-    /** Generations of a fetch are durable: from now on they may be read. */
+    /** Generations of a fetch are in its file: from now on they may be read. */
     public void stored(String transferId, List<Integer> generations, long nowMillis, Effects<StateEffect> out) {
         persist(transferId, transfer -> transfer.stored(generations, nowMillis, out), nowMillis, out);
     }
@@ -295,7 +295,7 @@ public final class Transfers {
             writes.add(parts.catalogue().cache().stored(capsuleId, transfer.storedBytes()));
         }
         if (!writes.isEmpty()) {
-            out.add(new Persist(writes));
+            out.add(new StateEffect.PersistProgress(writes));
         }
         finish(transfer, nowMillis, out);
     }

@@ -232,7 +232,9 @@ final class Reconciliation implements Sessions.SessionUser {
         } else if (heard
                 && !unanswered.isEmpty()
                 && nowMillis - waitingSinceMillis > parts.timing().replyMillis()) {
-            out.add(new Observe(peer, Behaviour.SILENT, "state-silent"));
+            if (!parts.sessions().wasDelayedSince(waitingSinceMillis)) {
+                out.add(new Observe(peer, Behaviour.SILENT, "state-silent"));
+            }
             fail("the peer did not answer in time", nowMillis, out);
         }
     }

@@ -18,8 +18,13 @@ import org.nonos.mesh.state.message.StreamMessage;
 /** The streams that this node has opened to far nodes, and who uses each. */
 public final class Sessions {
 
+    /** Ticks come five times a second, so a longer gap shows that this node has been short of processor time. */
+    private static final long MAX_TICK_GAP_MILLIS = 1_000;
+
     private final TreeMap<Long, SessionUser> users = new TreeMap<>();
     private long last;
+    private long lateAfterMillis = Long.MAX_VALUE;
+    private long delayedAtMillis = Long.MIN_VALUE;
 
     /** A reconciliation or a transfer. It closes its session itself, and hears nothing more of it then. */
     public interface SessionUser {
@@ -88,7 +93,16 @@ public final class Sessions {
         }
     }
 
+    /** Returns whether this node's own slowness can explain why a far node has seemed silent since that time. */
+    public boolean wasDelayedSince(long sinceMillis) {
+        return delayedAtMillis > sinceMillis;
+    }
+
     public void tick(long nowMillis, Effects<StateEffect> out) {
+        if (nowMillis > lateAfterMillis) {
+            delayedAtMillis = nowMillis;
+        }
+        lateAfterMillis = users.isEmpty() ? Long.MAX_VALUE : nowMillis + MAX_TICK_GAP_MILLIS;
         for (SessionUser user : List.copyOf(users.values())) {
             user.tick(nowMillis, out);
         }

@@ -50,7 +50,7 @@ public final class PartialCopy {
         }
     }
 
-    /** Offers a generation that is durable, and whose path was {@linkplain #proved proved}. */
+    /** Offers a generation that is in the file, and whose path was {@linkplain #proved proved}. */
     public void stored(int generation) {
         generations.set(generation);
     }

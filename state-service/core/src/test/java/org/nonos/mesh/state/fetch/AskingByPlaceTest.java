@@ -165,6 +165,24 @@ class AskingByPlaceTest {
     }
 
     @Test
+    void afterAnUnansweredLookupTheNextOfItsKindAsksFewerNodes() {
+        radius(0);
+        listed.forEach(storer -> storer.silent = true);
+
+        assertThat(nodesAskedInVain(1, true)).isEqualTo(Lookup.MOST_ASKED);
+        assertThat(nodesAskedInVain(2, true)).isEqualTo(6);
+        assertThat(nodesAskedInVain(3, false)).as("a public lookup").isEqualTo(Lookup.MOST_ASKED);
+    }
+
+    private long nodesAskedInVain(int capsule, boolean unlisted) {
+        long before = reader.requests(GET_MANIFESTS);
+        Bytes32 id = Hashes.sha256(new byte[] {(byte) capsule});
+        reader.step(new StateInput.Fetch(id, FetchOptions.DEFAULT, unlisted, answers::add));
+        mesh.run(Lookup.PATIENCE_MILLIS + 1_000);
+        return reader.requests(GET_MANIFESTS) - before;
+    }
+
+    @Test
     void neighboursAgreeWhenTheRadiusRisesAndAllWhenItFallsAgain() {
         radius(0);
         List<Bytes32> capsules =

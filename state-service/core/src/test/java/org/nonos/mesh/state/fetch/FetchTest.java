@@ -174,6 +174,48 @@ class FetchTest {
     }
 
     @Test
+    void aSilentHolderIsBlamedByANodeThatKeptTime() {
+        silenceThePublisherMidway();
+
+        mesh.run(16_000);
+
+        assertThat(second.observed("holder-silent")).isPositive();
+    }
+
+    @Test
+    void aNodeThatWasFrozenItselfBlamesNoHolder() {
+        silenceThePublisherMidway();
+
+        List<StateEffect> effects = second.core.step(new StateInput.Tick(), mesh.now() + 16_000);
+
+        assertThat(effects).anyMatch(StateEffect.CloseSession.class::isInstance);
+        assertThat(effects).noneMatch(StateEffect.Observe.class::isInstance);
+    }
+
+    private void silenceThePublisherMidway() {
+        second.limits = narrow();
+        second.restart();
+        second.step(fetch(capsule));
+        while (second.transfer().progress().doneBytes() < 10 * ShardLayout.CHUNK_BYTES) {
+            mesh.run(20);
+        }
+        publisher.silent = true;
+        mesh.run(600);
+    }
+
+    @Test
+    void onlyTheLastGenerationAsksForASync() {
+        second.step(fetch(capsule));
+        mesh.run(20_000);
+
+        List<Boolean> last = second.seen.stream()
+                .filter(StateEffect.StoreGeneration.class::isInstance)
+                .map(effect -> ((StateEffect.StoreGeneration) effect).last())
+                .toList();
+        assertThat(last).hasSizeGreaterThan(1).containsOnlyOnce(true).endsWith(true);
+    }
+
+    @Test
     void aRestartGoesOnWithTheGenerationsThatAreThere() {
         second.limits = narrow();
         second.restart();

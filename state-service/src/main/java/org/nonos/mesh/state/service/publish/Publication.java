@@ -143,6 +143,7 @@ public final class Publication implements AutoCloseable {
         draft.write(offset, content);
         metrics.stored(layout.bytesOf(0));
         List<Bytes32> hashes = ShardLayout.hashes(layout.shards(0, content));
+        draft.hashed(content, hashes);
         spare.addAll(content);
         return hashes;
     }

@@ -77,7 +77,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
     @Override
     public void carryOut(StateEffect effect) {
         switch (effect) {
-            case StateEffect.Persist ignored -> {}
+            case StateEffect.Persist _, StateEffect.PersistProgress _ -> {}
             case StateEffect.Answer<?> answer -> answer.deliver();
             case StateEffect.SendFrame frame ->
                 frame.peer()
@@ -137,6 +137,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
     @Override
     public void flush() {
         farStreams.flush();
+        servedStreams.flush();
     }
 
     /** Not waited for: the exchange of roots makes up for what gossip missed. */

@@ -45,6 +45,7 @@ import org.nonos.mesh.state.service.storage.ContentRoom;
 import org.nonos.mesh.state.service.storage.ShardSource;
 import org.nonos.mesh.state.service.storage.StateStorage;
 import org.nonos.mesh.state.service.transfer.ContentWorker;
+import org.nonos.mesh.state.service.transfer.CoreInbox;
 import org.nonos.mesh.state.service.transfer.FarStreams;
 import org.nonos.mesh.state.service.transfer.ServedStreams;
 
@@ -53,6 +54,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
 
     private static final long TICK_MILLIS = 200;
     private static final long RETRY_MILLIS = 2_000;
+    private static final long SWEEP_MILLIS = 1_000;
 
     private final LayerLoop<StateInput, StateEffect> loop;
     private final CoreCalls calls;
@@ -125,7 +127,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 (bytes, wantedFor, files) -> evict(bytes, storage.evicts(), wantedFor, files));
         cacheLimitBytes = storage.cacheLimitBytes(room.diskBytes());
         sources = new SourceSubscription(parts.channels(), this::tell);
-        farStreams = new FarStreams(parts.channels(), this::tell, loop::tellSurely, timing.openMillis());
+        farStreams = new FarStreams(parts.channels(), new Inbox(), timing.openMillis());
         shards = new ShardSource(parts.storage());
         content = new ContentWorker(
                 parts.storage(),
@@ -133,12 +135,11 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 this::tell,
                 parts.metrics(),
                 parts.findings(),
-                parts.properties().diskThreads(),
-                limits.maxGenerations());
+                parts.properties().diskThreads());
         keeper = new ContentRecovery(parts.storage(), this::tell);
         servedStreams = new ServedStreams(
                 shards,
-                loop::tell,
+                new Inbox(),
                 parts.metrics(),
                 parts.refusals(),
                 limits.maxServedStreams(),
@@ -199,6 +200,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
         tell(new StateInput.LimitCache(cacheLimitBytes));
         loop.repeat(new StateInput.Tick(), TICK_MILLIS);
         timer.execute(this::beginAdvertising);
+        timer.scheduleWithFixedDelay(servedStreams::closeIdle, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
         keeper.start();
         sources.start();
         return this;
@@ -216,6 +218,24 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     /** Frames are dropped when there is no room. All else waits for it, and whoever sends it; then it goes in late. */
     public void tell(StateInput input) {
         if (!loop.tell(input) && !(input instanceof FromAfar)) {
+            loop.tellSurely(input);
+        }
+    }
+
+    private final class Inbox implements CoreInbox {
+
+        @Override
+        public boolean offer(StateInput input) {
+            return loop.offer(input);
+        }
+
+        @Override
+        public void tell(StateInput input) {
+            StateEngine.this.tell(input);
+        }
+
+        @Override
+        public void tellLater(StateInput input) {
             loop.tellSurely(input);
         }
     }

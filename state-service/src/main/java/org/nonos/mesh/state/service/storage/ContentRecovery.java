@@ -186,6 +186,8 @@ public final class ContentRecovery implements AutoCloseable {
             all.add(ShardLayout.hashes(layout.shards(generation, chunks)));
             TimeUnit.NANOSECONDS.sleep(REST * (System.nanoTime() - begun));
         }
+        // A fetch that was killed may have left the content in the system's cache alone.
+        storage.content().sync(id);
         return List.copyOf(all);
     }
 

@@ -32,6 +32,7 @@ public final class ContentStore {
     private final Path root;
     private final ContentRoom room;
     private final FolderEntries entries;
+    private final ChunkChecksums checksums = new ChunkChecksums();
 
     private ContentStore(Path root, ContentRoom room) {
         this.root = root;
@@ -69,6 +70,10 @@ public final class ContentStore {
         Files.deleteIfExists(file.resolveSibling(capsuleId.hex() + ContentRecovery.PROOF));
         Files.deleteIfExists(file);
         room.deleted(capsuleId);
+    }
+
+    public ChunkChecksums checksums() {
+        return checksums;
     }
 
     public ContentRoom room() {
@@ -193,6 +198,11 @@ public final class ContentStore {
                 written.addAndGet(bytes);
                 room.drafted(bytes);
             }
+        }
+
+        /** Notes the hashes of chunks that were written, so that serving them needs no second hash. */
+        public void hashed(List<byte[]> chunks, List<Bytes32> hashes) {
+            checksums.remember(chunks, hashes);
         }
 
         public void sync() throws IOException {

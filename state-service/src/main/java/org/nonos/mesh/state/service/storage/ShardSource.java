@@ -20,7 +20,7 @@ import org.nonos.mesh.state.reuse.IndexPage;
 import org.nonos.mesh.state.reuse.RollingChecksum;
 
 /**
- * Shards of capsules whose content is on the disk, each checked against its hash whenever it is read. Parities are not
+ * Shards of capsules whose content is on the disk, each checked whenever it is read. Parities are not
  * stored: they are computed when somebody asks for one, and kept for a while, because the next one is asked for soon.
  * Threads may share one source.
  */
@@ -35,8 +35,12 @@ public final class ShardSource {
     /** The checksums of a page of an index take at most 6 KiB. This many describe 64 GiB or more. */
     private static final int KEPT_CHECKSUM_PAGES = 2_048;
 
+    /** The shards of a generation are read one after another, and need the same record. */
+    private static final int KEPT_ROWS = 256;
+
     private final StateStorage storage;
     private final ShardPaths paths;
+    private final Map<Place, List<Bytes32>> rows = new BoundedMap<>(KEPT_ROWS);
     private final Map<Place, List<byte[]>> parities = new BoundedMap<>(KEPT_PARITIES);
 
     private final Map<Place, long[]> checksums = new BoundedMap<>(KEPT_CHECKSUM_PAGES);
@@ -59,7 +63,7 @@ public final class ShardSource {
      */
     public Optional<StreamMessage> shard(ServeShard wanted) throws IOException {
         Optional<ShardPaths.Proved> proved = wanted.path().isPresent()
-                ? storage.shardHashes(wanted.capsuleId(), wanted.generation())
+                ? hashesOf(wanted.capsuleId(), wanted.generation())
                         .map(stored ->
                                 new ShardPaths.Proved(stored, wanted.path().get()))
                 : paths.of(wanted.capsuleId(), wanted.layout(), wanted.generation());
@@ -69,7 +73,7 @@ public final class ShardSource {
         }
         int chunks = wanted.layout().chunksOf(wanted.generation());
         Optional<byte[]> content = wanted.shard() < chunks
-                ? chunk(wanted.capsuleId(), wanted.layout(), wanted.generation(), wanted.shard(), hashes.get())
+                ? undamaged(wanted.capsuleId(), wanted.layout(), wanted.generation(), wanted.shard(), hashes.get())
                 : parities(wanted.capsuleId(), wanted.layout(), wanted.generation(), hashes.get())
                         .map(all -> all.get(wanted.shard() - chunks));
         if (wanted.shard() >= chunks
@@ -125,6 +129,35 @@ public final class ShardSource {
         return Optional.of(all.build().toArray());
     }
 
+    /**
+     * Returns a chunk for a caller that hashes the content itself. Unlike {@link #chunk}, this method may rely on a
+     * {@linkplain ChunkChecksums checksum}.
+     */
+    public Optional<byte[]> undamagedChunk(Bytes32 capsuleId, ShardLayout layout, int index) throws IOException {
+        int generation = index / layout.coding().dataShards();
+        Optional<List<Bytes32>> hashes = hashesOf(capsuleId, generation);
+        return hashes.isEmpty()
+                ? Optional.empty()
+                : undamaged(capsuleId, layout, generation, index - layout.firstChunkOf(generation), hashes.get());
+    }
+
+    private Optional<List<Bytes32>> hashesOf(Bytes32 capsuleId, int generation) throws IOException {
+        return kept(rows, new Place(capsuleId, generation), () -> storage.shardHashes(capsuleId, generation));
+    }
+
+    private Optional<byte[]> undamaged(
+            Bytes32 capsuleId, ShardLayout layout, int generation, int shard, List<Bytes32> hashes) throws IOException {
+        Optional<byte[]> chunk = read(capsuleId, layout, generation, shard)
+                .filter(bytes -> storage.content().checksums().matches(bytes, hashes.get(shard)));
+        if (chunk.isEmpty()) {
+            // The record may be what is damaged, and a repair replaces it.
+            synchronized (rows) {
+                rows.remove(new Place(capsuleId, generation));
+            }
+        }
+        return chunk;
+    }
+
     /** One chunk of content, counted over all generations. */
     public Optional<byte[]> chunk(Bytes32 capsuleId, ShardLayout layout, int index) throws IOException {
         int generation = index / layout.coding().dataShards();
@@ -143,10 +176,13 @@ public final class ShardSource {
 
     private Optional<byte[]> chunk(
             Bytes32 capsuleId, ShardLayout layout, int generation, int shard, List<Bytes32> hashes) throws IOException {
-        long offset = layout.offsetOf(generation) + (long) shard * ShardLayout.CHUNK_BYTES;
-        return storage.content()
-                .read(capsuleId, offset, layout.shardLength(generation, shard))
+        return read(capsuleId, layout, generation, shard)
                 .filter(bytes -> Hashes.sha256(bytes).equals(hashes.get(shard)));
+    }
+
+    private Optional<byte[]> read(Bytes32 capsuleId, ShardLayout layout, int generation, int shard) throws IOException {
+        long offset = layout.offsetOf(generation) + (long) shard * ShardLayout.CHUNK_BYTES;
+        return storage.content().read(capsuleId, offset, layout.shardLength(generation, shard));
     }
 
     private Optional<List<byte[]>> chunks(Bytes32 capsuleId, ShardLayout layout, int generation, List<Bytes32> hashes)

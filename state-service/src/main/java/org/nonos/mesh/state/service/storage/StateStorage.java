@@ -54,7 +54,7 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
         }
     }
 
-    /** Whether any part of a capsule's content was made durable and written down. */
+    /** Whether any part of a capsule's content was written and recorded. */
     public boolean recordsTellOf(Bytes32 capsuleId) {
         byte[] id = capsuleId.toArray();
         return records.page(Tables.GENERATION, id, 1).stream()
@@ -76,7 +76,7 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
         return refused.size();
     }
 
-    /** The shard hashes of a generation whose chunks were made durable. */
+    /** The shard hashes of a generation whose chunks were written. */
     Optional<List<Bytes32>> shardHashes(Bytes32 capsuleId, int generation) {
         return records.get(Tables.GENERATION, Tables.generationKey(capsuleId, generation))
                 .map(Tables::readGeneration);

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Computes the SHA-256 of a stored capsule. Each chunk is checked against the manifest's hashes as it is read, so a damaged disk is never
+ * Computes the SHA-256 of a stored capsule. Each chunk is checked for damage as it is read, so a damaged disk is never
  * blamed on the publisher.
  */
 final class ContentHasher implements Runnable {
@@ -46,7 +46,7 @@ final class ContentHasher implements Runnable {
         ShardLayout layout = manifest.description().layout();
         try {
             for (int end = Math.min(layout.chunks(), next + CHUNKS_PER_TURN); next < end; next++) {
-                digest.update(shards.chunk(manifest.capsuleId(), layout, next)
+                digest.update(shards.undamagedChunk(manifest.capsuleId(), layout, next)
                         .orElseThrow(() -> new IOException("a chunk is missing or damaged")));
                 progress.add(layout.chunkLength(next));
             }

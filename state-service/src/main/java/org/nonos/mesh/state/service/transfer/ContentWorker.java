@@ -2,7 +2,6 @@ package org.nonos.mesh.state.service.transfer;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -10,9 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.kit.store.StoreTrouble;
@@ -33,14 +31,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes and checks the content of fetches, off the core's thread. Generations are made durable in groups: when a quarter of the
- * fetch's window is written, after a tenth of a second, and near the capsule's end at once. The core's windows bound what waits here.
+ * Writes and checks the content of fetches, off the core's thread. A generation is reported as soon as it is written. The file is
+ * synced before the report that completes a fetch, because only that is acknowledged. The core's windows bound what waits here.
  */
 public final class ContentWorker implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ContentWorker.class);
 
-    private static final long GROUP_MILLIS = 100;
+    /** A large file is also synced after every so many generations, so that the last sync has little left to do. */
+    private static final int GENERATIONS_PER_SYNC = 128;
 
     /** After so many generations of a check, the writes of other fetches get their turn. */
     private static final int GENERATIONS_PER_TURN = 64;
@@ -49,10 +48,13 @@ public final class ContentWorker implements AutoCloseable {
     private final ShardSource shards;
     private final Consumer<StateInput> inbox;
     private final StateMetrics metrics;
-    private final ScheduledExecutorService threads;
+    private final ExecutorService threads;
     private final PatchWorker patches;
-    private final int groupSize;
-    private final Map<String, List<Integer>> written = new HashMap<>();
+
+    /** Holds the transfers of which writes are under way. */
+    private final Map<String, Writes> writes = new HashMap<>();
+
+    private record Writes(int running, boolean includeLast) {}
 
     /** The transfers that search a previous version. A search ends when its transfer is removed. */
     private final Set<String> searches = ConcurrentHashMap.newKeySet();
@@ -63,21 +65,20 @@ public final class ContentWorker implements AutoCloseable {
             Consumer<StateInput> inbox,
             StateMetrics metrics,
             StateFindings findings,
-            int threadCount,
-            int windowGenerations) {
-        this.groupSize = Math.max(1, windowGenerations / 4);
+            int threadCount) {
         this.storage = storage;
         this.shards = shards;
         this.inbox = inbox;
         this.metrics = metrics;
         this.patches = new PatchWorker(storage.content(), inbox, metrics);
         findings.watch(storage.content().room());
-        this.threads = Executors.newScheduledThreadPool(
+        this.threads = Executors.newFixedThreadPool(
                 threadCount,
                 Thread.ofPlatform().name("mesh-state-disk-", 0).daemon(true).factory());
     }
 
     public void store(StateEffect.StoreGeneration effect) {
+        began(effect);
         run(effect.transferId(), () -> {
             int first = effect.layout().firstChunkOf(effect.generation());
             if (effect.chunks().stream().allMatch(chunk -> chunk.length > 0)) {
@@ -89,7 +90,14 @@ public final class ContentWorker implements AutoCloseable {
                     }
                 }
             }
-            written(effect);
+            storage.content().checksums().remember(effect.chunks(), effect.hashes());
+            if ((effect.generation() + 1) % GENERATIONS_PER_SYNC == 0) {
+                sync(effect.capsuleId());
+            }
+            if (endsLastWrite(effect.transferId())) {
+                sync(effect.capsuleId());
+            }
+            inbox.accept(new StateInput.GenerationsStored(effect.transferId(), List.of(effect.generation())));
         });
     }
 
@@ -150,36 +158,31 @@ public final class ContentWorker implements AutoCloseable {
         }
     }
 
-    private void written(StateEffect.StoreGeneration effect) {
-        List<Integer> group;
-        boolean first;
-        boolean due;
-        synchronized (written) {
-            group = written.computeIfAbsent(effect.transferId(), _ -> new ArrayList<>());
-            first = group.isEmpty();
-            group.add(effect.generation());
-            due = group.size() >= groupSize
-                    || effect.generation() >= effect.layout().generations() - groupSize;
-        }
-        Runnable sync = guarded(effect.transferId(), () -> sync(effect.transferId(), effect.capsuleId(), group));
-        if (due) {
-            threads.execute(sync);
-        } else if (first) {
-            threads.schedule(sync, GROUP_MILLIS, TimeUnit.MILLISECONDS);
+    private void began(StateEffect.StoreGeneration effect) {
+        synchronized (writes) {
+            writes.merge(
+                    effect.transferId(),
+                    new Writes(1, effect.last()),
+                    (earlier, _) -> new Writes(earlier.running() + 1, earlier.includeLast() || effect.last()));
         }
     }
 
-    /** Does nothing for a group that has been taken. */
-    private void sync(String transferId, Bytes32 capsuleId, List<Integer> group) throws IOException {
-        synchronized (written) {
-            if (!written.remove(transferId, group)) {
-                return;
+    /** Notes that a write has ended. Writes may overtake each other, so the one that ends last syncs for all. */
+    private boolean endsLastWrite(String transferId) {
+        synchronized (writes) {
+            Writes before = writes.remove(transferId);
+            if (before != null && before.running() > 1) {
+                writes.put(transferId, new Writes(before.running() - 1, before.includeLast()));
+                return false;
             }
+            return before != null && before.includeLast();
         }
+    }
+
+    private void sync(Bytes32 capsuleId) throws IOException {
         long start = System.nanoTime();
         storage.content().sync(capsuleId);
         metrics.sync().record(Duration.ofNanos(System.nanoTime() - start));
-        inbox.accept(new StateInput.GenerationsStored(transferId, group));
     }
 
     /** At once, since somebody may wait for the room. */
@@ -216,9 +219,13 @@ public final class ContentWorker implements AutoCloseable {
         }
         if (end < layout.generations()) {
             run(effect.transferId(), () -> findFrom(end, effect, present, progress));
-        } else {
-            inbox.accept(new StateInput.GenerationsFound(effect.transferId(), present));
+            return;
         }
+        if (!present.isEmpty()) {
+            // A process that was killed may have left this content in the system's cache alone.
+            sync(effect.capsuleId());
+        }
+        inbox.accept(new StateInput.GenerationsFound(effect.transferId(), present));
     }
 
     /** Carries out {@link StateEffect.HashContent}. */
@@ -272,8 +279,8 @@ public final class ContentWorker implements AutoCloseable {
             // Closing interrupts and refuses work. The fetch has not failed: it goes on after the next start.
             return;
         }
-        synchronized (written) {
-            written.remove(transferId);
+        synchronized (writes) {
+            writes.remove(transferId);
         }
         LOG.warn("a fetch stops: {}", sentence);
         inbox.accept(

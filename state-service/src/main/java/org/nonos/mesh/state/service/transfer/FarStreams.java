@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.gateway.FeeViews;
 import org.nonos.mesh.kit.local.LocalChannels;
@@ -26,6 +25,7 @@ import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.StreamData;
 import org.nonos.mesh.local.shared.StreamOpen;
+import org.nonos.mesh.local.shared.StreamOpened;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.state.api.StateEffect.LegOpening;
@@ -49,23 +49,19 @@ public final class FarStreams {
     /** Routing has this long for a dial and one handshake. */
     private static final long DIRECT_MILLIS = 5_000;
 
+    /** The gateway may send a stream this many messages that the core's queue has not taken yet. */
+    private static final int MESSAGES_AHEAD = 4;
+
     private final LocalChannels channels;
-    private final Consumer<StateInput> inbox;
-    private final Consumer<StateInput> later;
+    private final CoreInbox inbox;
     private final long acquireMillis;
     private final Map<Long, FarStream> streams = new ConcurrentHashMap<>();
     private final Map<Long, ByteString> unsent = new ConcurrentHashMap<>();
 
-    /**
-     * @param inbox may wait for room
-     * @param later never waits: for the core's own thread, which would wait for itself
-     * @param acquireMillis how long routing may take for a set of circuits
-     */
-    public FarStreams(
-            LocalChannels channels, Consumer<StateInput> inbox, Consumer<StateInput> later, long acquireMillis) {
+    /** @param acquireMillis how long routing may take for a set of circuits */
+    public FarStreams(LocalChannels channels, CoreInbox inbox, long acquireMillis) {
         this.channels = channels;
         this.inbox = inbox;
-        this.later = later;
         this.acquireMillis = acquireMillis;
     }
 
@@ -73,7 +69,7 @@ public final class FarStreams {
         FarStream stream = new FarStream(session, peer);
         streams.put(session, stream);
         stream.start(0);
-        later.accept(new StateInput.SessionOpened(session, Way.UNKNOWN));
+        inbox.tellLater(new StateInput.SessionOpened(session, Way.UNKNOWN));
     }
 
     public void openLegs(OpenLegs open) {
@@ -145,7 +141,7 @@ public final class FarStreams {
         private void use(FarStream leg, AcquireResponse circuit, List<NodeId> path) {
             leg.start(circuit.getHandle());
             Way way = new Way(path, circuit.getAnonymity(), circuit.getDrainAtMillis(), circuit.getFare());
-            inbox.accept(new StateInput.SessionOpened(leg.session, way));
+            leg.inputs.add(new StateInput.SessionOpened(leg.session, way));
         }
 
         @Override
@@ -232,7 +228,8 @@ public final class FarStreams {
         private final long session;
         private final NodeId peer;
         private final MessageFraming framing = new MessageFraming();
-        private @Nullable ClientCallStreamObserver<StreamData> call;
+        private final StreamInputs inputs = new StreamInputs(inbox);
+        private volatile @Nullable ClientCallStreamObserver<StreamData> call;
         private boolean over;
 
         FarStream(long session, NodeId peer) {
@@ -243,11 +240,15 @@ public final class FarStreams {
         @Override
         public synchronized void beforeStart(ClientCallStreamObserver<StreamData> stream) {
             call = stream;
+            stream.disableAutoRequestWithInitial(MESSAGES_AHEAD);
         }
 
         /** @param circuit the handle of an acquired circuit; 0: the gateway acquires one */
         void start(long circuit) {
-            GatewayGrpc.newStub(channels.to(Layer.GATEWAY)).openStream(this);
+            // The gateway's thread takes the answers apart, so the core is woken only for whole ones.
+            GatewayGrpc.newStub(channels.to(Layer.GATEWAY))
+                    .withExecutor(Runnable::run)
+                    .openStream(this);
             send(StreamData.newBuilder()
                     .setOpen(StreamOpen.newBuilder()
                             .setDestination(bytes(peer))
@@ -280,22 +281,30 @@ public final class FarStreams {
                 end(piece.getFailure());
                 return;
             }
-            if (piece.hasOpened()) {
-                List<NodeId> path = path(piece.getOpened().getPathList());
-                if (!path.isEmpty()) {
-                    inbox.accept(new StateInput.SessionOpened(
-                            session, new Way(path, piece.getOpened().getAnonymity(), 0)));
-                }
-                return;
-            }
-            framing.add(piece.getData().asReadOnlyByteBufferList())
-                    .asOptional()
-                    // An empty message is refused by the core as any other nonsense is, and the holder blamed.
-                    .orElseGet(() -> List.of(new byte[0]))
-                    .forEach(message -> inbox.accept(new StateInput.SessionReply(session, message)));
+            inputs.add(
+                    piece.hasOpened() ? opened(piece.getOpened()) : replies(piece.getData()),
+                    () -> Objects.requireNonNull(call).request(1));
             if (piece.getLast()) {
                 end("the remote node closed the stream");
             }
+        }
+
+        private List<StateInput> opened(StreamOpened opened) {
+            List<NodeId> path = path(opened.getPathList());
+            return path.isEmpty()
+                    ? List.of()
+                    : List.of(new StateInput.SessionOpened(session, new Way(path, opened.getAnonymity(), 0)));
+        }
+
+        private List<StateInput> replies(ByteString data) {
+            // An empty message is refused by the core as any other nonsense is, and the holder blamed.
+            List<byte[]> messages =
+                    framing.add(data.asReadOnlyByteBufferList()).asOptional().orElse(List.of(new byte[0]));
+            List<StateInput> replies = new ArrayList<>(messages.size());
+            for (byte[] message : messages) {
+                replies.add(new StateInput.SessionReply(session, message));
+            }
+            return replies;
         }
 
         @Override
@@ -317,7 +326,7 @@ public final class FarStreams {
                 over = true;
             }
             if (streams.remove(session) != null) {
-                inbox.accept(new StateInput.SessionEnded(session, reason));
+                inputs.add(new StateInput.SessionEnded(session, reason));
             }
         }
     }

@@ -5,53 +5,62 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.nonos.mesh.local.shared.StreamData;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.message.MessageFraming;
 
 /**
- * One stream that a far node opened to this one. One thread reads requests, another makes and sends the answers, in
- * order. Few requests may be unanswered, and nothing more is read while they are; so a slow reader slows only itself,
- * and is cut off after the idle time.
+ * One stream that a far node opened to this one. Its requests go to the core on the thread that brings them, which never
+ * waits here. A thread runs for the stream only while answers are read from the disk. Few requests may be unanswered, and
+ * nothing more is read while they are. A slow reader therefore slows only itself, and is cut off after the idle time.
  */
-final class ServedStream implements StreamObserver<StreamData>, Runnable {
+final class ServedStream implements StreamObserver<StreamData> {
 
-    private static final int WAITING_PIECES = 8;
     private static final int UNANSWERED = 16;
 
-    /** Answers that go to the gateway as one message, if they wait together: each message wakes four threads. */
-    private static final int ANSWERS_TOGETHER = 4;
-
-    private static final long GLANCE_MILLIS = 1_000;
+    /** Answers that wait together go to the gateway as one message, and so share their cells. */
+    private static final int SHARDS_TOGETHER = 4;
 
     private final ServerCallStreamObserver<StreamData> out;
     private final ServedStreams owner;
     private final long number;
-    private final long idleMillis;
-    private final BlockingQueue<StreamData> pieces = new ArrayBlockingQueue<>(WAITING_PIECES + 1);
-    private final BlockingQueue<Supplier<List<byte[]>>> answers = new ArrayBlockingQueue<>(UNANSWERED);
-    private final Semaphore unanswered = new Semaphore(UNANSWERED);
+    private final StreamInputs inputs;
     private final MessageFraming framing = new MessageFraming();
-    private final Object readiness = new Object();
-    private volatile long lastHeardNanos = System.nanoTime();
+    private volatile long activeAtNanos = System.nanoTime();
     private volatile boolean over;
 
-    ServedStream(ServedStreams owner, long number, ServerCallStreamObserver<StreamData> out, long idleMillis) {
+    // The stream's lock guards the fields below. It is never held while gRPC may call back.
+
+    /** Holds requests of at most one message from the gateway. */
+    private final ArrayDeque<byte[]> requests = new ArrayDeque<>();
+
+    private final ArrayDeque<Answer> answers = new ArrayDeque<>();
+    private int unanswered;
+    private boolean awaitsMessage = true;
+    private boolean heardEnd;
+    private boolean sending;
+
+    /** @param pieces makes the answer, which happens only when the answer can go */
+    record Answer(Supplier<List<byte[]>> pieces, boolean readsDisk) {}
+
+    ServedStream(ServedStreams owner, long number, ServerCallStreamObserver<StreamData> out, StreamInputs inputs) {
         this.owner = owner;
         this.number = number;
         this.out = out;
-        this.idleMillis = idleMillis;
+        this.inputs = inputs;
+    }
+
+    void start() {
         out.disableAutoRequest();
-        out.setOnReadyHandler(this::wake);
+        out.setOnReadyHandler(this::flush);
         out.setOnCancelHandler(this::stop);
-        out.request(WAITING_PIECES);
+        out.request(1);
     }
 
     long number() {
@@ -59,9 +68,21 @@ final class ServedStream implements StreamObserver<StreamData>, Runnable {
     }
 
     @Override
-    public void onNext(StreamData piece) {
-        if (!pieces.offer(piece)) {
-            stop();
+    public void onNext(StreamData message) {
+        activeAtNanos = System.nanoTime();
+        switch (framing.add(message.getData().asReadOnlyByteBufferList())) {
+            case Decoded.Refused<List<byte[]>>(String code, String _) -> {
+                owner.refused(code);
+                finish("");
+            }
+            case Decoded.Ok<List<byte[]>>(List<byte[]> complete) -> {
+                synchronized (this) {
+                    requests.addAll(complete);
+                    awaitsMessage = false;
+                    heardEnd |= message.getLast();
+                }
+                advance();
+            }
         }
     }
 
@@ -72,114 +93,83 @@ final class ServedStream implements StreamObserver<StreamData>, Runnable {
 
     @Override
     public void onCompleted() {
-        if (!pieces.offer(StreamData.newBuilder().setLast(true).build())) {
-            stop();
+        synchronized (this) {
+            heardEnd = true;
+        }
+        advance();
+    }
+
+    /** Passes on the requests that have room. What was asked for before the stream's end is still answered. */
+    private void advance() {
+        boolean wantsMessage;
+        boolean done;
+        synchronized (this) {
+            for (; !over && unanswered < UNANSWERED && !requests.isEmpty(); unanswered++) {
+                inputs.add(new StateInput.ServeRequest(number, requests.remove()));
+            }
+            wantsMessage = !over && !heardEnd && !awaitsMessage && requests.isEmpty();
+            awaitsMessage |= wantsMessage;
+            done = heardEnd && unanswered == 0;
+        }
+        if (wantsMessage) {
+            out.request(1);
+        } else if (done) {
+            finish("");
         }
     }
 
-    private void stop() {
-        over = true;
-        wake();
+    /** Takes the answer to the next request that has none. The answer goes with the next {@link #flush}. */
+    synchronized void answer(Answer answer) {
+        answers.add(answer);
     }
 
-    private void wake() {
-        synchronized (readiness) {
-            readiness.notifyAll();
+    /** Sends the waiting answers if the gateway takes them. */
+    void flush() {
+        List<Answer> first;
+        synchronized (this) {
+            if (sending) {
+                return;
+            }
+            first = nextAnswers();
         }
+        sendFrom(first, false);
     }
 
-    /** From the core, by way of its effects: the answer to the next request that has none, in pieces. */
-    void answer(Supplier<List<byte[]>> message) {
-        if (!answers.offer(message)) {
-            stop();
+    private synchronized List<Answer> nextAnswers() {
+        List<Answer> together = new ArrayList<>();
+        if (!over && !answers.isEmpty() && out.isReady()) {
+            int shards = 0;
+            while (!answers.isEmpty()
+                    && (shards < SHARDS_TOGETHER || !answers.element().readsDisk())) {
+                together.add(answers.remove());
+                shards += together.getLast().readsDisk() ? 1 : 0;
+            }
         }
+        sending = !together.isEmpty();
+        return together;
     }
 
-    @Override
-    public void run() {
+    private void sendFrom(List<Answer> first, boolean mayBlock) {
         try {
-            while (!over) {
-                StreamData piece = pieces.poll(Math.min(idleMillis, GLANCE_MILLIS), TimeUnit.MILLISECONDS);
-                if (piece == null) {
-                    if (owner.idleTooLong(lastHeardNanos, idleMillis)) {
-                        finish("the stream was idle for too long");
-                        return;
-                    }
-                    continue;
-                }
-                lastHeardNanos = System.nanoTime();
-                out.request(1);
-                boolean going = serve(piece.getData());
-                if (!going || piece.getLast()) {
-                    finishWhenAnswered(going);
+            for (List<Answer> together = first; !together.isEmpty(); together = nextAnswers()) {
+                if (!mayBlock && together.stream().anyMatch(Answer::readsDisk)) {
+                    List<Answer> fromDisk = together;
+                    Thread.startVirtualThread(() -> sendFrom(fromDisk, true));
                     return;
                 }
+                send(together);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            over = true;
-        } finally {
-            owner.ended(this);
+            finish("the state layer failed to answer");
         }
     }
 
-    /** What was asked for before the end is still answered. */
-    private void finishWhenAnswered(boolean answers) throws InterruptedException {
-        if (answers && !unanswered.tryAcquire(UNANSWERED, idleMillis, TimeUnit.MILLISECONDS)) {
-            finish("answers were not taken for too long");
-        }
-        finish("");
-    }
-
-    private boolean serve(ByteString bytes) throws InterruptedException {
-        return switch (framing.add(bytes.asReadOnlyByteBufferList())) {
-            case Decoded.Refused<List<byte[]>>(String code, String ignored) -> {
-                owner.refused(code);
-                yield false;
-            }
-            case Decoded.Ok<List<byte[]>>(List<byte[]> messages) -> {
-                for (byte[] message : messages) {
-                    if (!answerOne(message)) {
-                        yield false;
-                    }
-                }
-                yield true;
-            }
-        };
-    }
-
-    /** Hands the request on, as soon as there are few enough without an answer. */
-    private boolean answerOne(byte[] message) throws InterruptedException {
-        return unanswered.tryAcquire(idleMillis, TimeUnit.MILLISECONDS) && !over && owner.request(number, message);
-    }
-
-    /** Sends answers until the stream is over; on a thread of its own. */
-    void sendAnswers() {
-        try {
-            while (!over) {
-                Supplier<List<byte[]>> first = answers.poll(GLANCE_MILLIS, TimeUnit.MILLISECONDS);
-                if (first != null && !sendFrom(first)) {
-                    finish("answers were not taken for too long");
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
-            stop();
-        }
-    }
-
-    /** Answers are made only when they can go, so those of a slow reader take no memory here. */
-    private boolean sendFrom(Supplier<List<byte[]>> first) throws InterruptedException {
-        if (!waitUntilReady()) {
-            return false;
-        }
-        List<Supplier<List<byte[]>>> together = new ArrayList<>(List.of(first));
-        answers.drainTo(together, ANSWERS_TOGETHER - 1);
+    private void send(List<Answer> together) {
         List<ByteString> framed = new ArrayList<>();
-        for (Supplier<List<byte[]>> answer : together) {
-            MessageFraming.frame(answer.get()).forEach(piece -> framed.add(UnsafeByteOperations.unsafeWrap(piece)));
+        for (Answer answer : together) {
+            for (byte[] piece : MessageFraming.frame(answer.pieces().get())) {
+                framed.add(UnsafeByteOperations.unsafeWrap(piece));
+            }
         }
         synchronized (out) {
             if (!over) {
@@ -188,38 +178,56 @@ final class ServedStream implements StreamObserver<StreamData>, Runnable {
                         .build());
             }
         }
-        unanswered.release(together.size());
-        lastHeardNanos = System.nanoTime();
-        return true;
+        activeAtNanos = System.nanoTime();
+        synchronized (this) {
+            unanswered -= together.size();
+        }
+        advance();
     }
 
-    private boolean waitUntilReady() throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(idleMillis);
-        synchronized (readiness) {
-            while (!over && !out.isReady()) {
-                long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-                if (left <= 0) {
-                    owner.refused("slow-reader");
-                    return false;
-                }
-                readiness.wait(Math.min(left, GLANCE_MILLIS));
-            }
+    /** Ends the stream if nothing has come or gone for the given time. */
+    void closeIfIdle(long idleMillis) {
+        if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - activeAtNanos) < idleMillis) {
+            return;
         }
-        return !over;
+        if (isHeldUpByReader()) {
+            owner.refused("slow-reader");
+            finish("answers were not taken for too long");
+        } else {
+            finish("the stream was idle for too long");
+        }
+    }
+
+    private synchronized boolean isHeldUpByReader() {
+        return !answers.isEmpty() && !sending;
     }
 
     private void finish(String failure) {
-        synchronized (out) {
-            if (!over) {
-                over = true;
-                if (failure.isEmpty()) {
-                    out.onNext(StreamData.newBuilder().setLast(true).build());
-                    out.onCompleted();
-                } else {
-                    out.onError(
-                            Status.DEADLINE_EXCEEDED.withDescription(failure).asRuntimeException());
+        try {
+            synchronized (out) {
+                if (!over) {
+                    over = true;
+                    close(failure);
                 }
             }
+        } finally {
+            stop();
+        }
+    }
+
+    private void close(String failure) {
+        if (failure.isEmpty()) {
+            out.onNext(StreamData.newBuilder().setLast(true).build());
+            out.onCompleted();
+        } else {
+            out.onError(Status.DEADLINE_EXCEEDED.withDescription(failure).asRuntimeException());
+        }
+    }
+
+    private synchronized void stop() {
+        over = true;
+        if (owner.forget(this)) {
+            inputs.add(new StateInput.ServeEnded(number));
         }
     }
 }

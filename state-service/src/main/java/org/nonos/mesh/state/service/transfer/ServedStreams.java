@@ -4,12 +4,13 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.nonos.mesh.kit.health.Refusals;
@@ -28,7 +29,7 @@ import org.nonos.mesh.state.service.storage.ShardSource;
  */
 public final class ServedStreams {
 
-    private final Inbox inbox;
+    private final CoreInbox inbox;
     private final StateMetrics metrics;
     private final Refusals refusals;
     private final Semaphore places;
@@ -37,14 +38,16 @@ public final class ServedStreams {
     private final AtomicLong last = new AtomicLong();
     private final ShardSource shards;
 
-    /** Where inputs go. */
-    public interface Inbox {
-        /** Waits for room; false where there was none. */
-        boolean tell(StateInput input);
-    }
+    /** Only the core's thread uses this set. */
+    private final Set<ServedStream> answered = new HashSet<>();
 
     public ServedStreams(
-            ShardSource shards, Inbox inbox, StateMetrics metrics, Refusals refusals, int maxStreams, long idleMillis) {
+            ShardSource shards,
+            CoreInbox inbox,
+            StateMetrics metrics,
+            Refusals refusals,
+            int maxStreams,
+            long idleMillis) {
         this.inbox = inbox;
         this.metrics = metrics;
         this.refusals = refusals;
@@ -62,30 +65,31 @@ public final class ServedStreams {
             return new Deaf();
         }
         ServedStream stream = new ServedStream(
-                this, last.incrementAndGet(), (ServerCallStreamObserver<StreamData>) responses, idleMillis);
+                this,
+                last.incrementAndGet(),
+                (ServerCallStreamObserver<StreamData>) responses,
+                new StreamInputs(inbox));
         streams.put(stream.number(), stream);
-        Thread.ofVirtual().name("mesh-state-serve-" + stream.number()).start(stream);
-        Thread.ofVirtual().name("mesh-state-answer-" + stream.number()).start(stream::sendAnswers);
+        stream.start();
         return stream;
     }
 
-    boolean request(long stream, byte[] message) {
-        return inbox.tell(new StateInput.ServeRequest(stream, message));
-    }
-
-    boolean idleTooLong(long sinceNanos, long millis) {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos) >= millis;
+    /** One sweep serves all streams, so that none needs a timer of its own. */
+    public void closeIdle() {
+        streams.values().forEach(stream -> stream.closeIfIdle(idleMillis));
     }
 
     void refused(String code) {
         refusals.count(code);
     }
 
-    void ended(ServedStream stream) {
-        if (streams.remove(stream.number()) != null) {
+    /** Frees the stream's place, and returns false if that has happened before. */
+    boolean forget(ServedStream stream) {
+        boolean known = streams.remove(stream.number()) != null;
+        if (known) {
             places.release();
-            inbox.tell(new StateInput.ServeEnded(stream.number()));
         }
+        return known;
     }
 
     public int open() {
@@ -93,11 +97,11 @@ public final class ServedStreams {
     }
 
     public void reply(StateEffect.ServeReply effect) {
-        with(effect.stream(), () -> List.of(effect.message()));
+        with(effect.stream(), false, () -> List.of(effect.message()));
     }
 
     public void shard(StateEffect.ServeShard wanted) {
-        with(wanted.stream(), () -> {
+        with(wanted.stream(), true, () -> {
             Optional<StreamMessage> read =
                     orReport(wanted.capsuleId(), wanted.generation(), () -> shards.shard(wanted));
             if (read.orElse(null) instanceof StreamMessage.Shard shard) {
@@ -110,6 +114,7 @@ public final class ServedStreams {
     public void index(StateEffect.ServeIndex wanted) {
         with(
                 wanted.stream(),
+                true,
                 () -> encode(wanted.request(), orReport(wanted.capsuleId(), 0, () -> shards.index(wanted))));
     }
 
@@ -136,11 +141,18 @@ public final class ServedStreams {
         return read;
     }
 
-    private void with(long number, Supplier<List<byte[]>> answer) {
+    private void with(long number, boolean readsDisk, Supplier<List<byte[]>> answer) {
         ServedStream stream = streams.get(number);
         if (stream != null) {
-            stream.answer(answer);
+            stream.answer(new ServedStream.Answer(answer, readsDisk));
+            answered.add(stream);
         }
+    }
+
+    /** Sends the answers that the core has decided on since the last call, those of one stream together. */
+    public void flush() {
+        answered.forEach(ServedStream::flush);
+        answered.clear();
     }
 
     /** Hears nothing more of a stream that was refused. */

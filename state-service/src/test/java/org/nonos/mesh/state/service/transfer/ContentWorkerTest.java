@@ -25,6 +25,7 @@ import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.api.Eviction;
 import org.nonos.mesh.state.api.MissingChunk;
 import org.nonos.mesh.state.api.StateEffect;
@@ -39,9 +40,9 @@ import org.nonos.mesh.state.service.storage.StateStorage;
 class ContentWorkerTest {
 
     private static final ShardLayout LAYOUT = new ShardLayout(64L << 20, Coding.FOUR_PLUS_TWO);
-    private static final int WINDOW = 32;
 
     private final BlockingQueue<StateInput> told = new LinkedBlockingQueue<>();
+    private final StateMetrics metrics = new StateMetrics(new SimpleMeterRegistry());
     private StateStorage storage;
     private ContentWorker worker;
 
@@ -49,13 +50,7 @@ class ContentWorkerTest {
     void start(@TempDir Path folder) {
         storage = StateStorage.open(folder);
         worker = new ContentWorker(
-                storage,
-                new ShardSource(storage),
-                told::add,
-                new StateMetrics(new SimpleMeterRegistry()),
-                new StateFindings(new Findings()),
-                2,
-                WINDOW);
+                storage, new ShardSource(storage), told::add, metrics, new StateFindings(new Findings()), 2);
     }
 
     @AfterEach
@@ -65,8 +60,13 @@ class ContentWorkerTest {
     }
 
     private void store(int generation) {
-        worker.store(
-                new StateEffect.StoreGeneration("fetch", Bytes32.ZERO, LAYOUT, generation, List.of(new byte[] {1})));
+        store(generation, false);
+    }
+
+    private void store(int generation, boolean last) {
+        byte[] chunk = {1};
+        worker.store(new StateEffect.StoreGeneration(
+                "fetch", Bytes32.ZERO, LAYOUT, generation, List.of(chunk), List.of(Hashes.sha256(chunk)), last));
     }
 
     @Test
@@ -79,10 +79,21 @@ class ContentWorkerTest {
     }
 
     @Test
-    void aGenerationThatNoOtherFollowsBecomesDurable() throws InterruptedException {
+    void theFileIsSyncedOnceAndBeforeTheReportThatCompletesTheFetch() throws InterruptedException {
+        IntStream.range(0, 100).forEach(generation -> store(generation, generation == 99));
+        for (int reports = 0; reports < 100; reports++) {
+            assertThat(told.take()).isInstanceOf(StateInput.GenerationsStored.class);
+        }
+
+        assertThat(metrics.sync().count()).isEqualTo(1);
+    }
+
+    @Test
+    void anEarlyGenerationIsReportedWithoutASync() throws InterruptedException {
         store(3);
 
         assertThat(told.take()).isEqualTo(new StateInput.GenerationsStored("fetch", List.of(3)));
+        assertThat(metrics.sync().count()).isZero();
     }
 
     @Test
@@ -156,5 +167,8 @@ class ContentWorkerTest {
 
         assertThat(told.take()).isEqualTo(new StateInput.ContentRead(Bytes32.ZERO, ReadProgress.STEP_BYTES));
         assertThat(told.take()).isEqualTo(new StateInput.GenerationsFound("fetch", stored));
+        assertThat(metrics.sync().count())
+                .as("syncs of what a killed process may have left")
+                .isEqualTo(1);
     }
 }

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.nonos.mesh.discovery.DiscoveryLimits;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -45,6 +46,7 @@ final class Crowd {
     private final Consumer<String> progress;
     private final VirtualTime time = new VirtualTime();
     private final SplittableRandom random;
+    private final SimulatedNetwork network;
     private final Population population;
     private final Map<SimulatedNode, TransferInfo> transfers = new LinkedHashMap<>();
     private final Map<SimulatedNode, String> failures = new LinkedHashMap<>();
@@ -57,6 +59,7 @@ final class Crowd {
      * @param transfers the last state of each fetch that began
      * @param publisherCopies all bytes that the publisher sent during the fetches, divided by the capsule's size
      * @param copiesPerFetcher the same for all nodes together, divided by the number of fetchers
+     * @param circuits the circuits that all nodes built during the fetches
      */
     record Outcome(
             Distribution successMillis,
@@ -64,10 +67,21 @@ final class Crowd {
             Map<SimulatedNode, TransferInfo> transfers,
             double publisherCopies,
             double copiesPerFetcher,
-            boolean publisherLeft) {}
+            boolean publisherLeft,
+            Factors factors,
+            int circuits) {}
 
-    private Crowd(CrowdPlan plan, List<Integer> uplinksMbit, Consumer<String> progress) {
-        this.uplinksMbit = uplinksMbit;
+    /**
+     * The time of a crowd divided by its bound is the product of these factors, unless the publisher's uplink sets the bound.
+     *
+     * @param bytes compares all traffic with that of the bound
+     * @param skew compares the working time of the busiest uplink with that of all uplinks together
+     * @param idle divides the crowd's time by that uplink's working time
+     */
+    record Factors(double bytes, double skew, double idle) {}
+
+    private Crowd(CrowdPlan plan, CrowdLines lines, Consumer<String> progress) {
+        this.uplinksMbit = lines.uplinksMbit();
         this.progress = progress;
         this.plan = plan;
         this.random = new SplittableRandom(plan.seed());
@@ -78,25 +92,22 @@ final class Crowd {
                 Cryptography.STAND_IN,
                 RadiusRule.ALWAYS_ZERO,
                 DiscoveryLimits.DEFAULTS.maxRecords());
+        this.network = new SimulatedNetwork(time, random.split(), 0);
+        network.fixDelay(1_000L * lines.delayMillis());
         this.population = new Population(
                 new RunPlan(plan.nodes(), 0, plan.seed(), plan.natShare(), 0, 0, settings, Scenario.NONE),
                 time,
-                new SimulatedNetwork(time, random.split(), 0),
+                network,
                 random.split());
     }
 
     static Outcome run(CrowdPlan plan) {
-        return run(plan, List.of());
+        return run(plan, CrowdLines.USUAL, _ -> {});
     }
 
-    /** @param uplinksMbit has a rate for each node by its number, or is empty if the rates of the plan apply */
-    static Outcome run(CrowdPlan plan, List<Integer> uplinksMbit) {
-        return run(plan, uplinksMbit, _ -> {});
-    }
-
-    static Outcome run(CrowdPlan plan, List<Integer> uplinksMbit, Consumer<String> progress) {
+    static Outcome run(CrowdPlan plan, CrowdLines lines, Consumer<String> progress) {
         return Cryptography.STAND_IN.within(() -> {
-            Crowd crowd = new Crowd(plan, uplinksMbit, progress);
+            Crowd crowd = new Crowd(plan, lines, progress);
             crowd.formMesh();
             return crowd.fetchAll(crowd.prepareCapsule());
         });
@@ -216,8 +227,9 @@ final class Crowd {
 
     private Outcome fetchAll(Bytes32 capsule) {
         long beganMillis = time.nowMillis();
-        long publisherBefore = sentBytes(List.of(publisher()));
-        long allBefore = sentBytes(population.all());
+        long[] before = sentBytes();
+        AtomicInteger circuits = new AtomicInteger();
+        network.observeCircuits((_, _) -> circuits.incrementAndGet());
         List<SimulatedNode> honest =
                 fetchers().stream().filter(SimulatedNode::isHonest).toList();
         fetching.addAll(honest);
@@ -235,13 +247,28 @@ final class Crowd {
         }
         honest.forEach(node -> fail(node, "The fetch did not end within ten minutes."));
         double size = plan.capsuleBytes();
+        long[] sent = sentBytes();
+        Arrays.setAll(sent, node -> sent[node] - before[node]);
         return new Outcome(
                 successMillis,
                 failures,
                 transfers,
-                (sentBytes(List.of(publisher())) - publisherBefore) / size,
-                (sentBytes(population.all()) - allBefore) / size / fetchers().size(),
-                !publisher().isAlive());
+                sent[0] / size,
+                Arrays.stream(sent).sum() / size / fetchers().size(),
+                !publisher().isAlive(),
+                factors(sent, (time.nowMillis() - beganMillis) / 1e3),
+                circuits.get());
+    }
+
+    private Factors factors(long[] sent, double seconds) {
+        double all = (double) Arrays.stream(sent).sum();
+        double allRates = 0;
+        double busiestSeconds = 0;
+        for (SimulatedNode node : population.all()) {
+            allRates += (double) uplinkBytesPerSecond(node);
+            busiestSeconds = Math.max(busiestSeconds, (double) sent[node.number()] / uplinkBytesPerSecond(node));
+        }
+        return new Factors(all / plan.leastBytes(), busiestSeconds * allRates / all, seconds / busiestSeconds);
     }
 
     private void report(long elapsedMillis, UplinkAccount account) {
@@ -298,9 +325,12 @@ final class Crowd {
         return missing.isEmpty();
     }
 
-    private static long sentBytes(List<SimulatedNode> nodes) {
-        return nodes.stream()
-                .flatMapToLong(node -> Arrays.stream(Layer.values()).mapToLong(node.traffic()::bytesOf))
-                .sum();
+    /** Returns what each node has sent, by its number. */
+    private long[] sentBytes() {
+        return population.all().stream()
+                .mapToLong(node -> Arrays.stream(Layer.values())
+                        .mapToLong(node.traffic()::bytesOf)
+                        .sum())
+                .toArray();
     }
 }

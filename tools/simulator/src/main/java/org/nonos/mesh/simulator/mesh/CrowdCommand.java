@@ -2,6 +2,7 @@ package org.nonos.mesh.simulator.mesh;
 
 import java.io.PrintWriter;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -34,6 +35,15 @@ public final class CrowdCommand implements Callable<Integer> {
 
     @Option(names = "--fetcher-mbit", description = "every other node's uplink in Mbit/s")
     private double fetcherMbit = 100;
+
+    @Option(
+            names = "--uplinks-mbit",
+            split = ",",
+            description = "an uplink for each node, the publisher's first; this replaces the three options above")
+    private List<Integer> uplinksMbit = List.of();
+
+    @Option(names = "--delay-millis", description = "the one-way delay of every link; 0 draws delays of 5 to 85 ms")
+    private int delayMillis;
 
     @Option(names = "--megabytes", description = "the capsule's size")
     private double megabytes = 20;
@@ -72,15 +82,16 @@ public final class CrowdCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        CrowdLines lines = lines();
         List<CrowdPlan> plans = seeds.stream().map(this::plan).toList();
         PrintWriter out = new PrintWriter(line().getOut(), true);
         PrintWriter err = new PrintWriter(line().getErr(), true);
         out.println("| seed | fetched | median, s | last, s | bound, s | last / bound | publisher's copies"
-                + " | copies sent per fetcher |");
-        out.println("|---|---|---|---|---|---|---|---|");
+                + " | copies sent per fetcher | bytes | skew | idle | circuits |");
+        out.println("|---".repeat(12) + "|");
         boolean failed = false;
         for (CrowdPlan plan : plans) {
-            Crowd.Outcome outcome = Crowd.run(plan, List.of(), err::println);
+            Crowd.Outcome outcome = Crowd.run(plan, lines, err::println);
             out.println(row(plan, outcome));
             outcome.failures().forEach((node, reason) -> err.println(node + " failed: " + reason));
             if (verbose) {
@@ -96,7 +107,7 @@ public final class CrowdCommand implements Callable<Integer> {
         Distribution millis = outcome.successMillis();
         return String.format(
                 Locale.ROOT,
-                "| %d | %d of %d | %.1f | %.1f | %.1f | %.2f | %.2f | %.2f |",
+                "| %d | %d of %d | %.1f | %.1f | %.1f | %.2f | %.2f | %.2f | %.2f | %.2f | %.2f | %d |",
                 plan.seed(),
                 millis.count(),
                 plan.honestFetchers(),
@@ -105,7 +116,25 @@ public final class CrowdCommand implements Callable<Integer> {
                 plan.boundSeconds(),
                 millis.at(1) / 1e3 / plan.boundSeconds(),
                 outcome.publisherCopies(),
-                outcome.copiesPerFetcher());
+                outcome.copiesPerFetcher(),
+                outcome.factors().bytes(),
+                outcome.factors().skew(),
+                outcome.factors().idle(),
+                outcome.circuits());
+    }
+
+    private CrowdLines lines() {
+        require(delayMillis >= 0 && delayMillis <= 1_000, "--delay-millis must be 0 to 1000.");
+        CrowdLines lines = new CrowdLines(uplinksMbit, delayMillis);
+        if (!uplinksMbit.isEmpty()) {
+            require(
+                    uplinksMbit.size() >= 4 && Collections.min(uplinksMbit) >= 1,
+                    "--uplinks-mbit needs at least four rates of at least 1 Mbit/s.");
+            nodes = uplinksMbit.size();
+            publisherMbit = uplinksMbit.getFirst();
+            fetcherMbit = lines.fetcherMbit();
+        }
+        return lines;
     }
 
     private CrowdPlan plan(long seed) {

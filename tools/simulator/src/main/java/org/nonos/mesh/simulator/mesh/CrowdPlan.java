@@ -37,8 +37,16 @@ record CrowdPlan(
 
     /** No crowd can be faster: the publisher must send one copy, and each delivery crosses three uplinks. */
     double boundSeconds() {
-        double copyMbit = FRAMING * (insertedBytes > 0 ? insertedBytes : capsuleBytes) / BYTES_PER_MBIT;
         double allMbit = publisherMbit + (nodes - 1) * fetcherMbit;
-        return Math.max(copyMbit / publisherMbit, HOPS * honestFetchers() * copyMbit / allMbit);
+        return Math.max(copyBytes() / publisherMbit, leastBytes() / allMbit) / BYTES_PER_MBIT;
+    }
+
+    /** Returns what all nodes together must send at least. */
+    double leastBytes() {
+        return HOPS * honestFetchers() * copyBytes();
+    }
+
+    private double copyBytes() {
+        return FRAMING * (insertedBytes > 0 ? insertedBytes : capsuleBytes);
     }
 }

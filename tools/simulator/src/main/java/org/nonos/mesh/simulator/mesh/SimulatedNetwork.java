@@ -47,6 +47,7 @@ final class SimulatedNetwork {
     private final Map<NodeId, Runnable> dormant = new HashMap<>();
     private final Set<NodeId> unplugged = new HashSet<>();
     private final Map<Bytes32, CodedCapsule> capsules = new HashMap<>();
+    private long fixedDelayMicros;
     private Tap tap = Tap.NONE;
     private ObjLongConsumer<SimulatedNode> circuitObserver = (_, _) -> {};
     private BiPredicate<SimulatedNode, SimulatedNode> reaches = (from, to) -> true;
@@ -168,10 +169,15 @@ final class SimulatedNetwork {
         reaches = (from, to) -> true;
     }
 
+    /** Gives every link this one-way delay, or the usual one for 0. */
+    void fixDelay(long micros) {
+        fixedDelayMicros = micros;
+    }
+
     /** How long a byte takes one way between two places: 5 to 85 ms, always the same for the same two. */
     long delayMicros(SimulatedNode from, SimulatedNode to) {
         long mixed = (from.number() + 1L) * (to.number() + 1L) * 7_919 + from.number() + to.number();
-        return 5_000 + Math.floorMod(mixed, 80_000L);
+        return fixedDelayMicros > 0 ? fixedDelayMicros : 5_000 + Math.floorMod(mixed, 80_000L);
     }
 
     /** With the wait for what was lost on the way. */

@@ -23,7 +23,7 @@ class ScatteredCrowdTest {
         CrowdPlan plan = new CrowdPlan(
                 UPLINKS_MBIT.size(), UPLINKS_MBIT.getFirst(), meanMbit, 20_000_000, 0, 0, List.of(), false, 60, SEED);
 
-        Crowd.Outcome outcome = Crowd.run(plan, UPLINKS_MBIT);
+        Crowd.Outcome outcome = Crowd.run(plan, new CrowdLines(UPLINKS_MBIT, 0), _ -> {});
 
         double timesBound = outcome.successMillis().at(1) / 1e3 / plan.boundSeconds();
         System.out.printf(
@@ -32,6 +32,7 @@ class ScatteredCrowdTest {
         assertThat(outcome.failures()).isEmpty();
         assertThat(timesBound).isLessThan(1.8);
         assertThat(outcome.copiesPerFetcher()).isLessThan(4.1);
+        assertThat(outcome.circuits()).isLessThan(100);
         assertThat(outcome.publisherCopies()).isLessThan(1.5);
     }
 }
