@@ -127,8 +127,8 @@ def measure(options: argparse.Namespace, family: str, systems: list[str]) -> Non
                 crowd.lines.change(shape)
                 if isinstance(crowd, MeshCrowd):
                     crowd.direct = system == "direct"
-                case = {"system": system + suffix, "lines": label}
-                case |= {"shape": shape, "size": size}
+                case = {"lines": label, "shape": shape, "size": size}
+                case["system"] = system + suffix
                 # Super-seeding waits for pieces to spread, so it is not meant for one fetcher.
                 alone = options.alone and system != "super-seeding"
                 for work, figures in workloads(crowd, size, alone):

@@ -21,7 +21,9 @@ http {{
 }}
 """
 # A relay of the mesh holds bytes only in memory, so nginx may not write them to a file either.
-PROXY = "proxy_pass https://{}:{}; proxy_ssl_protocols TLSv1.3; proxy_max_temp_file_size 0;"
+PROXY = (
+    "proxy_pass https://{}:{}; proxy_ssl_protocols TLSv1.3; proxy_max_temp_file_size 0;"
+)
 
 
 class NginxChain:
