@@ -25,7 +25,7 @@ final class LegSpread {
     /** Relays of one network count as one, and this small weight only orders them among themselves. */
     private static final double OWN_LEG = 0.01;
 
-    /** The legs of the largest set use as many guards, so no further guard learns of this node's traffic. */
+    /** Legs begin only at the first four guards. A fetch with four legs uses those anyway, so no further guard sees this node's traffic. */
     private static final int GUARDS = 4;
 
     private static final int MAX_TRIED = 8;

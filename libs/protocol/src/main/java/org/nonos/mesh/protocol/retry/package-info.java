@@ -1,4 +1,4 @@
-/** How long to pause before trying something again. */
+/** This package computes the pauses between retries. */
 @NullMarked
 package org.nonos.mesh.protocol.retry;
 

@@ -17,7 +17,7 @@ public interface Store extends Rows, AutoCloseable {
      */
     void commit(List<Write> writes);
 
-    /** Commits likewise, but need not wait for the disk. A power cut may undo these writes until the next {@link #commit} returns. */
+    /** Commits all of the writes or none, but need not wait for the disk. A power cut may undo them until the next {@link #commit} returns. */
     default void commitUnsynced(List<Write> writes) {
         commit(writes);
     }

@@ -32,10 +32,10 @@ final class SwarmFetch {
 
     private static final long STALLED_MILLIS = 3_000;
 
-    /** The legs are looked after this often. */
+    /** The fetch opens and replaces legs at this interval. */
     private static final long MAINTAIN_MILLIS = 250;
 
-    /** For this long after the fetch has entered the swarm, the legs are also looked after whenever a node has sent news. */
+    /** During this first time in the swarm, the fetch also reviews its legs at once after each bitmap or refusal. */
     private static final long FORMING_MILLIS = 3_000;
 
     /** A longer gap between two calls means that the fetch was waiting for a slot, which is not the swarm's fault. */

@@ -38,7 +38,7 @@ public final class ServedStreams {
     private final AtomicLong last = new AtomicLong();
     private final ShardSource shards;
 
-    /** Only the core's thread uses this set. */
+    /** Holds the streams that have got answers since the last {@link #flush}. Only the core's thread uses the set. */
     private final Set<ServedStream> answered = new HashSet<>();
 
     public ServedStreams(

@@ -23,7 +23,7 @@ final class BatchedReads extends ChannelInboundHandlerAdapter {
     private @Nullable Future<?> turn;
     private int threshold = 1;
 
-    /** Netty reads this choice once, so it must be made before the socket's first read. */
+    /** Gives the channel large read buffers. Netty takes this setting only before the socket's first read. */
     static void widen(Channel channel) {
         channel.config().setRecvByteBufAllocator(new FixedRecvByteBufAllocator(READ_BYTES));
     }
@@ -49,7 +49,7 @@ final class BatchedReads extends ChannelInboundHandlerAdapter {
         context.fireChannelReadComplete();
     }
 
-    /** If the socket already holds that much, Linux reports it at once. */
+    /** Sets how many bytes the next read waits for. If the socket already holds that many, Linux reports it at once. */
     private void await(ChannelHandlerContext context, int bytes) {
         if (bytes != threshold) {
             threshold = bytes;
