@@ -4,7 +4,7 @@
 # The build stage compiles the sources with Maven. Given an image without Maven, it takes the jars that
 # "mvn -DskipTests package" has left in the work tree instead (docs/adr/0007-container-build.md):
 #   docker build --build-arg BUILD_IMAGE=eclipse-temurin:25-jre-noble --build-arg SERVICE=gateway .
-ARG BUILD_IMAGE=maven:3-eclipse-temurin-25
+ARG BUILD_IMAGE=maven:3-eclipse-temurin-25-noble
 
 # Knows nothing of SERVICE, so the six images share its one result.
 FROM ${BUILD_IMAGE} AS build

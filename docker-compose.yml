@@ -55,11 +55,11 @@ services:
   gateway:
     <<: *service
     depends_on: *after-files
-    image: sovereign-mesh/gateway:${MESH_VERSION:-0.5.0}
+    image: sovereign-mesh/gateway:${MESH_VERSION:-0.6.0}
     build:
       <<: *build
       args: &build-args
-        BUILD_IMAGE: ${MESH_BUILD_IMAGE:-maven:3-eclipse-temurin-25}
+        BUILD_IMAGE: ${MESH_BUILD_IMAGE:-maven:3-eclipse-temurin-25-noble}
         SERVICE: gateway
     mem_limit: 832m
     environment:
@@ -99,7 +99,7 @@ services:
   # Runs capsules: no key, no token, no network.
   runtime:
     <<: *service
-    image: sovereign-mesh/runtime:${MESH_VERSION:-0.5.0}
+    image: sovereign-mesh/runtime:${MESH_VERSION:-0.6.0}
     build:
       <<: *build
       args: *build-args
@@ -117,7 +117,7 @@ services:
   discovery:
     <<: *service
     depends_on: *after-files
-    image: sovereign-mesh/discovery:${MESH_VERSION:-0.5.0}
+    image: sovereign-mesh/discovery:${MESH_VERSION:-0.6.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: discovery}
@@ -135,7 +135,7 @@ services:
   trust:
     <<: *service
     depends_on: *after-files
-    image: sovereign-mesh/trust:${MESH_VERSION:-0.5.0}
+    image: sovereign-mesh/trust:${MESH_VERSION:-0.6.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: trust}
@@ -152,7 +152,7 @@ services:
   routing:
     <<: *service
     depends_on: *after-files
-    image: sovereign-mesh/routing:${MESH_VERSION:-0.5.0}
+    image: sovereign-mesh/routing:${MESH_VERSION:-0.6.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: routing}
@@ -169,7 +169,7 @@ services:
   gossip:
     <<: *service
     depends_on: *after-files
-    image: sovereign-mesh/gossip:${MESH_VERSION:-0.5.0}
+    image: sovereign-mesh/gossip:${MESH_VERSION:-0.6.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: gossip}
@@ -186,7 +186,7 @@ services:
   state:
     <<: *service
     depends_on: *after-files
-    image: sovereign-mesh/state:${MESH_VERSION:-0.5.0}
+    image: sovereign-mesh/state:${MESH_VERSION:-0.6.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: state}
@@ -203,7 +203,7 @@ services:
   # The other containers run as users that may not be allowed to read your files, so this one keeps copies for them.
   files:
     <<: *service
-    image: sovereign-mesh/files:${MESH_VERSION:-0.5.0}
+    image: sovereign-mesh/files:${MESH_VERSION:-0.6.0}
     build: docker/files
     user: "0:0"
     cap_add: [CHOWN, DAC_OVERRIDE]
@@ -231,7 +231,7 @@ services:
   # Backs up and restores the six volumes. It runs only for "docker compose run".
   volumes:
     <<: *service
-    image: sovereign-mesh/gateway:${MESH_VERSION:-0.5.0}
+    image: sovereign-mesh/gateway:${MESH_VERSION:-0.6.0}
     profiles: [tools]
     restart: "no"
     entrypoint: [/opt/mesh/volumes]

@@ -5,6 +5,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
+    <!-- Spring Boot 4.2 has dropped the exporter for Zipkin, which the setting mesh.tracing.endpoint promises. -->
     <version>4.1.3</version>
     <relativePath/>
   </parent>
@@ -69,21 +70,26 @@
 
   <properties>
     <!-- The version of everything; packaging/version sets it. -->
-    <revision>0.5.0</revision>
+    <revision>0.6.0</revision>
     <java.version>25</java.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <maven.install.skip>false</maven.install.skip>
 
     <archunit.version>1.5.1</archunit.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <commons-statistics.version>1.1</commons-statistics.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <jgit.version>7.8.0.202609011348-r</jgit.version>
     <endive.version>1.0.0</endive.version>
+    <!-- These three are newer than the versions that Spring Boot names. -->
+    <netty.version>4.2.21.Final</netty.version>
+    <grpc-java.version>1.85.1</grpc-java.version>
+    <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
+    <!-- SECURITY.md says why Javet and Preact are older than their newest releases. -->
     <javet.version>5.0.6</javet.version>
     <graalvm.version>25.0.2</graalvm.version>
-    <guava.version>33.6.0-jre</guava.version>
+    <guava.version>33.8.0-jre</guava.version>
     <directory-watcher.version>0.19.1</directory-watcher.version>
     <jsoup.version>1.24.1</jsoup.version>
     <fabric8.version>7.8.0</fabric8.version>

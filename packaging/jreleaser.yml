@@ -26,3 +26,7 @@ assemble:
         - input: sources/packaging
           output: share
           includes: [Caddyfile, nginx-web.conf]
+        # The manual links to these files.
+        - input: sources/packaging
+          output: packaging
+          includes: [Caddyfile, '*.conf']

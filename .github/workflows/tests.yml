@@ -54,7 +54,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: .ci/in-debian build
       # An artifact would lose the modes and times of single files.
       - run: git ls-files -z --others --directory | sudo tar --null --files-from - -cf "$RUNNER_TEMP/build.tar"
@@ -84,7 +84,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - uses: actions/download-artifact@v7
         with:
           name: ci-build

@@ -54,6 +54,8 @@ declare namespace Api {
     'traffic': Page<Traffic>;
   }
 
+  interface AcceptNodes { add?: string[] | null; remove?: string[] | null; anybody?: boolean | null }
+  interface AcceptedNodes { nodes: string[] }
   interface Account { peer: string; balance: number; uncovered: number; locked: number; creditGiven: number; creditGot: number; linked: boolean }
   interface AirObject { id: string; kind: string; length: number; symbols: number; symbolsNeeded: number; state: string; sentence: string; capsuleId: string }
   interface Approval { policy: string; threshold: number; members: number; capsuleName: string; version: string; dataShards: number; bytes: number; shardRoot: string; requestedAtMillis: number; expiresAtMillis: number; companionId: string }
@@ -93,7 +95,7 @@ declare namespace Api {
   interface Fees { enabled: boolean; lowestFare: number; usualFare: number; balance: number; purse: number; total: Earnings; hours: Earnings[]; accounts: Account[]; accountCount: number; ringsClosed: number; ringsFailed: number; ringsPassed: number; bills: Bill[]; price?: Price | null; wallet: boolean }
   interface Finding { code: string; severity: string; sentence: string; remedy: string }
   interface FolderReport { follow: Follow; zoneId?: string | null; label?: string | null; accepted: boolean; next?: string | null }
-  interface Follow { name: string; action: string; declared: boolean; listed: boolean; state: string; wanted?: FollowedVersion | null; running?: FollowedVersion | null; previous?: FollowedVersion | null; address?: string | null; switchAtMillis: number; switchedAtMillis: number; confirmedAtMillis: number; expiresAtMillis: number; stale: boolean; problem?: string | null; problemCode?: string | null; lookupProblem?: string | null; require: string[]; suspended?: FollowedVersion | null; behindSinceMillis: number; expiresSoon: boolean; switches: number; jobId?: string | null; direct: boolean; listen?: string | null; folder?: string | null }
+  interface Follow { name: string; action: string; declared: boolean; listed: boolean; state: string; wanted?: FollowedVersion | null; running?: FollowedVersion | null; previous?: FollowedVersion | null; address?: string | null; switchAtMillis: number; switchedAtMillis: number; confirmedAtMillis: number; expiresAtMillis: number; stale: boolean; problem?: string | null; problemCode?: string | null; lookupProblem?: string | null; require: string[]; suspended?: FollowedVersion | null; behindSinceMillis: number; expiresSoon: boolean; switches: number; jobId?: string | null; direct: boolean; listen?: string | null; folder?: string | null; waitsFor?: string | null; approvalProblem?: string | null }
   interface FollowedVersion { capsuleId: string; version: string; revision: number; approvalExpiresAtMillis: number }
   interface ForgetServers { servers?: string[] | null; silent?: boolean | null }
   interface ForgottenServers { servers: RolloutServer[] }
@@ -107,7 +109,7 @@ declare namespace Api {
   interface Job { jobId: string; kind: string; subject: string; kept: boolean; version: string; succeededAtMillis: number; problem: string }
   interface Join { contribute?: boolean | null; entropy?: string | null }
   interface KeptVersion { version: string; current: boolean; sharedAtMillis: number; entries: number; bytes: number }
-  interface LabelMove { name: string; revision: Revision; changed: boolean; retain: number; pruned: number; zoneCreated: boolean; undelivered: boolean; incomplete: boolean; lastsUntilMillis: number; patchProblem?: string | null }
+  interface LabelMove { name: string; revision: Revision; changed: boolean; retain: number; pruned: number; zoneCreated: boolean; undelivered: boolean; incomplete: boolean; lastsUntilMillis: number; patchProblem?: string | null; failedUnder?: string | null }
   interface Layer { name: string; state: string; facts: Record<string, string>; findings: Finding[] }
   interface Leg { number: number; holder: string; path: string[]; anonymity: string; state: string; shards: number }
   interface Link { state: string; sentence: string; remedy: string; reason: string }
@@ -119,7 +121,7 @@ declare namespace Api {
   interface Name { name: string; link: string }
   interface NewBill { peer?: string | null }
   interface NewCeremony { circuit?: string | null; participants?: string[] | null; cyclesPerTurn?: number | null }
-  interface NewFollow { action?: string | null; link?: string | null; atNode?: boolean | null; listed?: boolean | null; allow?: string | null; require?: string[] | null; delay?: string | null; probe?: string | null; live?: boolean | null; dropRequire?: boolean | null; report?: boolean | null; reportAs?: string | null; direct?: boolean | null; listen?: string | null }
+  interface NewFollow { action?: string | null; link?: string | null; atNode?: boolean | null; listed?: boolean | null; allow?: string | null; require?: string[] | null; delay?: string | null; probe?: string | null; live?: boolean | null; dropRequire?: boolean | null; report?: boolean | null; reportAs?: string | null; direct?: boolean | null; listen?: string | null; replica?: boolean | null }
   interface NewLink { endpoint?: string | null }
   interface NewOperatorEvent { type?: string | null; text?: string | null; attributes?: Record<string, string> | null }
   interface NewPeerName { name?: string | null }
@@ -144,8 +146,8 @@ declare namespace Api {
   interface Preparation { stage: string; loadedBytes: number; totalBytes: number }
   interface Price { method: string; currency: string; amount: number }
   interface Process { layers: string[]; cpuPercent: number; memoryBytes: number; memoryLimitBytes: number; heapBytes: number; heapLimitBytes: number }
-  interface Promotion { from?: string | null; retain?: number | null; allowShrink?: boolean | null; allowMissing?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null }
-  interface PublishTicket { ticket: number; capsuleName?: string | null; closed: boolean; needsApprovals: boolean }
+  interface Promotion { from?: string | null; retain?: number | null; allowShrink?: boolean | null; allowMissing?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; ifComplete?: boolean | null }
+  interface PublishTicket { ticket: number; capsuleName?: string | null; closed: boolean; needsApprovals: boolean; failedCapsuleId?: string | null; nextCycleInMillis: number }
   interface PublishToken { tokenId: string; label: string; description: string; createdAtMillis: number }
   interface Published { capsule: Capsule; receipt: Receipt }
   interface QrCode { qrCode?: string | null }
@@ -160,11 +162,11 @@ declare namespace Api {
   interface ReleaseCost { updateBytes: number; firstDownloadBytes: number; unpatchedBytes: number }
   interface ReleaseHistory { name: string; retain: number; revisions: Revision[]; approval?: Approval | null }
   interface Rerun { verdict: string; sentence: string; recordId: string }
-  interface Revision { revision: number; atMillis: number; capsuleId: string; version: string; bytes: number; cause: string; source: string; current: boolean; held: boolean; cost?: ReleaseCost | null }
+  interface Revision { revision: number; atMillis: number; capsuleId: string; version: string; bytes: number; cause: string; source: string; current: boolean; held: boolean; cost?: ReleaseCost | null; outcome?: string | null }
   interface Ring { root: string; epoch: number; members: number; cold: boolean; chosen: boolean; threshold: number; proposers: string[] }
   interface Rollout { name: string; latest: Revision }
-  interface RolloutServer { id: string; name: string; node: string; action: string; state: string; wanted?: string | null; running?: string | null; version: string; reason?: string | null; reportedAtMillis: number }
-  interface RolloutStatus { name: string; capsuleId: string; state: string; summary: string; current: number; overflow: boolean; storesAsked: number; storesRead: number; servers: RolloutServer[] }
+  interface RolloutServer { id: string; name: string; node: string; action: string; state: string; wanted?: string | null; running?: string | null; version: string; reason?: string | null; reportedAtMillis: number; cloned: boolean; policy?: string | null; approvalExpiresAtMillis: number }
+  interface RolloutStatus { name: string; capsuleId: string; state: string; summary: string; current: number; overflow: boolean; storesAsked: number; storesRead: number; servers: RolloutServer[]; unconfirmed: number; accepted: string[]; missing: string[]; ignored: number }
   interface RootKey { key?: string | null }
   interface Roots { root: string; runningRoot: string; manifestsRoot: string; receiptsRoot: string; running: number; manifests: number; receipts: number; cycle: number; anchor: string; peers: PeerRoot[] }
   interface Route { kind: string; explanation: string }
@@ -190,7 +192,7 @@ declare namespace Api {
   interface Transfer { transferId: string; capsuleId: string; state: string; doneBytes: number; totalBytes: number; readableBytes: number; verifiedChunks: number; rebuiltChunks: number; refusedShards: number; failure?: string | null; holders: string[]; startedAtMillis: number; endedAtMillis?: number | null; anonymity: string; profile: string; legsWanted: number; legs: Leg[]; path: string[]; fare: string; waitingFor?: string | null; reusedBytes: number; servedBytes: number; patchBytes: number; direct: boolean; checkedBytes: number }
   interface Trust { verdict: string; score: number; tier: number }
   interface Turn { number: number; phase: number; participant: string; lastCycle: number; own: boolean }
-  interface Undo { toRevision?: number | null; to?: string | null; allowMissing?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null }
+  interface Undo { toRevision?: number | null; to?: string | null; allowMissing?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; lastGood?: boolean | null }
   interface Uploaded { capsule: Capsule; receipt?: Receipt | null }
   interface Verdict { valid: boolean; reason: string; verifyingMillis: number; receipt?: Receipt | null }
   interface Verification { receiptId: string; system: string; standing: string; verdict: string; verifiedAtMillis: number; batchMillis: number; batchItems: number }

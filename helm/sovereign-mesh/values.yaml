@@ -57,7 +57,7 @@ follows:
   # This Secret holds each zone's link under the zone's name, such as "shop". Only the gateway's container sees it.
   existingSecret: ""
   # An entry needs a name and an action, as in {name: stable.shop, action: start}. Its options are require, delay, live, report and direct.
-  # The action "start" also takes public, listed, allow and probe. With report, mesh rollout status lists each pod by its name; a hidden site cannot report.
+  # The action "start" also takes public, listed, allow and probe. With report, mesh rollout status lists each pod by its name while that pod runs; a hidden site cannot report.
   # With direct, fetches skip the relays, so each source sees the pod's node and address; a hidden site cannot use it.
   # For releases above 2 GB, give their size, as in {size: 20GB}. The volume grows by three times as much.
   #
@@ -65,8 +65,8 @@ follows:
   #   listen: 8080            The node serves the site on this port, and a Service leads to it in all pods.
   #   folder: /releases/app   The node keeps the files in /releases/app/current, on the volume "releases".
   #   sidecarPort: http       The Service leads to this named port of a container in extraContainers instead.
-  #   service: {name: "", type: ClusterIP, port: 80, nodePort: 0, annotations: {}}
-  #   ingress: {host: shop.example.org, className: "", tlsSecret: "", annotations: {}}
+  #   service: {name: "", type: ClusterIP, port: 80, nodePort: 0, sessionAffinity: None, annotations: {}}
+  #   ingress: {host: shop.example.org, className: "", tlsSecret: "", parentRefs: [], annotations: {}}
   #   from: []                These NetworkPolicyPeer objects may visit. By default, anybody may.
   entries: []
   # A deleted pod serves its sites for this long, while proxies and load balancers learn that it is leaving.
@@ -154,6 +154,8 @@ ingress:
   className: ""
   # A Secret with the certificate. Without it the token travels in clear.
   tlsSecret: ""
+  # With Gateways, such as [{name: public, namespace: edge, sectionName: https}], the chart makes an HTTPRoute instead of an Ingress.
+  parentRefs: []
   annotations: {}
 
 # The first node as a web mirror, for links that open in browsers (docs/web.md). Empty host: off.
@@ -164,6 +166,8 @@ web:
   className: ""
   # A Secret with the certificate. Empty: the ingress controller's default.
   tlsSecret: ""
+  # With Gateways, the chart makes an HTTPRoute instead of an Ingress. Name only listeners for HTTPS.
+  parentRefs: []
   annotations: {}
   # Who may reach the listener: NetworkPolicyPeer objects, such as the ingress controller. Empty: anybody.
   from: []

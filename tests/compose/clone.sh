@@ -8,7 +8,7 @@ export MESH_VERSION=${IMAGE_TAG:-clone-$$} COMPOSE_PROJECT_NAME=mesh-clone-$$
 
 # enter_clone FOLDER: the clone has the umask of a hardened server, and the line ends that Git for Windows chooses.
 enter_clone() {
-  tests/compose/stand-in maven:3-eclipse-temurin-25
+  tests/compose/stand-in maven:3-eclipse-temurin-25-noble
   .ci/base-image
   clone=$(mktemp -d)
   umask 027

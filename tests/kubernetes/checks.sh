@@ -31,7 +31,7 @@ query() { prometheus_api query --data-urlencode "query=$1" | jq -er '.data.resul
 
 # dashboards_have_data PATTERN: waits for data from every dashboard query that matches.
 dashboards_have_data() {
-  jq -r '.. | .expr? // empty | gsub("\\$(node|namespace)"; ".*") | gsub("\\$__rate_interval"; "2m")' "$chart"/files/dashboards/*.json |
+  jq -r '.. | .expr? // empty | gsub("\\$(node|namespace)"; ".*") | gsub("\\$__rate_interval"; "2m") | gsub("\\$__range"; "1h")' "$chart"/files/dashboards/*.json |
     grep -E "$1" >queries
   while read -r expression; do eventually query "$expression"; done <queries
 }

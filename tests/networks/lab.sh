@@ -147,12 +147,16 @@ says() { [[ $(api "$1" "$2") == *"$3"* ]]; }
 fail() {
   echo "FAILED: $1"
   local host peer
+  # The links come first, because CI may keep only the beginning of this report.
+  for host in a b public; do
+    for peer in "${!id[@]}"; do
+      [ "$peer" = "$host" ] || echo "$host with $peer: $(api "$host" "peers/${id[$peer]}/link" 2>&1)"
+    done
+  done
+  for host in router-a router-b; do on $host grep -s ' tcp ' /proc/net/nf_conntrack || true; done
   for host in public a b; do
     printf '\n-- %s\n' "$host"
     api "$host" doctor || true
-    for peer in "${!id[@]}"; do
-      [ "$peer" = "$host" ] || printf '\nwith %s: %s' "$peer" "$(api "$host" "peers/${id[$peer]}/link" 2>&1)"
-    done
     echo
     on "$host" ss -Htn '( sport = :40511 or dport = :40511 )' || true
     tail -n 15 "$folder/$host.log" || true

@@ -36,3 +36,15 @@ site_shows() {
   url=$(api $publisher sites -X POST -H 'Content-Type: application/json' -d "{\"target\": \"$address\"}" | jq -r .url)
   [ "$(curl -sf --noproxy '*' --max-time 60 "$url")" = "$1" ]
 }
+
+# save_fixture NODE ZIP INSTALLATION packs a stopped node's data folder, which must not name the folder in which that release is installed.
+# Kept jobs, the start options and the record of a folder's disk are left out, because they contain paths of this machine.
+save_fixture() (
+  cp -a "$folder/$1" "$folder/fixture-$1"
+  cd "$folder/fixture-$1" || exit
+  rm -rf jobs followed-disks start-options
+  [ ! -e gateway/closed ] || echo /realm-key >gateway/closed
+  if grep -rlF -e "$folder" -e "$3" . || grep -rlIwF "$HOSTNAME" .; then fail "these files describe this machine"; fi
+  shopt -s dotglob
+  python3 -m zipfile -c "$2" ./*
+)

@@ -155,11 +155,11 @@ GROUPS: dict[str, tuple[Callable[[Rows], list[str]], Rows]] = {
         crowd,
         {
             "20 MB reach eight nodes from a slow publisher": "slow-publisher: mesh",
-            "the slow publisher's crowd with `--direct`": "slow-publisher: direct",
-            "60 MB reach eight equal servers": "equal: mesh",
-            "the equal servers with `--direct`": "equal: direct",
-            "20 MB reach eight nodes with scattered uplinks": "scattered: mesh",
-            "the scattered uplinks with `--direct`": "scattered: direct",
+            "20 MB from the slow publisher with `--direct`": "slow-publisher: direct",
+            "60 MB reach eight servers of equal speed": "equal: mesh",
+            "those 60 MB without relays, with `--direct`": "equal: direct",
+            "20 MB reach eight nodes whose upload speeds differ": "scattered: mesh",
+            "20 MB among different upload speeds with `--direct`": "scattered: direct",
         },
     ),
     "patches": (
@@ -171,13 +171,13 @@ GROUPS: dict[str, tuple[Callable[[Rows], list[str]], Rows]] = {
     ),
     "rollout": (
         rollout,
-        {"a change of 50 kB reaches the folders of eight servers": "folder"},
+        {"a change of 50 kB reaches the folders of eight servers": "listed"},
     ),
     "visits": (
         visits,
         {
             "first visit to a hidden service": "even: hidden service: first visit, s",
-            "its page of 30 files": "even: hidden service: page, s",
+            "a hidden service's page of 30 files": "even: hidden service: page, s",
             "first visit over three hops": "even: three hops: first visit, s",
             "a page of 30 files over three hops": "even: three hops: page, s",
         },

@@ -2,12 +2,20 @@
 {{- define "mesh.follow" -}}
 {{ .action }} {{ .name }} link-file=/run/secrets/follows/{{ splitList "." .name | last }}
 {{- range $flag := list "public" "listed" "direct" "live" "report" }}{{ if get $ $flag }} {{ $flag }}{{ end }}{{ end }}
+{{- if .report }} replica{{ end }}
 {{- with .allow }} allow={{ join "+" . }}{{ end }}
 {{- range .require }} require={{ . }}{{ end }}
 {{- with .delay }} delay={{ . }}{{ end }}
 {{- with .probe }} probe={{ . }}{{ end }}
 {{- with .listen }} listen=0.0.0.0:{{ . }}{{ end }}
 {{- with .folder }} folder={{ . }}{{ end }}
+{{- end -}}
+
+{{- define "mesh.isBadDelay" -}}
+{{- $bounds := splitList ".." . -}}
+{{- $shortest := include "mesh.seconds" (first $bounds) | float64 -}}
+{{- $longest := include "mesh.seconds" (last $bounds) | float64 -}}
+{{- if or (gt $shortest $longest) (gt $longest 2592000.0) }}true{{ end -}}
 {{- end -}}
 
 {{/* The node would refuse these mistakes too, but only after an upgrade has stopped a working pod. */}}
@@ -32,6 +40,10 @@
 {{- fail (printf "%s is a hidden site, and a report would name its node; leave report out, or add listed or public" $where) -}}
 {{- else if and .direct (eq .action "start") (not (or .public .listed)) -}}
 {{- fail (printf "%s is a hidden site, and a direct fetch would show its node; leave direct out, or add listed or public" $where) -}}
+{{- else if and .delay (include "mesh.isBadDelay" .delay) -}}
+{{- fail (printf "%s has the delay %s; a range must have the shorter time first, and the limit is 30d" $where .delay) -}}
+{{- else if and (gt (len (.require | default list)) 1) (contains "approved:" (join " " .require)) -}}
+{{- fail (printf "%s requires approvals, which must be its only requirement" $where) -}}
 {{- else if and .public $public -}}
 {{- fail (printf "%s cannot be public, because %s already has the node's own address" $where $public) -}}
 {{- else if .public -}}
@@ -83,7 +95,7 @@
 {{- range concat (untilStep 8640 8646 1) (untilStep 9640 9646 1) (list 8650 40511 40513) -}}
 {{- $_ := set $owners (printf "port %d" .) "the node" -}}
 {{- end -}}
-{{- range list "" "-peers" "-metrics" "-page" "-none" "-web" -}}
+{{- range list "" "-peers" "-metrics" "-page" "-web" -}}
 {{- $_ := set $owners (printf "service.name %s%s" $name .) "the chart" -}}
 {{- end -}}
 {{- range until (int .Values.replicas) -}}

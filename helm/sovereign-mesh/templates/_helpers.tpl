@@ -263,3 +263,8 @@ terminationMessagePolicy: FallbackToLogsOnError
 securityContext:
   {{- include "mesh.containerSecurity" . | nindent 2 }}
 {{- end -}}
+
+{{/* Converts a time such as 500ms or 1.5h. */}}
+{{- define "mesh.seconds" -}}
+{{- mulf (regexFind "[0-9.]+" .) (get (dict "ms" 0.001 "s" 1 "m" 60 "h" 3600 "d" 86400) (regexFind "[a-z]+" .)) -}}
+{{- end -}}

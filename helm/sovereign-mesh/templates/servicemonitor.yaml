@@ -19,7 +19,10 @@ spec:
     - port: http-{{ $service }}
       path: /actuator/prometheus
       interval: {{ $.Values.serviceMonitor.interval }}
-      scrapeTimeout: {{ $.Values.serviceMonitor.scrapeTimeout }}
+      {{- /* Prometheus refuses a timeout that is longer than the interval. */}}
+      {{- with $.Values.serviceMonitor }}
+      scrapeTimeout: {{ gt (include "mesh.seconds" .scrapeTimeout | float64) (include "mesh.seconds" .interval | float64) | ternary .interval .scrapeTimeout }}
+      {{- end }}
       relabelings:
         - targetLabel: service
           replacement: {{ $service }}

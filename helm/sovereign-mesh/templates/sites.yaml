@@ -16,6 +16,9 @@ metadata:
   {{- end }}
 spec:
   type: {{ .service.type }}
+  {{- with .service.sessionAffinity }}
+  sessionAffinity: {{ . }}
+  {{- end }}
   selector:
     {{- include "mesh.selectorLabels" $ | nindent 4 }}
   ports:
@@ -28,36 +31,9 @@ spec:
       {{- end }}
 {{- with .ingress }}
 ---
-apiVersion: networking.k8s.io/v1
-kind: Ingress
-metadata:
-  name: {{ $site.name | quote }}
-  namespace: {{ $.Release.Namespace }}
-  labels:
-    {{- include "mesh.labels" $ | nindent 4 }}
-    app.kubernetes.io/component: site
-  {{- with .annotations }}
-  annotations:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
-spec:
-  {{- with .className }}
-  ingressClassName: {{ quote . }}
-  {{- end }}
-  {{- with .tlsSecret }}
-  tls:
-    - hosts: [{{ $site.ingress.host | quote }}]
-      secretName: {{ quote . }}
-  {{- end }}
-  rules:
-    - host: {{ .host | quote }}
-      http:
-        paths:
-          - path: /
-            pathType: Prefix
-            backend:
-              service:
-                name: {{ $site.name | quote }}
-                port: {name: http}
+{{ include "mesh.route" (dict
+  "root" $ "name" $site.name "component" "site" "values" . "annotations" dict
+  "service" $site.name "portName" "http" "port" $site.service.port "paths" (list (dict "path" "/" "type" "Prefix")))
+}}
 {{- end }}
 {{- end }}

@@ -20,33 +20,10 @@ spec:
       port: 8650
       targetPort: web
 ---
-apiVersion: networking.k8s.io/v1
-kind: Ingress
-metadata:
-  name: {{ include "mesh.fullname" . }}-web
-  namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "mesh.labels" . | nindent 4 }}
-  annotations:
-    {{- /* An access log would record which visitor read which zone. */}}
-    {{- mergeOverwrite (dict "nginx.ingress.kubernetes.io/enable-access-log" "false") (.Values.web.annotations | default dict) | toYaml | nindent 4 }}
-spec:
-  {{- with .Values.web.className }}
-  ingressClassName: {{ . }}
-  {{- end }}
-  tls:
-    - hosts: [{{ .Values.web.host }}]
-      {{- with .Values.web.tlsSecret }}
-      secretName: {{ . }}
-      {{- end }}
-  rules:
-    - host: {{ .Values.web.host }}
-      http:
-        paths:
-          - path: /
-            pathType: Prefix
-            backend:
-              service:
-                name: {{ include "mesh.fullname" . }}-web
-                port: {name: web}
+{{- /* An access log would record which visitor read which zone. */}}
+{{- $name := printf "%s-web" (include "mesh.fullname" .) }}
+{{ include "mesh.route" (dict
+  "root" . "name" $name "values" .Values.web "annotations" (include "mesh.noAccessLog" . | fromYaml) "tls" true
+  "service" $name "portName" "web" "port" 8650 "paths" (list (dict "path" "/" "type" "Prefix")))
+}}
 {{- end }}

@@ -27,7 +27,7 @@ groups:
           group by (namespace, node) (last_over_time(mesh_gateway_links[6h]))
             unless on (namespace, node) (mesh_gateway_links or up{application="sovereign-mesh"})
         for: 5m
-        labels: {severity: critical}
+        labels: {severity: warning}
         annotations:
           summary: "Node {{ $labels.node }} has disappeared from Prometheus."
           remedy: "Check that its pod or its scrape target still exists. If you removed the node on purpose, silence this alert for six hours."
@@ -315,6 +315,26 @@ groups:
           summary: "Node {{ $labels.node }} has not taken a due version of {{ $labels.follow }} for over an hour."
           remedy: "Run mesh capsule ps on that node. If it is still fetching, check its connection, add a seed, or release less often."
           runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshrolloutbehind"
+
+      - alert: MeshRolloutStuck
+        expr: max by (namespace, node, label) (mesh_gateway_rollout_failed > 0 or mesh_gateway_rollout_pending_seconds > 3600)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The release of {{ $labels.label }}, which node {{ $labels.node }} publishes, has failed on a server or has not reached all within an hour."
+          remedy: "Run mesh rollout status on that node. Repair or forget the server that it names, or go back with mesh rollout undo --last-good."
+          runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshrolloutstuck"
+
+      - alert: MeshSiteErrors
+        expr: >-
+          sum by (namespace, node, site) (rate(mesh_gateway_site_requests_seconds_count{status="5xx"}[5m]))
+            > 0.05 * sum by (namespace, node, site) (rate(mesh_gateway_site_requests_seconds_count[5m]))
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "More than 5 % of the requests to {{ $labels.site }} fail on node {{ $labels.node }}."
+          remedy: "Run mesh capsule logs on that node. If the errors began with a release, go back with mesh rollout undo."
+          runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshsiteerrors"
 
       - alert: MeshFollowExpiring
         expr: max by (namespace, node, follow) (mesh_gateway_follow_expiring) > 0

@@ -463,6 +463,51 @@ tests:
         alertname: MeshRolloutBehind
         exp_alerts: []
 
+  - name: a publisher's rollouts fail and lag
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_rollout_failed{node="a",label="stable.shop"}'
+        values: '1x70 0x10'
+      - series: 'mesh_gateway_rollout_pending_seconds{node="a",label="canary.shop"}'
+        values: '0+60x70 0x10'
+    alert_rule_test:
+      - eval_time: 68m
+        alertname: MeshRolloutStuck
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a, label: stable.shop}
+            exp_annotations:
+              summary: "The release of stable.shop, which node a publishes, has failed on a server or has not reached all within an hour."
+              remedy: "Run mesh rollout status on that node. Repair or forget the server that it names, or go back with mesh rollout undo --last-good."
+              runbook_url: docs/reference/alerts.md#meshrolloutstuck
+          - exp_labels: {severity: warning, node: a, label: canary.shop}
+            exp_annotations:
+              summary: "The release of canary.shop, which node a publishes, has failed on a server or has not reached all within an hour."
+              remedy: "Run mesh rollout status on that node. Repair or forget the server that it names, or go back with mesh rollout undo --last-good."
+              runbook_url: docs/reference/alerts.md#meshrolloutstuck
+      - eval_time: 75m
+        alertname: MeshRolloutStuck
+        exp_alerts: []
+
+  - name: a site answers with errors
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_site_requests_seconds_count{node="a",site="stable.shop",status="2xx"}'
+        values: '0+90x40'
+      - series: 'mesh_gateway_site_requests_seconds_count{node="a",site="stable.shop",status="5xx"}'
+        values: '0+10x20 200x20'
+    alert_rule_test:
+      - eval_time: 18m
+        alertname: MeshSiteErrors
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a, site: stable.shop}
+            exp_annotations:
+              summary: "More than 5 % of the requests to stable.shop fail on node a."
+              remedy: "Run mesh capsule logs on that node. If the errors began with a release, go back with mesh rollout undo."
+              runbook_url: docs/reference/alerts.md#meshsiteerrors
+      - eval_time: 30m
+        alertname: MeshSiteErrors
+        exp_alerts: []
+
   - name: a followed label is about to expire
     interval: 1m
     input_series:
@@ -542,7 +587,7 @@ tests:
       - eval_time: 10m
         alertname: MeshNodeVanished
         exp_alerts:
-          - exp_labels: {severity: critical, namespace: prod, node: a}
+          - exp_labels: {severity: warning, namespace: prod, node: a}
             exp_annotations:
               summary: "Node a has disappeared from Prometheus."
               remedy: "Check that its pod or its scrape target still exists. If you removed the node on purpose, silence this alert for six hours."

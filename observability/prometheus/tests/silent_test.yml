@@ -102,6 +102,14 @@ tests:
         values: '0+50x90'
       - series: 'mesh_gateway_follow_failed{node="a", follow="stable.shop"}'
         values: '0x87 1x3'
+      - series: 'mesh_gateway_rollout_failed{node="a", label="stable.shop"}'
+        values: '0x90'
+      - series: 'mesh_gateway_rollout_pending_seconds{node="a", label="stable.shop"}'
+        values: '0+60x55 0x35'
+      - series: 'mesh_gateway_site_requests_seconds_count{node="a", site="stable.shop", status="4xx"}'
+        values: '0+100x90'
+      - series: 'mesh_gateway_site_requests_seconds_count{node="a", site="stable.shop", status="5xx"}'
+        values: '0+1x90'
       - series: 'mesh_gateway_follow_behind_seconds{node="a", follow="stable.shop"}'
         values: '0x40 0+60x50'
       - series: 'mesh_gateway_follow_expiring{node="a", follow="stable.shop"}'
@@ -141,5 +149,7 @@ tests:
       - {eval_time: 90m, alertname: MeshWebRefusesVisitors, exp_alerts: []}
       - {eval_time: 90m, alertname: MeshRolloutFailed, exp_alerts: []}
       - {eval_time: 90m, alertname: MeshRolloutBehind, exp_alerts: []}
+      - {eval_time: 90m, alertname: MeshRolloutStuck, exp_alerts: []}
+      - {eval_time: 90m, alertname: MeshSiteErrors, exp_alerts: []}
       - {eval_time: 90m, alertname: MeshFollowExpiring, exp_alerts: []}
       - {eval_time: 90m, alertname: MeshFollowStale, exp_alerts: []}

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
-"""Measures how a changed page of a 20 MB site reaches eight followers, beside rsync on the same emulated lines.
+"""Measures how a changed page of a site with 24 MB of real files reaches eight followers, beside rsync on the same emulated lines.
 
 Each result is appended to a file, and a Markdown table of the whole file is printed at the end.
-Needs Linux, root, Python 3.11, cc, iproute2, rsync and, like crowd.py, python3-libtorrent.
+Needs Linux, root, Python 3.11, cc, iproute2, npm, rsync and, like crowd.py, python3-libtorrent.
 """
 
 import argparse
@@ -19,7 +19,7 @@ from statistics import median
 from crowd import PAUSE_SECONDS, last_seconds
 from crowd_lines import PUBLISHER, sent_bytes
 from lines import Lines
-from results import record
+from results import median_and_worst, record
 from rollout_fleets import (
     CHANGED_PAGE,
     FOLLOWERS,
@@ -28,11 +28,14 @@ from rollout_fleets import (
     RsyncFleet,
     SiteFleet,
 )
+from version_pairs import npm_tree
 
-PAGES, PAGE_BYTES = 400, 50_000
+PACKAGES, PAGE_BYTES = ["typescript@5.9.3"], 50_000
+AS_SERVER = "--atomic", "--report"
 MODES: dict[str, Callable[[RelayingNodes], FolderFleet | SiteFleet]] = {
     "hidden": partial(SiteFleet, public=False),
-    "folder": FolderFleet,
+    "folder": partial(FolderFleet, options=AS_SERVER),
+    "listed": partial(FolderFleet, options=(*AS_SERVER, "--listed")),
     "public": partial(SiteFleet, public=True),
 }
 SERVER_LINE = "100:100:15:0"
@@ -42,20 +45,20 @@ SETUP_LINES = [SERVER_LINE] * len(MEASURED_LINES)
 
 
 def write_site(site: Path) -> None:
-    site.mkdir()
+    npm_tree(site, PACKAGES)
     (site / "index.html").write_text("<title>Shop</title>")
-    for number in range(PAGES):
-        (site / f"page{number:03}.html").write_bytes(os.urandom(PAGE_BYTES))
+    (site / CHANGED_PAGE).write_bytes(os.urandom(PAGE_BYTES))
 
 
 def change_page(site: Path) -> None:
-    """The page grows, which shifts the second half of the capsule."""
+    """The page grows, which shifts the rest of the capsule."""
     page = site / CHANGED_PAGE
     page.write_bytes(os.urandom(page.stat().st_size + 1000))
 
 
 def update(fleet: SiteFleet | FolderFleet | RsyncFleet, site: Path) -> dict:
     """A follower has a time only if it then delivers the new page."""
+    size = sum(it.stat().st_size for it in site.rglob("*") if it.is_file())
     time.sleep(PAUSE_SECONDS)
     before = sent_bytes(fleet.lines, PUBLISHER)
     seconds = fleet.update(site)
@@ -63,7 +66,7 @@ def update(fleet: SiteFleet | FolderFleet | RsyncFleet, site: Path) -> dict:
     return {
         "attempts": len(FOLLOWERS),
         "seconds": [round(seconds[it], 2) for it in fleet.verified(site, seconds)],
-        "copies": round(sent / (PAGES * PAGE_BYTES), 4),
+        "copies": round(sent / size, 4),
         "load": round(os.getloadavg()[0], 1),
     }
 
@@ -78,8 +81,12 @@ def measure(options: argparse.Namespace) -> None:
             lines.change(SETUP_LINES)
             rsync.install(site)
             with mesh.following(site):
+                if isinstance(mesh, FolderFleet):
+                    copies = mesh.first_sent_bytes / mesh.first_download_bytes
+                    record(options.results, {"system": "first", mode: round(copies, 2)})
                 lines.change(MEASURED_LINES)
                 for _ in range(options.updates):
+                    time.sleep(options.quiet_seconds)
                     change_page(site)
                     for system, fleet in (mode, mesh), ("rsync", rsync):
                         record(
@@ -105,6 +112,12 @@ def print_table(file: Path) -> None:
     for system in *MODES, "rsync":
         if runs := [it for it in results if it["system"] == system]:
             print(f"| {system} | {len(runs)} | {cells(runs, rsync)} |")
+    for mode in MODES:
+        if copies := [it[mode] for it in results if mode in it]:
+            sent = median_and_worst(copies)
+            print(
+                f"For the first downloads of {mode}, the publisher sent {sent} copies."
+            )
 
 
 def main() -> None:
@@ -114,6 +127,12 @@ def main() -> None:
     add("results", type=Path, help="the file of results; repeated runs give medians")
     add("--modes", nargs="*", choices=MODES, help="name none for the table alone")
     add("--updates", type=int, default=5, help="the number of versions in each mode")
+    add(
+        "--quiet-seconds",
+        type=int,
+        default=15,
+        help="the pause before each update; after 660, only a signal wakes the followers",
+    )
     add("--mesh", type=Path, default=launcher, help="a built launcher, or set MESH")
     parser.set_defaults(modes=list(MODES))
     options = parser.parse_args()

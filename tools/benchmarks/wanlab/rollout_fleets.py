@@ -14,13 +14,13 @@ from http.client import HTTPException
 from pathlib import Path
 
 import web
-from crowd_lines import PUBLISHER, TIMEOUT_SECONDS
+from crowd_lines import PUBLISHER, TIMEOUT_SECONDS, sent_bytes
 from lines import Lines, address, stop, until
 from mesh_network import SOCKS_PORT
 from nodes import Nodes
 
 FOLLOWERS = range(2, 10)
-CHANGED_PAGE = "page200.html"
+CHANGED_PAGE = "changed.html"
 
 
 def same_files(release: Path, copy: Path) -> bool:
@@ -45,8 +45,16 @@ def publish(nodes: Nodes, release: Path) -> dict:
 class FolderFleet:
     """Each follower runs "mesh follow -o", whose hook records when a release was installed."""
 
-    def __init__(self, nodes: Nodes, hosts: Sequence[int] = FOLLOWERS) -> None:
+    def __init__(
+        self,
+        nodes: Nodes,
+        hosts: Sequence[int] = FOLLOWERS,
+        options: Sequence[str] = (),
+    ) -> None:
         self.nodes, self.lines, self.hosts = nodes, nodes.lines, hosts
+        self.options = options
+        # The publisher has sent this many bytes for the first downloads, and one such download costs that many.
+        self.first_sent_bytes, self.first_download_bytes = 0, 0
         # These two describe the latest release.
         self.capsule_id, self.publish_seconds = "", 0.0
 
@@ -63,21 +71,25 @@ class FolderFleet:
     @contextlib.contextmanager
     def following(self, release: Path) -> Iterator[None]:
         published = self.publish(release)
+        before = sent_bytes(self.lines, PUBLISHER)
         with contextlib.ExitStack() as stack:
             for host in self.hosts:
-                stack.callback(stop, self.start(release, published["link"], host))
+                self.nodes.cli(host, "name", "add", release.name, published["link"])
+            for host in self.hosts:
+                stack.callback(stop, self.start(release, host))
             if len(self.await_switches(published, time.time())) < len(self.hosts):
                 raise TimeoutError("the first version did not reach every follower")
+            self.first_sent_bytes = sent_bytes(self.lines, PUBLISHER) - before
+            self.first_download_bytes = published["cost"]["firstDownloadBytes"]
             yield
 
-    def start(self, release: Path, link: str, host: int) -> subprocess.Popen:
+    def start(self, release: Path, host: int) -> subprocess.Popen:
         hook = f"touch {shlex.quote(str(self.lines.folder))}/$MESH_CAPSULE_ID-{host}"
-        self.nodes.cli(host, "name", "add", release.name, link)
         label = f"stable.{release.name}"
         words = "follow", label, "-o", self.copy(release, host), "--exec", hook
         data = f"--data={self.nodes.home(host)}"
         return self.lines.start(
-            host, f"follow{host}", self.nodes.launcher, *words, data
+            host, f"follow{host}", self.nodes.launcher, *words, *self.options, data
         )
 
     def update(self, release: Path) -> dict[int, float]:
@@ -163,6 +175,8 @@ class RsyncFleet:
     def __init__(self, lines: Lines) -> None:
         self.lines, self.served = lines, lines.folder / "sites"
         self.url = f"rsync://{address(PUBLISHER)}/sites"
+        # Each version goes into a new folder with this number.
+        self.number = 0
         self.served.mkdir()
         config = lines.folder / "rsyncd.conf"
         config.write_text(
@@ -173,18 +187,22 @@ class RsyncFleet:
         until("rsync", partial(lines.run, FOLLOWERS[0], "rsync", self.url), 30)
 
     def copy(self, site: Path, host: int) -> Path:
-        return self.lines.folder / f"{site.name}-{host}"
+        return self.lines.folder / f"{site.name}-{host}-{self.number}"
 
     def install(self, site: Path) -> None:
+        self.number = 0
         for host in FOLLOWERS:
             shutil.copytree(site, self.copy(site, host))
 
     def update(self, site: Path) -> dict[int, float]:
+        earlier = {host: self.copy(site, host) for host in FOLLOWERS}
+        self.number += 1
         began = time.time()
 
         def pull(host: int) -> float:
             source = f"{self.url}/{site.name}/"
-            self.lines.run(host, "rsync", "-rt", source, self.copy(site, host))
+            options = "-rt", "--fsync", f"--link-dest={earlier[host]}"
+            self.lines.run(host, "rsync", *options, source, self.copy(site, host))
             return time.time() - began
 
         with ThreadPoolExecutor(len(FOLLOWERS)) as threads:

@@ -50,6 +50,16 @@ def npm(version: str, scratch: Path) -> Path:
     return npm_package("npm", version, scratch)
 
 
+def npm_tree(tree: Path, packages: list[str]) -> Path:
+    """Unpacks each NAME@VERSION into a folder of its own."""
+    tree.mkdir()
+    for package in packages:
+        name, version = package.split("@")
+        with tempfile.TemporaryDirectory(dir=tree.parent) as scratch:
+            npm_package(name, version, Path(scratch)).rename(tree / name)
+    return tree
+
+
 PAIRS = {
     "kafka-clients": (kafka, "4.3.1", "4.3.2"),
     "spring-boot": (spring, "4.1.2", "4.1.3"),

@@ -20,7 +20,7 @@ const PLAYER_CONTROLS_PIXELS = 80;
 /** Shows a folder's pictures and videos on the whole screen. It takes one entry in the history, however many of them are seen. */
 export function Viewer({ visit, link, download, slides, first, onClose }: ViewProps & { slides: Entry[]; first: Entry; onClose(): void }) {
   const frame = useRef<HTMLDivElement>(null);
-  const gallery = useRef<PhotoSwipe>();
+  const gallery = useRef<PhotoSwipe | undefined>(undefined);
   const [{ index, direction }, setPosition] = useState({ index: slides.findIndex(it => it.path === first.path), direction: 1 });
   const [loadedIndex, setLoadedIndex] = useState(-1);
   const file = slides[index];

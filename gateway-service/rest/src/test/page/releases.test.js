@@ -5,6 +5,7 @@ import { zip, zipLength } from '../../main/resources/static/files/zip.js';
 import { keyProgress } from '../../main/resources/static/operator/realm.js';
 import { readApprovals } from '../../main/resources/static/releases/approvals.js';
 import { followRequest, isPublicPort } from '../../main/resources/static/releases/follow-form.js';
+import { outcomeOf } from '../../main/resources/static/releases/history.js';
 import { capsuleName, publish } from '../../main/resources/static/releases/publishing.js';
 import { progressOf } from '../../main/resources/static/releases/servers.js';
 
@@ -71,4 +72,9 @@ test('a change of key is unfinished while a member lacks the new key or accepts 
   assert.match(progress('current', 'extra', 'lacking'), /warn,1 node still lacks/);
   assert.match(progress('current', 'extra'), /warn,1 node accepts/);
   assert.match(progress('current', 'excluded'), /good,1 other node has/);
+});
+
+test('a rollout lags once it has been pending for ten minutes', () => {
+  const words = (/** @type {number} */ minutes) => outcomeOf({ outcome: 'pending', current: true, atMillis: Date.now() - minutes * 60_000 })?.[1];
+  assert.deepEqual([words(9), words(11)], ['Rolling out', 'Lagging']);
 });

@@ -1,4 +1,4 @@
-// What snarkjs takes, the best of several rounds after one that warms it up: a line for each operation, its name and
+// What snarkjs takes, the median of several rounds after one that warms it up: a line for each operation, its name and
 // milliseconds of CPU of all threads.
 const fs = require("fs");
 const path = require("path");
@@ -7,7 +7,7 @@ const snarkjs = require(path.join(process.argv[2], "build", "main.cjs"));
 const ROUNDS = 5;
 
 async function print(what, times, work) {
-    let cpu = Infinity;
+    const rounds = [];
     await work();
     for (let round = 0; round < ROUNDS; round++) {
         const before = process.cpuUsage();
@@ -15,8 +15,9 @@ async function print(what, times, work) {
             await work();
         }
         const spent = process.cpuUsage(before);
-        cpu = Math.min(cpu, (spent.user + spent.system) / 1000 / times);
+        rounds.push((spent.user + spent.system) / 1000 / times);
     }
+    const cpu = rounds.sort((a, b) => a - b)[Math.floor(ROUNDS / 2)];
     console.log(`${what} ${cpu.toFixed(2)}`);
 }
 

@@ -20,28 +20,31 @@ const PURPOSES = {
  * Returns the level and the words for the state of a follow.
  * @param {Api.Follow} follow
  */
-export function followState({ state, stale, suspended, switchAtMillis }) {
+export function followState({ state, stale, suspended, switchAtMillis, jobId, waitsFor }) {
   if (suspended) return ['bad', 'Suspended'];
   switch (state) {
     case 'current': return stale ? ['warn', 'May be out of date'] : ['good', 'Up to date'];
     case 'failed': return ['bad', 'Update failed'];
-    case 'waiting': return ['active', `Waiting until ${date(switchAtMillis)}`];
+    case 'waiting': return ['active', jobId && waitsFor ? 'Waiting for other servers' : `Waiting until ${date(switchAtMillis)}`];
     case 'fetching': return ['active', 'Updating'];
     default: return ['', 'Reading the label'];
   }
 }
 
 /** @param {Api.Follow} follow */
-const actions = ({ name, state, action, declared, jobId }) => !jobId && html`
+const actions = ({ name, state, action, declared, jobId, waitsFor }) => !jobId && html`
+  ${waitsFor && html`<${Action} label="Confirm" about=${name} work=${() => send('POST', `follows/${name}/confirm`)} />`}
   <${Action} label=${state === 'failed' ? 'Retry' : 'Check'} about=${name} work=${() => send('POST', `follows/${name}/check`)} />
   ${!declared && html`
     <${ConfirmedAction} label="Stop" about="following ${name}" work=${() => send('DELETE', `follows/${name}`)}
       consequence=${action === 'start' ? 'Your node stops serving this site.' : 'Your node fetches no further versions.'} />`}`;
 
 /** @param {Api.Follow} follow */
-const problems = ({ problem, lookupProblem, suspended, running, expiresSoon, expiresAtMillis }) => html`
+const problems = ({ problem, lookupProblem, suspended, running, expiresSoon, expiresAtMillis, waitsFor, approvalProblem }) => html`
   ${problem && html`<p class="note bad">${running && html`<strong>The release in use has not changed</strong>`}${sentence(problem)}</p>`}
   ${suspended && html`<p class="note bad">Version ${versionOf(suspended)} is suspended, because it no longer meets the follow’s terms.</p>`}
+  ${waitsFor && waitsFor !== problem && html`<p class="note warn">${sentence(waitsFor)}</p>`}
+  ${approvalProblem && html`<p class="note bad">${sentence(approvalProblem)}</p>`}
   ${lookupProblem && html`<p class="note warn">${sentence(lookupProblem)}</p>`}
   ${expiresSoon && html`<p class="note warn">The label expires on ${date(expiresAtMillis)} unless its publisher’s node renews it.</p>`}`;
 

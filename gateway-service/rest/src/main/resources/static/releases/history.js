@@ -16,6 +16,27 @@ export function causeOf({ cause, source }) {
   }
 }
 
+const LAG_MILLIS = 10 * 60_000;
+
+/**
+ * Returns the level and the words for the outcome of a revision, unless no server has reported on it.
+ * @param {Pick<Api.Revision, 'outcome' | 'current' | 'atMillis'>} revision
+ */
+export function outcomeOf({ outcome, current, atMillis }) {
+  switch (outcome) {
+    case 'complete': return ['good', 'Complete'];
+    case 'failed': return ['bad', 'Failed'];
+    case 'unhealthy': return [current ? 'bad' : 'warn', 'Failed after completing'];
+    case 'pending':
+      if (!current) return ['idle', 'Not completed'];
+      return Date.now() - atMillis > LAG_MILLIS ? ['warn', 'Lagging'] : ['active', 'Rolling out'];
+    default: return undefined;
+  }
+}
+
+/** @param {string[]} [outcome] */
+const outcomeText = outcome => outcome && html`<p class="state quiet ${outcome[0]}">${outcome[1]}</p>`;
+
 /** @param {{history: Api.ReleaseHistory, onUndo: (revision: Api.Revision) => void}} props */
 export function History({ history: { revisions, retain }, onUndo }) {
   const current = revisions.find(each => each.current);
@@ -23,7 +44,7 @@ export function History({ history: { revisions, retain }, onUndo }) {
   const row = each => html`
     <tr key=${each.revision}>
       <td class="quiet" data-label="No.">${each.revision}</td>
-      <td class="lead">${versionOf(each)}<p class="quiet">${causeOf(each)}${!each.held && '; not stored here'}</p></td>
+      <td class="lead">${versionOf(each)}<p class="quiet">${causeOf(each)}${!each.held && '; not stored here'}</p>${outcomeText(outcomeOf(each))}</td>
       <td>${date(each.atMillis)}</td>
       <td class="wide-only">${size(each.bytes)}</td>
       <td data-label="Update">${each.cost?.updateBytes ? size(each.cost.updateBytes) : '–'}</td>

@@ -12,6 +12,7 @@ import { Panel } from '../ui/panel.js';
 import { showForm } from './dialog-form.js';
 import { FollowDetails, followState } from './follow-details.js';
 import { FollowForm } from './follow-form.js';
+import { outcomeOf } from './history.js';
 import { LabelDetails } from './label-details.js';
 import { zoneOf } from './label-field.js';
 import { PublishForm } from './publish-form.js';
@@ -25,9 +26,15 @@ const HIDDEN_LABELS = 'The read-only token cannot see what this node publishes.'
 /** @param {Api.Follow} follow */
 const followKey = ({ name, jobId }) => `follow ${name} ${jobId ?? ''}`;
 
+/** @param {Api.Revision} revision */
+function labelDetail(revision) {
+  const outcome = outcomeOf(revision);
+  return html`Changed ${ago(revision.atMillis)}${outcome && outcome[0] !== 'good' && html` <span class="state ${outcome[0]}">${outcome[1]}</span>`}`;
+}
+
 /** @param {Api.Rollout} rollout */
 const labelRow = ({ name, latest }) => latest.current
-  ? { key: name, name, version: latest.version || brief(latest.capsuleId), detail: `Changed ${ago(latest.atMillis)}` }
+  ? { key: name, name, version: latest.version || brief(latest.capsuleId), detail: labelDetail(latest) }
   : { key: name, name, detail: 'Removed' };
 
 /** @param {Api.Follow} follow */

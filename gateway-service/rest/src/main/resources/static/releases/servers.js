@@ -38,9 +38,9 @@ const Bar = ({ groups }) => html`
  * @param {string} label
  * @param {Api.RolloutServer & {level: string, words: string}} server
  */
-const row = (label, { id, name, node, state, level, words, running, version, reason, reportedAtMillis }) => html`
+const row = (label, { id, name, node, state, level, words, running, version, reason, reportedAtMillis, cloned }) => html`
   <tr key=${id}>
-    <td class="lead" title=${node}><bdi>${name}</bdi> <code class="quiet">${brief(node)}</code></td>
+    <td class="lead" title=${node}><bdi>${name}</bdi> <code class="quiet">${brief(node)}</code>${cloned && html` <span class="badge">Cloned</span>`}</td>
     <td><p class="state ${level}">${capitalised(words)}</p></td>
     <td class="free" data-label="Runs">${running ? versionOf({ version, capsuleId: running }) : 'nothing'}</td>
     <td class="quiet" title=${date(reportedAtMillis)}>${ago(reportedAtMillis)}</td>
@@ -72,9 +72,9 @@ function Reports({ status: { name, servers }, search, onSearch }) {
  * Says how far a rollout has come. If reports may be missing, the node's own summary explains why.
  * @param {Api.RolloutStatus} status
  */
-export function progressOf({ servers, current, state, overflow, storesAsked, storesRead, summary }) {
+export function progressOf({ servers, current, state, overflow, storesAsked, storesRead, summary, missing, ignored }) {
   const unexplained = state === 'pending' && current > 0 && current === servers.length;
-  if (overflow || unexplained || storesRead < storesAsked) return summary;
+  if (overflow || unexplained || ignored > 0 || missing?.length > 0 || storesRead < storesAsked) return summary;
   if (servers.length === 0) return 'No server has reported. A server appears here if it follows the label and chooses to report its progress.';
   return `This release runs on ${count(current)} of ${plural(servers.length, 'reporting server')}.`;
 }

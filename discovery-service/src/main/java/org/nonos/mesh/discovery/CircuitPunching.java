@@ -22,8 +22,11 @@ final class CircuitPunching {
     private static final NodeId CIRCUITS = new NodeId(Bytes32.ZERO);
     private static final int MOST = 16;
 
-    /** @param endpoint the other's; empty until it has told */
-    private record Conversation(NodeId other, String endpoint, long spokeAtMillis) {}
+    /**
+     * @param heard is true once the other node has taken a turn
+     * @param ownEndpoint is the address that this node named in its last turn
+     */
+    private record Conversation(NodeId other, boolean heard, String ownEndpoint, long spokeAtMillis) {}
 
     private final SelfStatement self;
     private final PublicLinks links;
@@ -53,7 +56,11 @@ final class CircuitPunching {
     void request(NodeId other, long nowMillis, Effects<DiscoveryEffect> out) {
         if (nowMillis >= nextRequestMillis && mayPunch(other, nowMillis) && requests.take(nowMillis)) {
             nextRequestMillis = nowMillis + 20_000;
-            say(random.nextLong(1, Long.MAX_VALUE), Optional.of(other), new Conversation(other, "", nowMillis), out);
+            say(
+                    random.nextLong(1, Long.MAX_VALUE),
+                    Optional.of(other),
+                    new Conversation(other, false, ownEndpoint(), nowMillis),
+                    out);
         }
     }
 
@@ -64,17 +71,17 @@ final class CircuitPunching {
                 && budget.allows(CIRCUITS, other, nowMillis);
     }
 
-    /** Every turn says the same. */
+    private String ownEndpoint() {
+        return links.usualSighting().orElseThrow().endpoint();
+    }
+
+    /** Every turn names the sender and its current address, because a circuit can outlast a change of network. */
     private void say(long number, Optional<NodeId> to, Conversation conversation, Effects<DiscoveryEffect> out) {
         conversations.put(number, conversation);
         out.add(new DiscoveryEffect.SendOverCircuit(
                 number,
                 to,
-                new PunchMessage.Go(
-                        0,
-                        Objects.requireNonNull(self.self()),
-                        0,
-                        links.usualSighting().orElseThrow().endpoint())));
+                new PunchMessage.Go(0, Objects.requireNonNull(self.self()), 0, conversation.ownEndpoint())));
     }
 
     void heard(DiscoveryInput.CircuitFrameIn frame, long nowMillis, Effects<DiscoveryEffect> out) {
@@ -87,18 +94,25 @@ final class CircuitPunching {
                 || (known == null ? asker : !known.other().equals(go.other()))
                 || !mayPunch(go.other(), nowMillis)) {
             out.add(new DiscoveryEffect.Refused("punch-declined"));
-        } else if (known == null || known.endpoint().isEmpty()) {
-            say(number, Optional.empty(), new Conversation(go.other(), go.endpoint(), nowMillis), out);
+        } else if (known == null || !known.heard()) {
+            say(number, Optional.empty(), new Conversation(go.other(), true, ownEndpoint(), nowMillis), out);
+        } else if (asker && !known.ownEndpoint().equals(ownEndpoint())) {
+            // The other node dials the old address. A dial from one side alone would spoil the next try in the routers.
+            out.add(new DiscoveryEffect.Refused("punch-declined"));
         } else {
             if (!asker) {
-                say(number, Optional.empty(), known, out);
+                say(
+                        number,
+                        Optional.empty(),
+                        new Conversation(go.other(), true, ownEndpoint(), known.spokeAtMillis()),
+                        out);
             }
             int waitMillis =
                     asker ? 0 : Math.clamp((nowMillis - known.spokeAtMillis()) / 2, 0, PunchMessage.MOST_WAIT_MILLIS);
             budget.spend(CIRCUITS, known.other(), nowMillis);
             NodeId seenBy = links.usualSighting().orElseThrow().by();
             out.add(new DiscoveryEffect.Punch(
-                    known.other(), known.endpoint(), seenBy, waitMillis, random.nextInt(20, 61)));
+                    known.other(), go.endpoint(), seenBy, waitMillis, random.nextInt(20, 61)));
         }
     }
 }

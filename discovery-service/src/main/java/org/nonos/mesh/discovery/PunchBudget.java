@@ -16,6 +16,10 @@ final class PunchBudget {
     private static final int MOST_A_MINUTE = 6;
     private static final int FREE_TRIES = 3;
     private static final long PUNCH_MILLIS = 8_000;
+
+    /** A Linux router remembers a failed attempt for two minutes, and may meanwhile refuse every new one between the same ports. */
+    private static final long ROUTER_MEMORY_MILLIS = 130_000;
+
     private static final Backoff RESTS = new Backoff(10 * MINUTE_MILLIS, 1_440 * MINUTE_MILLIS);
     private static final int MOST_NODES = 1_024;
 
@@ -35,7 +39,11 @@ final class PunchBudget {
     void spend(NodeId mediator, NodeId other, long nowMillis) {
         lastByMediator.put(mediator, nowMillis);
         int count = byNode.getOrDefault(other, new Tries(0, 0)).count() + 1;
-        long restMillis = count < FREE_TRIES ? PUNCH_MILLIS : RESTS.pauseMillis(count - FREE_TRIES);
+        long restMillis = switch (count) {
+            case 1 -> PUNCH_MILLIS;
+            case 2 -> ROUTER_MEMORY_MILLIS;
+            default -> RESTS.pauseMillis(count - FREE_TRIES);
+        };
         byNode.put(other, new Tries(count, nowMillis + restMillis));
     }
 

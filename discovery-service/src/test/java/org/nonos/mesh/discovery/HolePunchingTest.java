@@ -138,6 +138,35 @@ class HolePunchingTest {
     }
 
     @Test
+    void aNodeThatMovesDuringAConversationIsDialledAtItsNewAddress() {
+        says(1, new PunchMessage.SeenPort(1_001));
+        tell(new DiscoveryInput.FrameIn(
+                id(1), ExchangeMessage.OBSERVED, new ExchangeMessage.Observed("203.0.113.1").encode()));
+
+        overCircuit(-1, 100, "203.0.113.8:40511");
+        overCircuit(-1, 100, "203.0.113.9:40511");
+
+        assertThat(effects)
+                .filteredOn(DiscoveryEffect.Punch.class::isInstance)
+                .map(it -> ((DiscoveryEffect.Punch) it).endpoint())
+                .containsExactly("203.0.113.9:40511");
+    }
+
+    @Test
+    void theThirdTryWaitsUntilTheRoutersHaveForgottenTheSecond() {
+        mediates(1, 100, VICTIM);
+        nowMillis += 10_000;
+        mediates(2, 100, VICTIM);
+        nowMillis += 120_000;
+        mediates(3, 100, VICTIM);
+        assertThat(count(DiscoveryEffect.Punch.class)).isEqualTo(2);
+
+        nowMillis += 10_000;
+        mediates(3, 100, VICTIM);
+        assertThat(count(DiscoveryEffect.Punch.class)).isEqualTo(3);
+    }
+
+    @Test
     void aPunchLeavesFromTheLinkOfThePeerWhoseWordTheOtherHas() {
         for (int peer = 1; peer <= 3; peer++) {
             says(peer, new PunchMessage.SeenPort(peer == 1 ? 33_000 : 40_511));

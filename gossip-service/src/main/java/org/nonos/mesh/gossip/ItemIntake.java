@@ -197,7 +197,7 @@ final class ItemIntake {
         tracked.earlierMinutes = want.filter(wanted -> wanted.heardFrom.contains(peer))
                 .map(wanted -> wanted.ageMinutes)
                 .orElse(0);
-        long bestDelay = trust.delayMillis(peer.id);
+        long bestDelay = pacing.takePrompt(peer.id, tracked.item.kind(), now) ? 0 : trust.delayMillis(peer.id);
         tracked.releaseMillis = now + Math.max(bestDelay, waitMillis);
         if (tracked.releaseMillis == now) {
             queue(tracked, now);

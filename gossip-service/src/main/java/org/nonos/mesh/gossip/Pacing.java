@@ -4,6 +4,7 @@ import java.util.Map;
 import org.nonos.mesh.proof.budget.WorkBudget;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.GossipKind;
 
 /**
  * Token buckets by who brings an item (per lane, and by the work that verifying it is), by who signed it, and by who
@@ -12,11 +13,15 @@ import org.nonos.mesh.protocol.identity.NodeId;
  */
 final class Pacing {
 
+    /** A release consists of about five prompt items, so this rate covers a few releases at once. */
+    private static final Pacer.Rate PROMPT_RATE = new Pacer.Rate(2, 32);
+
     private final GossipLimits limits;
     private final TrustView trust;
     private final Map<NodeId, Pacer[]> sources;
     private final Map<NodeId, Pacer> origins;
     private final Map<NodeId, Pacer> introducers;
+    private final Map<NodeId, Pacer> prompt;
     private final WorkBudget work;
     private final ReservedRate reserved;
     private final PublisherBudgets publishers;
@@ -27,6 +32,7 @@ final class Pacing {
         this.sources = new BoundedMap<>(limits.origins());
         this.origins = new BoundedMap<>(limits.origins());
         this.introducers = new BoundedMap<>(limits.origins());
+        this.prompt = new BoundedMap<>(limits.origins());
         this.work = new WorkBudget(limits.origins());
         this.reserved = new ReservedRate(limits);
         this.publishers = new PublisherBudgets(limits, trust);
@@ -44,6 +50,17 @@ final class Pacing {
     long reserveSource(NodeId source, int lane, long nowMillis) {
         Pacer pacer = sources.computeIfAbsent(source, _ -> lanes())[lane];
         return pacer.reserve(nowMillis, Pacer.Rate.ofSource(tier(source)), limits.maxWaitMillis());
+    }
+
+    /**
+     * Returns whether this item skips the delay of its source's tier. A rollout waits for manifests and holder records, and each costs only one
+     * signature to verify. A source that has misbehaved, or that brings many, still waits.
+     */
+    boolean takePrompt(NodeId source, GossipKind kind, long nowMillis) {
+        return (kind == GossipKind.MANIFEST || kind == GossipKind.HOLDER)
+                && trust.tier(source) <= limits.unknownTier()
+                && !trust.isDisproved(source, nowMillis)
+                && prompt.computeIfAbsent(source, _ -> new Pacer()).reserve(nowMillis, PROMPT_RATE, 0) == 0;
     }
 
     /** Milliseconds until the source may cause so much work, or {@link Pacer#TOO_LONG}. */

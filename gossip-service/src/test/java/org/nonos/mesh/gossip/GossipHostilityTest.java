@@ -58,7 +58,7 @@ class GossipHostilityTest {
         network.run(100);
         near.tell(new GossipInput.Tier(source.id, tier));
         long start = network.now();
-        Bytes32 id = network.publish(source, network.good(GossipKind.MANIFEST, 300, source));
+        Bytes32 id = network.publish(source, network.good(GossipKind.RECEIPT, 300, source));
         network.run(30_000);
         long expected = (100L << tier) + 10 + 2 * network.verifyMillis;
         assertThat(near.delivered.get(id) - start).isEqualTo(expected);
@@ -74,9 +74,33 @@ class GossipHostilityTest {
         near.tell(new GossipInput.Tier(source.id, 1));
         network.run(100);
         assertThat(latency(network, near, source, GossipKind.RECEIPT)).isEqualTo(200 + 12);
-        assertThat(latency(network, near, source, GossipKind.MANIFEST)).isEqualTo(12);
+        assertThat(latency(network, near, source, GossipKind.RECEIPT)).isEqualTo(12);
         near.tell(new GossipInput.TrustLost());
-        assertThat(latency(network, near, source, GossipKind.MANIFEST)).isEqualTo(1_600 + 12);
+        assertThat(latency(network, near, source, GossipKind.RECEIPT)).isEqualTo(1_600 + 12);
+    }
+
+    @Test
+    void aFewManifestsAndHolderRecordsDoNotWaitUnlessTheirSourceHasMisbehaved() {
+        GossipNetwork network = new GossipNetwork(2);
+        network.add(2, LIMITS);
+        GossipNetwork.Node near = network.nodes.getFirst();
+        GossipNetwork.Node source = network.nodes.get(1);
+        network.link(near, source, 10);
+        network.run(100);
+        assertThat(latency(network, near, source, GossipKind.MANIFEST)).isEqualTo(12);
+        assertThat(latency(network, near, source, GossipKind.HOLDER)).isEqualTo(12);
+
+        near.delivered.clear();
+        for (int i = 0; i < 30; i++) {
+            network.publish(source, network.good(GossipKind.MANIFEST, 300, source));
+            network.publish(source, network.good(GossipKind.HOLDER, 300, source));
+        }
+        network.run(400);
+        assertThat(near.delivered).hasSize(32);
+
+        network.run(60_000);
+        near.tell(new GossipInput.Tier(source.id, 5));
+        assertThat(latency(network, near, source, GossipKind.MANIFEST)).isEqualTo(3_200 + 12);
     }
 
     @Test
@@ -348,7 +372,7 @@ class GossipHostilityTest {
         network.run(100);
         List<GossipItem> four = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            four.add(network.good(GossipKind.MANIFEST, 100, source));
+            four.add(network.good(GossipKind.RING, 100, source));
         }
         source.transmit(near.id, new GossipFrame.Push(four.subList(0, 3), 0));
         network.run(10);

@@ -22,6 +22,7 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
+import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -107,6 +108,13 @@ final class MiniMesh {
     /** What discovery tells of a node. */
     RoutingInput record(int node) {
         return new RoutingInput.RecordSeen(id(node), keys.get(node).publicKey(), List.of());
+    }
+
+    /** The list that a node signed before it had a link. */
+    RoutingInput emptyLinkState(int node) {
+        long now = nowMillis();
+        return new RoutingInput.LinkStateIn(LinkState.signed(key(node), 1, CYCLES.cycleAt(now), now + 60_000, List.of())
+                .encode());
     }
 
     /** Every node closes the cycle before this one; its own routing hears of it, and so do {@code hearers}. */

@@ -309,6 +309,22 @@ class RoutingCoreTest {
                 .anyMatch(RoutingEffect.CreateOrigin.class::isInstance);
     }
 
+    @Test
+    void aRequestAlsoWaitsWhileTheListsOfItsPeersAreOlderThanTheirLinks() {
+        long now = mesh.nowMillis();
+        RoutingCore fresh = mesh.freshCore(0);
+        fresh.step(new RoutingInput.CircuitLineUp(), now);
+        for (int peer = 1; peer < 5; peer++) {
+            fresh.step(new RoutingInput.LinkUp(id(peer), "127.0.0.1:1"), now);
+            fresh.step(mesh.record(peer), now);
+            fresh.step(mesh.emptyLinkState(peer), now);
+        }
+        assertThat(fresh.step(new RoutingInput.Acquire(asker(1), id(4), Set.of()), now))
+                .noneMatch(RoutingEffect.CreateOrigin.class::isInstance);
+        assertThat(fresh.step(new RoutingInput.Tick(), now + 3_000))
+                .anyMatch(RoutingEffect.CreateOrigin.class::isInstance);
+    }
+
     @ParameterizedTest
     @EnumSource(
             value = CircuitEnd.class,

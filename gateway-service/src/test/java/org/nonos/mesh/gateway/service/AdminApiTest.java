@@ -406,6 +406,10 @@ class AdminApiTest {
         assertThat(paths.has("/api/v1/capsules/{id}/content")).isTrue();
         assertThat(paths.has("/api/v1/receipts/{id}/verification")).isTrue();
         assertThat(paths.has("/login")).isFalse();
+        assertThat(paths.path("/api/v1/rollouts/{name}/undo")
+                        .at("/post/requestBody/content")
+                        .propertyNames())
+                .containsExactly("application/json");
         assertThat(paths.findValues("parameters").toString()).doesNotContain("\"null\"");
     }
 }

@@ -46,8 +46,21 @@ record Response(URI node, HttpResponse<InputStream> http) {
                     message.isEmpty() ? "the node answered HTTP " + status : message,
                     retryAfter);
         } catch (AdminException.Malformed e) {
-            return new AdminException.Refused(status, "", "HTTP " + status, retryAfter);
+            return new AdminException.Refused(status, "", "HTTP " + status + adviceOnProxy(status), retryAfter);
         }
+    }
+
+    /** A node explains each of its refusals, so an answer without an explanation comes from a proxy. */
+    private static String adviceOnProxy(int status) {
+        return switch (status) {
+            case 301, 302, 303, 307, 308 ->
+                ": a proxy redirects this address; use the address to which it leads, which often begins with https";
+            case 413 ->
+                ": a proxy refuses an upload of this size; raise its limit, which nginx calls client_max_body_size";
+            case 408, 499, 504 -> ": a proxy has stopped waiting; raise its timeouts";
+            case 502 -> ": a proxy got no answer from the node; check that the node runs, and read the proxy's log";
+            default -> "";
+        };
     }
 
     private JsonNode json(int maxBytes) {

@@ -32,6 +32,16 @@ public final class ApprovalGate {
         void store(ApprovalLedger ledger);
     }
 
+    /**
+     * Says what the follow has made of the label's approvals.
+     *
+     * @param companion holds the newest approvals that it has accepted or refused, and is zero if there are none
+     * @param refusal is present if it has refused the approvals that the label carries now
+     * @param policy is the newest policy that it has accepted, or else the required one
+     * @param expiresAtMillis belongs to the newest accepted approvals, and is 0 if there are none
+     */
+    public record Standing(Bytes32 companion, Optional<String> refusal, Bytes32 policy, long expiresAtMillis) {}
+
     private record Rejection(RolloutState.Pointer companion, String clause) {}
 
     private final PolicyName required;
@@ -74,6 +84,20 @@ public final class ApprovalGate {
             rejection = Optional.of(new Rejection(companion, e.clause()));
             return Optional.of(e.clause());
         }
+    }
+
+    /** This call does not block. */
+    public Standing standing() {
+        RolloutState.Seen seen = host.state().seen();
+        Optional<Lineage> known = lineage(seen.zone());
+        Optional<Rejection> refused = rejection.filter(it -> seen.companion().equals(Optional.of(it.companion())));
+        return new Standing(
+                refused.map(it -> it.companion().capsule())
+                        .or(() -> known.map(it -> it.newest().companion()))
+                        .orElse(Bytes32.ZERO),
+                refused.map(Rejection::clause),
+                known.map(it -> it.policies().getLast()).orElse(required.id()),
+                known.map(it -> it.newest().statement().expiresAtMillis()).orElse(0L));
     }
 
     private Approvals open(Bytes32 companion) {
@@ -140,9 +164,34 @@ public final class ApprovalGate {
         }
         boolean ranLast =
                 state.running().or(state::previous).filter(release::isSame).isPresent();
-        Lineage.Entry entry = approvalOf(release, ranLast ? 0 : nowMillis);
+        Lineage.Entry entry = ranLast ? approvalOf(release, 0) : approvalOfNew(release, nowMillis);
         accept(release, entry);
         return entry.statement().expiresAtMillis();
+    }
+
+    /**
+     * Checks a waiting release as {@link #admit} would, but does not record it as one that the follow has accepted.
+     *
+     * @throws ApprovalRefusal if the release may not run
+     */
+    public void check(Release release, long nowMillis) {
+        approvalOfNew(release, nowMillis);
+    }
+
+    private Lineage.Entry approvalOfNew(Release release, long nowMillis) {
+        // The approvals of a later release may replace this one's maintainers.
+        catchUp();
+        ApprovalRefusal.require(
+                !isUnderFormerPolicy(release), "the maintainers who approved the release have been replaced");
+        return approvalOf(release, nowMillis);
+    }
+
+    /** Returns whether the follow has seen a later policy than the one under which this release was approved. */
+    public boolean isUnderFormerPolicy(Release release) {
+        return inForce(release)
+                .flatMap(entry -> lineage(release.zone())
+                        .filter(it -> entry.policy() < it.newest().policy()))
+                .isPresent();
     }
 
     private ReleaseStatement renewed(ReleaseStatement accepted) {
@@ -152,7 +201,6 @@ public final class ApprovalGate {
                 .orElse(accepted);
     }
 
-    /** The companion is fetched only if the ledger does not approve the release already. */
     private Lineage.Entry approvalOf(Release release, long nowMillis) {
         ReleaseContent content = host.describe(release.capsule());
         return inForce(release)

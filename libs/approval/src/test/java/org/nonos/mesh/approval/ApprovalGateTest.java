@@ -359,4 +359,29 @@ class ApprovalGateTest extends WithMaintainers implements ApprovalGate.Host {
         store(ApprovalLedger.EMPTY.replacing(Optional.empty(), new Lineage(FIRST.ids(), List.of(), List.of())));
         assertThat(ApprovalLedger.decode(disk).isOk()).isFalse();
     }
+
+    @Test
+    void aWaitingReleaseLosesItsApprovalsWithItsMaintainersAndTheRunningOneDoesNot() {
+        Release running = run(point(approved("1")));
+        Release waiting = point(approved("2"));
+
+        point(signed(changed(FIRST, publicKeys(5, 6), 0, 1, 5, 6), statement("3"), 5, 6));
+
+        assertRefused(waiting, "have been replaced");
+        assertThat(gate().admit(running, nowMillis)).isPositive();
+    }
+
+    @Test
+    void aRefusedRenewalShowsAlthoughTheReleaseKeepsRunning() {
+        run(point(approved("1")));
+        assertThat(gate().standing().companion())
+                .isEqualTo(state.seen().companion().orElseThrow().capsule());
+
+        point(signed(PolicyChain.create(2, publicKeys(5, 6)), statement("1"), 5, 6));
+        ApprovalGate gate = gate();
+        gate.catchUp();
+
+        assertThat(gate.standing().refusal().orElseThrow()).contains("is required");
+        assertThat(gate.standing().policy()).isEqualTo(FIRST.newest().id());
+    }
 }

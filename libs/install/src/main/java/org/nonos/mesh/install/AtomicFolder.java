@@ -38,6 +38,12 @@ public final class AtomicFolder implements ReleaseFiles {
     private final Consumer<String> notes;
     private Optional<Staged> staged = Optional.empty();
 
+    /** This release has given its files to the staged one, and is deleted once nobody waits for the switch. */
+    private Optional<Path> emptied = Optional.empty();
+
+    /** The output path held this tree before the last switch. It is present until {@link #tidy} has run. */
+    private Optional<LocalTree> replaced = Optional.empty();
+
     /**
      * @param ignored matches the added files that a repair leaves in their place
      * @param notes is given the sentences that the user should see
@@ -61,17 +67,25 @@ public final class AtomicFolder implements ReleaseFiles {
     @Override
     public void stage(ReadJson read, VersionSource source) throws IOException, InterruptedException {
         discardUnless("");
+        tidy();
         folder.admit(read);
         createReleasesFolder();
         makeRoom();
+        Optional<Path> spare = chooseSpare();
         Path path = link.nextFolder(read.contentId());
         try {
-            FileListing listing = download(read, source);
+            // A repair may be due to a failing disk, which changes no file's time.
+            KnownFiles known = spare.filter(_ -> !folder.holds(read.contentId()))
+                    .map(it -> KnownFiles.read(link.digestsOf(it)))
+                    .orElseGet(KnownFiles::new);
+            ReleaseWriter writer = new ReleaseWriter(staging.content(), spare, known, source::digests);
+            FileListing listing = download(read, source, writer);
             if (listing.hasSameFiles(folder.tree().listing()) && isRepairable()) {
                 staged = Optional.of(new Staged(folder.tree().listing().at(read), Optional.empty()));
                 return;
             }
-            listing.write(link.listingOf(path));
+            staging.listings.write(listing, link.listingOf(path));
+            writer.written.write(link.digestsOf(path));
             repair.keepAdditions(path, List.of());
             folder.keepState();
             folder.beginStep();
@@ -80,14 +94,42 @@ public final class AtomicFolder implements ReleaseFiles {
             staged = Optional.of(new Staged(listing, Optional.of(path)));
         } catch (IOException | RuntimeException e) {
             staging.discard();
+            deleteEmptied();
             throw e;
         }
     }
 
-    /** Writes a whole release into the staging folder. */
-    private FileListing download(ReadJson read, VersionSource source) throws IOException, InterruptedException {
-        LocalTree empty = new LocalTree(link.nextFolder(read.contentId()), staging, FileListing.EMPTY, new HashMap<>());
-        return new FollowPlan(empty, Map.of(), FollowPlan.Mode.RELEASE).prepare(read, source, folder::requireAttached);
+    /** Returns the newest release to which nothing can return, and deletes the older ones. */
+    private Optional<Path> chooseSpare() throws IOException {
+        Optional<Path> started = link.started();
+        List<Path> unused = old.unused().stream()
+                .filter(it -> !started.equals(Optional.of(it)))
+                .toList();
+        Optional<Path> spare = unused.stream().filter(FileTrees::isRealFolder).findFirst();
+        old.prune(unused.stream().filter(it -> !spare.equals(Optional.of(it))).toList());
+        return spare;
+    }
+
+    /** Puts a whole release into the staging folder, which is durable when this method returns. */
+    private FileListing download(ReadJson read, VersionSource source, ReleaseWriter writer)
+            throws IOException, InterruptedException {
+
+        folder.requireAttached();
+        staging.prepare(read.contentId());
+        staging.writeWith(Optional.of(writer));
+        try {
+            source.download(Part.whole(read), staging);
+        } finally {
+            staging.writeWith(Optional.empty());
+            emptied = writer.emptied();
+        }
+        folder.requireAttached();
+        return writer.finish(read);
+    }
+
+    private void deleteEmptied() {
+        old.prune(emptied.stream().toList());
+        emptied = Optional.empty();
     }
 
     @Override
@@ -104,7 +146,7 @@ public final class AtomicFolder implements ReleaseFiles {
         }
         repair.removeAdditions(previous.get());
         FileListing listing = previous.get().listing().at(read);
-        listing.write(link.listingOf(previous.get().root()));
+        staging.listings.write(listing, link.listingOf(previous.get().root()));
         staged = Optional.of(new Staged(listing, previous.map(LocalTree::root)));
         return true;
     }
@@ -135,20 +177,45 @@ public final class AtomicFolder implements ReleaseFiles {
         }
     }
 
-    /** On a small disk the previous release is deleted early. The node may need room for the capsule on the same disk. */
+    /** On a small disk the older releases are deleted early. The node may need room for the capsule on the same disk. */
     private void makeRoom() throws IOException {
-        old.prune(link.previous());
         folder.replaced().prune(folder.replaced().clock().millis());
-        staging.reclaimWith(
-                _ -> {
-                    old.prune(Optional.empty());
-                    return true;
-                },
-                FollowedFolder.RESERVE_BYTES);
-        long installedBytes = folder.tree().listing().stamps().values().stream()
-                .mapToLong(stamp -> Long.parseLong(stamp.substring(0, stamp.indexOf(':'))))
-                .sum();
-        staging.makeRoom(2 * installedBytes);
+        staging.reclaimWith(this::freeRoom, FollowedFolder.RESERVE_BYTES);
+        staging.makeRoom(2 * folder.tree().listing().bytes());
+    }
+
+    /** The previous release goes only if deleting the others is not enough. */
+    private boolean freeRoom(long bytes) throws IOException {
+        long beforeBytes = usableBytes();
+        old.pruneAllBut(link.previous());
+        if (usableBytes() - beforeBytes < bytes) {
+            old.pruneAllBut(Optional.empty());
+        }
+        return true;
+    }
+
+    private long usableBytes() throws IOException {
+        return Files.getFileStore(staging.resolve("")).getUsableSpace();
+    }
+
+    @Override
+    public void tidy() throws IOException {
+        if (replaced.isEmpty() || staged.isPresent()) {
+            return;
+        }
+        LocalTree left = replaced.get();
+        replaced = Optional.empty();
+        folder.beginStep();
+        List<String> local = left.listing().equals(FileListing.EMPTY) ? List.of() : OldReleases.localFiles(left);
+        if (!local.isEmpty() && !link.target().equals(Optional.of(left.root()))) {
+            notes.accept("the new release lacks what was added or edited in " + left.root() + " ("
+                    + FileText.files(local.size()) + ", such as " + FileText.plain(local.getFirst())
+                    + "); keep data and settings outside the release");
+        }
+        deleteEmptied();
+        // A spare is a luxury, so it stays only while the disk has room for the next release and its capsule.
+        boolean hasRoom = usableBytes() > 2 * folder.tree().listing().bytes() + FollowedFolder.RESERVE_BYTES;
+        old.prune(old.unused().stream().skip(hasRoom ? 1 : 0).toList());
     }
 
     /** Returns whether the installed folder differs from its release by missing or damaged files at most. */
@@ -193,6 +260,9 @@ public final class AtomicFolder implements ReleaseFiles {
         FollowOutcome outcome =
                 next.path().isPresent() ? switchTo(next.path().get(), next.listing()) : relabel(next.listing());
         staging.discard();
+        if (next.path().isEmpty()) {
+            deleteEmptied();
+        }
         folder.recover();
         return outcome;
     }
@@ -201,21 +271,18 @@ public final class AtomicFolder implements ReleaseFiles {
         Map<String, String> before = filesOf(folder.tree().listing());
         Map<String, String> after = filesOf(listing);
         Optional<Path> live = link.target();
-        List<String> left =
-                live.isPresent() && folder.hasVersion() ? OldReleases.localFiles(old.treeOf(live.get())) : List.of();
+        LocalTree leaving = new LocalTree(
+                live.orElse(folder.root()),
+                staging,
+                live.isPresent() ? folder.tree().listing() : FileListing.EMPTY,
+                new HashMap<>());
         if (link.previous().equals(Optional.of(path))) {
             repair.renewTimes(old.treeOf(path), folder.tree().listing());
         }
         link.switchTo(path, folder::beginStep)
                 .ifPresent(aside -> notes.accept("the earlier " + folder.root() + " was moved to " + aside
                         + ", and stays there until you delete it"));
-        if (!left.isEmpty()) {
-            notes.accept("the new release lacks what was added or edited in " + live.orElseThrow() + " ("
-                    + FileText.files(left.size()) + ", such as " + FileText.plain(left.getFirst())
-                    + "); keep data and settings outside the release");
-        }
-        folder.beginStep();
-        old.prune(link.previous());
+        replaced = Optional.of(leaving);
         int common = (int) after.keySet().stream().filter(before::containsKey).count();
         int equal = (int)
                 after.entrySet().stream().filter(before.entrySet()::contains).count();
@@ -235,7 +302,7 @@ public final class AtomicFolder implements ReleaseFiles {
         if (restored.damaged() > 0) {
             repair.removeAdditions(live);
         }
-        listing.write(link.currentListing());
+        staging.listings.write(listing, link.currentListing());
         return outcome(restored.missing(), restored.damaged(), 0);
     }
 
@@ -278,7 +345,12 @@ public final class AtomicFolder implements ReleaseFiles {
             String id = tree.listing().contentId();
             ReadJson read = new ReadJsonBuilder().contentId(id).entries(1).build();
             if (!verifier.verify(tree, true)
-                    && download(read, sources.apply(id)).hasSameFiles(tree.listing())) {
+                    && download(
+                                    read,
+                                    sources.apply(id),
+                                    new ReleaseWriter(
+                                            staging.content(), Optional.empty(), new KnownFiles(), () -> new byte[0]))
+                            .hasSameFiles(tree.listing())) {
                 repair.restoreFiles(tree);
                 old.finishSaving(tree);
             }
@@ -298,6 +370,7 @@ public final class AtomicFolder implements ReleaseFiles {
             if (path.isPresent() && !path.equals(link.previous())) {
                 old.delete(path.get());
             }
+            deleteEmptied();
         }
     }
 

@@ -12,7 +12,6 @@ import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.capsule.zip.ZipIndex;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.platform.name.NameMapping;
-import org.nonos.mesh.platform.name.NameRules;
 import org.nonos.mesh.protocol.text.ByteSizes;
 import org.nonos.mesh.unpack.Unpacking;
 import org.nonos.mesh.zone.follow.ArchiveNames;
@@ -37,24 +36,26 @@ public record CapsuleContent(String name, ArchiveBytes bytes) implements Version
         }
     }
 
+    @Override
+    public byte[] digests() {
+        return FileDigests.encode(bytes);
+    }
+
     private void write(Staging staging) throws IOException {
-        Path folder = staging.createContent();
-        NameRules rules = staging.rules();
+
         if (!ArchiveNames.isUsedAsAFile(name)
                 && (name.toLowerCase(Locale.ROOT).endsWith(".zip") || ZipIndex.isZip(bytes))) {
             Unpacking unpacking = Unpacking.plan(bytes, true);
             requireRoom(staging, unpacking.diskBytes());
-            if (!unpacking
-                    .writeInto(folder, rules, false, _ -> {})
-                    .substitutes()
-                    .isEmpty()) {
+            if (!staging.unpack(unpacking, _ -> {}).substitutes().isEmpty()) {
                 throw new IOException("its file system cannot hold all names of the version's files");
             }
             return;
         }
         requireRoom(staging, bytes.length());
         String plain = name.replaceAll("[/\\\\\\p{C}]", "_").replaceFirst("^\\.{0,2}$", "capsule");
-        try (OutputStream out = Files.newOutputStream(folder.resolve(new NameMapping(rules, _ -> {}).next(plain)))) {
+        try (OutputStream out = Files.newOutputStream(
+                staging.createContent().resolve(new NameMapping(staging.rules(), _ -> {}).next(plain)))) {
             byte[] piece = new byte[PIECE_BYTES];
             for (long at = 0; at < bytes.length(); at += PIECE_BYTES) {
                 int count = (int) Math.min(PIECE_BYTES, bytes.length() - at);
@@ -69,7 +70,7 @@ public record CapsuleContent(String name, ArchiveBytes bytes) implements Version
             staging.requireSpace(bytes);
         } catch (InstallFailure _) {
             throw new InstallFailure("the version needs " + ByteSizes.formatRounded(bytes) + ", and only "
-                    + ByteSizes.formatRounded(staging.content().toFile().getUsableSpace())
+                    + ByteSizes.formatRounded(staging.resolve("").toFile().getUsableSpace())
                     + " are free; the volume must have room for two versions");
         }
     }

@@ -84,6 +84,7 @@ public final class DeclaredFolder implements AutoCloseable {
             }
             stagedId = "";
             it.files().commit();
+            it.files().tidy();
         }
     }
 

@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.zip.CRC32;
-import java.util.zip.CRC32C;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.zone.ZoneEntry;
 
@@ -57,7 +55,7 @@ record FileListing(
         adopted = Objects.requireNonNullElse(adopted, Set.of());
     }
 
-    /** Returns a link's target, or a file's size and two checksums. They are meant to notice the user's edits, not forgeries. */
+    /** Returns a link's target, or a file's {@link Fingerprint}. */
     static String fingerprint(Path path) throws IOException {
         if (Files.isSymbolicLink(path)) {
             return LINK + Files.readSymbolicLink(path);
@@ -65,17 +63,14 @@ record FileListing(
         if (!Files.isRegularFile(path, NOFOLLOW_LINKS) || !Files.isReadable(path)) {
             return Files.isDirectory(path, NOFOLLOW_LINKS) ? FOLDER : "";
         }
-        CRC32 first = new CRC32();
-        CRC32C second = new CRC32C();
-        long size = Files.size(path);
-        byte[] buffer = new byte[Math.clamp(size, 1, BUFFER_BYTES)];
+        Fingerprint fingerprint = new Fingerprint();
+        byte[] buffer = new byte[Math.clamp(Files.size(path), 1, BUFFER_BYTES)];
         try (InputStream in = Files.newInputStream(path, NOFOLLOW_LINKS)) {
             for (int got = in.read(buffer); got >= 0; got = in.read(buffer)) {
-                first.update(buffer, 0, got);
-                second.update(buffer, 0, got);
+                fingerprint.update(buffer, got);
             }
         }
-        return size + ":" + Long.toHexString((first.getValue() << 32) | second.getValue());
+        return fingerprint.text();
     }
 
     static FileListing read(Path file) {
@@ -131,6 +126,13 @@ record FileListing(
 
     FileListing withStamps(Map<String, String> others) {
         return new FileListing(zoneId, version, contentId, entries, origins, others, adopted);
+    }
+
+    /** Returns the total size of the files. */
+    long bytes() {
+        return stamps.values().stream()
+                .mapToLong(stamp -> Long.parseLong(stamp, 0, stamp.indexOf(':'), 10))
+                .sum();
     }
 
     /** Each folder before what it contains. */

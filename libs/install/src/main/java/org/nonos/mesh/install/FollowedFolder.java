@@ -159,7 +159,8 @@ public final class FollowedFolder implements AutoCloseable {
     public void recover() throws IOException {
         requireAttached();
         link.recover();
-        FileListing found = FileListing.read(link.currentListing());
+        FileListing found =
+                atomic ? staging.listings.read(link.currentListing()) : FileListing.read(link.currentListing());
         if (!holds(found.contentId())) {
             checked.clear();
         }

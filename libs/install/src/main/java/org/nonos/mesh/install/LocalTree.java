@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -52,8 +53,12 @@ record LocalTree(Path root, Staging staging, FileListing listing, Map<String, Ch
 
     /** Reads only the files whose stamps have changed. */
     Map<String, State> survey() throws IOException {
-        Map<String, State> states = new HashMap<>();
-        for (String name : listing.paths()) {
+        Map<String, State> states = HashMap.newHashMap(listing.entries().size());
+        // A folder's name is shorter than the names of its entries, and comparing lengths is much cheaper than
+        // comparing paths.
+        for (String name : listing.entries().keySet().stream()
+                .sorted(Comparator.comparingInt(String::length))
+                .toList()) {
             State parent = states.getOrDefault(parentOf(name), State.INTACT);
             states.put(
                     name,

@@ -12,24 +12,46 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.SystemPaths;
+import org.nonos.mesh.platform.process.OpenFiles;
 
 /** Deletes the release folders that a follow with {@code --atomic} no longer needs, and first saves the files that were written there. */
 record OldReleases(ReleaseLink link, ReplacedFiles replaced, Consumer<String> notes) {
 
-    /** Deletes every folder but the installed one and the spared one. A folder that cannot be deleted does not stop an update. */
-    void prune(Optional<Path> spared) throws IOException {
-        for (Path folder : link.ownFolders()) {
-            if (!Optional.of(folder).equals(spared) && !Optional.of(folder).equals(link.target())) {
-                try {
-                    saveLocalFiles(folder);
-                    delete(folder);
-                } catch (IOException e) {
-                    notes.accept("the old release in " + folder + " could not be deleted, so delete it yourself: "
-                            + FileText.plain(FileText.sentence(e)));
-                }
+    /** Returns the folders besides the installed and the previous one that no running program is known to use, beginning with the newest. */
+    List<Path> unused() throws IOException {
+        List<Optional<Path>> needed = List.of(link.target(), link.previous());
+        List<Path> older = link.ownFolders().stream()
+                .filter(it -> !needed.contains(Optional.of(it)))
+                .toList();
+        Set<String> used =
+                OpenFiles.namesInUse(older.stream().map(ReleaseLink::nameOf).collect(Collectors.toSet()));
+        return older.stream()
+                .filter(it -> !used.contains(ReleaseLink.nameOf(it)))
+                .toList();
+    }
+
+    /** Deletes every folder but the installed one and the spared one, even if a program uses it. */
+    void pruneAllBut(Optional<Path> spared) throws IOException {
+        List<Optional<Path>> needed = List.of(link.target(), spared);
+        prune(link.ownFolders().stream()
+                .filter(it -> !needed.contains(Optional.of(it)))
+                .toList());
+    }
+
+    /** A folder that cannot be deleted does not stop an update. */
+    void prune(List<Path> folders) {
+        for (Path folder : folders) {
+            try {
+                saveLocalFiles(folder);
+                delete(folder);
+            } catch (IOException e) {
+                notes.accept("the old release in " + folder + " could not be deleted, so delete it yourself: "
+                        + FileText.plain(FileText.sentence(e)));
             }
         }
     }
@@ -40,6 +62,7 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Consumer<String> no
             FileTrees.delete(folder);
         }
         Files.deleteIfExists(link.additionsOf(folder));
+        Files.deleteIfExists(link.digestsOf(folder));
         Files.deleteIfExists(link.listingOf(folder));
     }
 

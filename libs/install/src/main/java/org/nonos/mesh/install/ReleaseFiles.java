@@ -46,6 +46,9 @@ public interface ReleaseFiles {
     boolean restorePrevious(Optional<Predicate<String>> proved, Function<String, VersionSource> sources)
             throws IOException, InterruptedException;
 
+    /** Does what a switch has left for later, such as deleting old releases. Call it once the hook has run and the switch is reported. */
+    default void tidy() throws IOException {}
+
     /** Deletes a staged release unless it is this one. */
     void discardUnless(String contentId) throws IOException;
 

@@ -6,6 +6,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.nonos.mesh.platform.file.FileTrees;
  * <pre>
  *   shop -&gt; shop.releases/8-5f30c827
  *   shop.releases/7-439f8b72    is the previous release.
+ *   shop.releases/6-a01c44d9    is a spare, from which the next release takes the files that it has too.
  *   shop.before-mesh-1          was at the output path before the first switch.
  * </pre>
  *
@@ -51,7 +53,7 @@ record ReleaseLink(Path root, Staging staging) {
                 .map(it -> it.resolveSibling(nameOf(it).substring(0, nameOf(it).length() - RELEASES.length())));
     }
 
-    private static String nameOf(Path path) {
+    static String nameOf(Path path) {
         return String.valueOf(path.getFileName());
     }
 
@@ -74,16 +76,22 @@ record ReleaseLink(Path root, Staging staging) {
         return staging.resolve("additions-" + nameOf(folder) + ".json");
     }
 
+    /** Returns the file that holds the {@link KnownFiles} of a release's folder. */
+    Path digestsOf(Path folder) {
+        return staging.resolve("digests-" + nameOf(folder));
+    }
+
     /** Returns the file that lists what is at the output path now. */
     Path currentListing() throws IOException {
         return target().map(this::listingOf).orElse(staging.resolve(FollowedFolder.CURRENT));
     }
 
-    /** Returns the folders that this follow has made. Some of them may no longer exist. */
+    /** Returns the folders that this follow has made, beginning with the newest. Some of them may no longer exist. */
     List<Path> ownFolders() throws IOException {
         return names(staging.resolve("")).stream()
                 .map(it -> it.replaceFirst("^release-(.*)\\.json$", "$1"))
                 .filter(RELEASE_NAME.asMatchPredicate())
+                .sorted(Comparator.comparingLong(ReleaseLink::numberOf).reversed())
                 .map(releases()::resolve)
                 .toList();
     }
@@ -92,10 +100,14 @@ record ReleaseLink(Path root, Staging staging) {
     Path nextFolder(String capsuleId) throws IOException {
         long last = Stream.concat(names(releases()).stream(), target().map(ReleaseLink::nameOf).stream())
                 .filter(RELEASE_NAME.asMatchPredicate())
-                .mapToLong(it -> Long.parseLong(it.substring(0, it.indexOf('-'))))
+                .mapToLong(ReleaseLink::numberOf)
                 .max()
                 .orElse(0);
         return releases().resolve((last + 1) + "-" + capsuleId.substring(0, 8));
+    }
+
+    private static long numberOf(String name) {
+        return Long.parseLong(name.substring(0, name.indexOf('-')));
     }
 
     private static List<String> names(Path folder) throws IOException {
@@ -164,7 +176,8 @@ record ReleaseLink(Path root, Staging staging) {
         }
     }
 
-    private Optional<Path> started() throws IOException {
+    /** Returns the folder for which the hook has last succeeded. */
+    Optional<Path> started() throws IOException {
         Path file = staging.resolve(FollowedFolder.ACKNOWLEDGED);
         return Optional.of(Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "")
                 .filter(RELEASE_NAME.asMatchPredicate())

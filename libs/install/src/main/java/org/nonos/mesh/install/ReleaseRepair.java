@@ -96,6 +96,6 @@ record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, Predicate<String>
                 stamps.put(entry.getKey(), LocalTree.stamp(Files.readAttributes(file, BasicFileAttributes.class)));
             }
         }
-        tree.listing().withStamps(stamps).write(link.listingOf(tree.root()));
+        tree.staging().listings.write(tree.listing().withStamps(stamps), link.listingOf(tree.root()));
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.platform.file.UnixGroups;
 import org.nonos.mesh.platform.name.NameRules;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.unpack.Unpacking;
 import org.nonos.mesh.zone.ZoneEntry;
 
 /** The private folder in which a download grows, on the target's file system. It outlives its process, and one process at a time has it. */
@@ -45,9 +47,12 @@ public final class Staging implements AutoCloseable {
     private final Path folder;
     private final FileChannel lock;
     private final Path target;
+    final Listings listings = new Listings();
+
     private @Nullable NameRules rules;
     private @Nullable Path groupFolder;
     private boolean kept;
+    private Optional<Unpacking.FileWriter> writer = Optional.empty();
     private long reserveBytes;
     private @Nullable Reclaimer reclaimer;
 
@@ -159,6 +164,19 @@ public final class Staging implements AutoCloseable {
             UnixGroups.inherit(Files.createDirectory(content()), model);
         }
         return content();
+    }
+
+    /** Sets or removes what {@link #unpack} hands the files to. */
+    void writeWith(Optional<Unpacking.FileWriter> next) {
+        writer = next;
+    }
+
+    /** Writes an archive's files into a new {@link #content}. */
+    public Unpacking.Written unpack(Unpacking unpacking, LongConsumer progress) throws IOException {
+        Path content = createContent();
+        return writer.isPresent()
+                ? unpacking.writeInto(content, rules(), writer.get(), progress)
+                : unpacking.writeInto(content, rules(), false, progress);
     }
 
     /** A user who is not a member of a folder's group can get that group only by creating something inside the folder. */

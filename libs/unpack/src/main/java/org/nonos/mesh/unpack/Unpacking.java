@@ -64,6 +64,13 @@ public final class Unpacking {
      */
     public record Written(List<Substitute> substitutes, SortedMap<String, String> leavingLinks, boolean linksCopied) {}
 
+    /** Puts one file of the archive in its place. */
+    @FunctionalInterface
+    public interface FileWriter {
+        /** @param name is the file's path within the folder that is being filled */
+        void write(ZipMember file, ArchiveBytes archive, String name, Path path) throws IOException;
+    }
+
     /** Its message is a clause about the archive, and the remedy applies to a capsule. */
     private static final class Refusal extends ZipException {
         private static final long serialVersionUID = 1L;
@@ -237,6 +244,17 @@ public final class Unpacking {
      * @throws ZipException if a file is damaged, or a marked copy has other bytes than its original
      */
     public Written writeInto(Path folder, NameRules rules, boolean secret, LongConsumer progress) throws IOException {
+        return writeInto(folder, rules, secret, (file, _, _, path) -> write(file, path, secret), progress);
+    }
+
+    /** Does the same for a folder that is not secret, but leaves the regular files to this writer. */
+    public Written writeInto(Path folder, NameRules rules, FileWriter writer, LongConsumer progress)
+            throws IOException {
+        return writeInto(folder, rules, false, writer, progress);
+    }
+
+    private Written writeInto(Path folder, NameRules rules, boolean secret, FileWriter writer, LongConsumer progress)
+            throws IOException {
         if (!Files.isDirectory(folder, NOFOLLOW_LINKS)) {
             createFolder(folder, secret);
         }
@@ -249,7 +267,8 @@ public final class Unpacking {
             if (original.isPresent()) {
                 requireSame(file, folder.resolve(local.apply(original.get())));
             } else if (!file.link()) {
-                write(file, folder.resolve(local.apply(file.path())), secret);
+                String name = local.apply(file.path());
+                writer.write(file, archive, name, folder.resolve(name));
             }
             done += file.bytes();
             progress.accept(done);

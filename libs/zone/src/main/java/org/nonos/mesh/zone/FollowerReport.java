@@ -29,10 +29,15 @@ public record FollowerReport(
         Optional<Bytes32> running,
         String version,
         ZoneVersion attempt,
-        String reason) {
+        String reason,
+        FollowerDetails details) {
     private static final int MAX_TEXT_BYTES = 64;
     private static final int MAX_ACTION_BYTES = 8;
     private static final int MAX_REASON_BYTES = 440;
+
+    /** The details need this much more room than the longest reason leaves. */
+    private static final int DETAILS_BYTES = 24;
+
     private static final Pattern NAME = Pattern.compile("\\w[\\w./:@-]{0," + (MAX_TEXT_BYTES - 1) + "}");
 
     public static final String NAME_RULE =
@@ -56,6 +61,28 @@ public record FollowerReport(
         reason = fit(reason, MAX_REASON_BYTES);
     }
 
+    /** Makes a report without details. */
+    public FollowerReport(
+            String name,
+            String action,
+            State state,
+            Optional<Bytes32> wanted,
+            Optional<Bytes32> running,
+            String version,
+            ZoneVersion attempt,
+            String reason) {
+        this(name, action, state, wanted, running, version, attempt, reason, FollowerDetails.NONE);
+    }
+
+    public FollowerReport with(FollowerDetails other) {
+        return new FollowerReport(name, action, state, wanted, running, version, attempt, reason, other);
+    }
+
+    /** Returns this report for a follower that waits for the stated reason. */
+    public FollowerReport waiting(String why) {
+        return new FollowerReport(name, action, State.WAITING, wanted, running, version, attempt, why, details);
+    }
+
     /** Returns whether an operator may choose this name. */
     public static boolean isName(String typed) {
         return NAME.matcher(typed).matches();
@@ -63,7 +90,7 @@ public record FollowerReport(
 
     /** Returns this report with a refusal that happened under that version of the zone. */
     public FollowerReport failed(ZoneVersion under, String why) {
-        return new FollowerReport(name, action, State.FAILED, wanted, running, version, under, why);
+        return new FollowerReport(name, action, State.FAILED, wanted, running, version, under, why, details);
     }
 
     private static String fit(String text, int maxBytes) {
@@ -75,7 +102,12 @@ public record FollowerReport(
     public void write(ByteWriter out) {
         out.text(name).text(action).u8(STATES.indexOf(state));
         out.bytes32(wanted.orElse(Bytes32.ZERO)).bytes32(running.orElse(Bytes32.ZERO));
-        out.text(version).u32(attempt.epoch()).u32(attempt.revision()).text(reason);
+        out.text(version).u32(attempt.epoch()).u32(attempt.revision());
+        if (details.equals(FollowerDetails.NONE)) {
+            out.text(reason);
+        } else {
+            details.write(out.text(fit(reason, MAX_REASON_BYTES - DETAILS_BYTES)));
+        }
     }
 
     /** Reads the fields, and ignores what a later release may have added after them. */
@@ -88,7 +120,8 @@ public record FollowerReport(
                 readCapsule(in),
                 in.text(MAX_TEXT_BYTES),
                 new ZoneVersion(Math.max(1, in.u32()), Math.max(1, in.u32())),
-                in.text(MAX_REASON_BYTES));
+                in.text(MAX_REASON_BYTES),
+                FollowerDetails.read(in));
     }
 
     /** A follower of a later release must stay in the list, so a state that is unknown here counts as unfinished. */

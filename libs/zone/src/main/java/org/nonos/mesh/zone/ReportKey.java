@@ -12,6 +12,7 @@ import org.nonos.mesh.protocol.identity.Signatures;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Seals and opens the reports about one label. Every holder of the zone's link derives the same key; docs/spec/reports.md has the format. */
 public final class ReportKey {
@@ -62,6 +63,11 @@ public final class ReportKey {
                 sealed,
                 topicKey.sign(SignatureDomain.REPORT_ENVELOPE, signed),
                 slot.sign(SignatureDomain.REPORT_ENVELOPE, signed));
+    }
+
+    /** Returns the slot in which {@link #seal} puts this follow's reports. */
+    public Bytes32 slot(Signer node, String follow) {
+        return slotKey(node, follow).nodeId().key();
     }
 
     /** Ed25519 is deterministic, so a signature that never leaves the node is a secret that needs no storage. */

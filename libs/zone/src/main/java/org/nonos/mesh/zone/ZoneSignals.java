@@ -3,6 +3,7 @@ package org.nonos.mesh.zone;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.onionservice.BlindedKey;
@@ -21,6 +22,8 @@ public record ZoneSignals(ZoneAddress address, Bytes32 workingKey) {
 
     private static final String MOVED = "moved";
     private static final String CANDIDATE = "candidate/";
+    private static final String UNPATCHED = "unpatched/";
+    private static final String REPORT = "report/";
     private static final long FILTER_VALUES = 65_536;
 
     /** Returns the reader for the signals of the key that has signed this head. */
@@ -42,6 +45,16 @@ public record ZoneSignals(ZoneAddress address, Bytes32 workingKey) {
         return seal(key, CANDIDATE + label.text(), capsule, untilCycle);
     }
 
+    /** Signals that the label has moved to this capsule without a patch from its previous one. */
+    public static Holder unpatched(WorkingKey key, Label label, Bytes32 capsule, long untilCycle) {
+        return seal(key, UNPATCHED + label.text(), capsule, untilCycle);
+    }
+
+    /** Returns the capsule of this label's {@link #unpatched} signal, or nothing for any other record. */
+    public Optional<Bytes32> unpatchedIn(Holder record, Label label) {
+        return open(UNPATCHED + label.text(), record);
+    }
+
     /** Returns the version of {@link #moved}, or nothing for any other record. */
     public Optional<ZoneVersion> versionIn(Holder record) {
         return open(MOVED, record)
@@ -53,6 +66,24 @@ public record ZoneSignals(ZoneAddress address, Bytes32 workingKey) {
     /** Returns the capsule of this label's {@link #candidate}, or nothing for any other record. */
     public Optional<Bytes32> candidateIn(Holder record, Label label) {
         return open(CANDIDATE + label.text(), record);
+    }
+
+    /**
+     * Asks a label's followers for a fresh report. Anybody with the link may read the reports, so the address alone gives the key of this
+     * signal. Its capsule id is random, and {@link FollowerDetails#brief} of it is what the followers repeat.
+     */
+    public static Holder reportRequest(ZoneAddress address, Label label, Bytes32 random, long untilCycle) {
+        Topic topic = new Topic(address, REPORT + label.text(), untilCycle);
+        Signer signer = new IdentityKey(topic.factor(random));
+        return Holder.sign(random, topic.sinceCycle(signer.nodeId()), untilCycle, signer);
+    }
+
+    /** Returns whether the record is a {@link #reportRequest} for this label. */
+    public boolean requestsReport(Holder record, Label label) {
+        Topic topic = new Topic(address, REPORT + label.text(), record.untilCycle());
+        return !record.isWithdrawal()
+                && record.sinceCycle() == topic.sinceCycle(record.holder())
+                && new IdentityKey(topic.factor(record.capsuleId())).nodeId().equals(record.holder());
     }
 
     private static Holder seal(WorkingKey key, String topicName, Bytes32 message, long untilCycle) {

@@ -3,6 +3,7 @@ package org.nonos.mesh.zone;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -105,5 +106,22 @@ class ReportKeyTest {
         assertThat(KEY.open(forged)).isEmpty();
         assertThat(forged.header().slot())
                 .isNotEqualTo(seal("web-1", ALICE).header().slot());
+    }
+
+    @Test
+    void allDetailsFitBesideTheLongestTexts() {
+        FollowerDetails details = new FollowerDetails(
+                true,
+                true,
+                0xffff_ffffL,
+                2,
+                255,
+                List.of(3L, 4L, 5L, 6L),
+                Optional.of(new FollowerDetails.Approvals(7, true, 8, Long.MAX_VALUE)));
+
+        SealedReport sealed = KEY.seal(report("x".repeat(500)).with(details), ALICE, "follow", 1, 2, new Random(1));
+
+        assertThat(bytes(sealed)).hasSize(1_044);
+        assertThat(KEY.open(sealed).orElseThrow().report().details()).isEqualTo(details);
     }
 }

@@ -196,7 +196,18 @@ public final class PathSelection {
 
     /** The path is short, and a full one may soon be known. */
     public boolean isWorthWaiting(Path path, long nowMillis) {
-        return !path.isDirect() && path.hops().size() < Path.FULL_HOPS && awaitsLinkStates(nowMillis);
+        return !path.isDirect()
+                && path.hops().size() < Path.FULL_HOPS
+                && (awaitsLinkStates(nowMillis) || hasUnlistedLinks(nowMillis));
+    }
+
+    /** This node has peers enough for a full path, and one of them has not published a list since its link came up. */
+    private boolean hasUnlistedLinks(long nowMillis) {
+        List<Relay> members =
+                nodes.linked().stream().filter(peer -> !peer.isGuest()).toList();
+        return members.size() >= Path.FULL_HOPS
+                && members.stream()
+                        .anyMatch(peer -> !topology.names(peer.id(), nodes.own().id(), nowMillis));
     }
 
     /** The node, if it has no link and can be dialled at the addresses that it has signed. */

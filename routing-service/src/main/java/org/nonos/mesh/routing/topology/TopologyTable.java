@@ -196,7 +196,8 @@ public final class TopologyTable {
         return new Edge(ends[0], ends[1], both, rtt, rate);
     }
 
-    private boolean names(NodeId issuer, NodeId peer, long nowMillis) {
+    /** Whether the valid list of {@code issuer} has an edge to {@code peer}. */
+    public boolean names(NodeId issuer, NodeId peer, long nowMillis) {
         Entry entry = byIssuer.get(issuer);
         return entry != null && entry.fresh(nowMillis) && entry.edges.containsKey(peer);
     }

@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.core.Rows;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -240,7 +241,12 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 swarms.peerOffers().frame(frame.peer(), frame.payload(), out);
             case StateInput.FrameIn(NodeId peer, int message, byte[] payload) ->
                 exchange.frame(peer, message, payload, nowMillis, out);
-            case StateInput.Gossiped gossiped -> gossiped(gossiped, out);
+            case StateInput.Gossiped gossiped -> {
+                gossiped(gossiped, out);
+                if (gossiped.kind() == GossipKind.MANIFEST) {
+                    transfers.advancePatches(nowMillis, out);
+                }
+            }
             case StateInput.Publish publish -> {
                 if (publications.publish(publish, out)) {
                     handovers.holding(publish.holder());
@@ -261,6 +267,11 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.AuditHolder audit -> inquiries.audit(audit, nowMillis, out);
             case StateInput.AskUploaded(Bytes32 id, var ask) -> out.add(new Answer<>(ask, responder.uploadedBytes(id)));
             case StateInput.Deny change -> denials.change(change, nowMillis, out);
+            case StateInput.Remove remove
+            when !transfers.isFetching(remove.capsuleId()) -> {
+                lookups.abandon(remove.capsuleId(), out);
+                retention.take(remove, nowMillis, out);
+            }
             case StateInput.OfRetention it -> retention.take(it, nowMillis, out);
             case StateInput.ReportRunning report -> running.report(report, out);
             case StateInput.RemoveRunning remove -> running.remove(remove, out);
@@ -268,8 +279,10 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.SessionOpened opened -> sessions.opened(opened, nowMillis, out);
             case StateInput.SessionReply reply -> sessions.reply(reply, nowMillis, out);
             case StateInput.SessionEnded ended -> sessions.ended(ended, nowMillis, out);
-            case StateInput.GenerationsFound(String id, var present) ->
+            case StateInput.GenerationsFound(String id, var present) -> {
                 transfers.with(id, out, transfer -> transfer.found(present, nowMillis, out));
+                transfers.tick(nowMillis, out);
+            }
             case StateInput.ChunksReused(String id, var chunks) -> {
                 retention.written(id, out);
                 transfers.reused(id, chunks, nowMillis, out);

@@ -18,6 +18,10 @@ public final class FollowTableAccess {
         table.require(name).follow().judge().advance();
     }
 
+    public static void hearSignals(FolderTable table) {
+        table.loops().forEach(it -> it.signals().advance());
+    }
+
     public static void sweep(FollowTable table) {
         table.sweep();
     }

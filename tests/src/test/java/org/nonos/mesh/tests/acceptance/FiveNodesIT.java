@@ -215,6 +215,10 @@ class FiveNodesIT {
     void everyMetricThatANodeShowsIsDocumentedAndEveryDocumentedMetricIsShown(TestMesh mesh) throws IOException {
         List<String> scrapes = new ArrayList<>();
         try (FollowedLabel _ = FollowedLabel.on(mesh.node(3).client())) {
+            await().atMost(TestMesh.LIMIT)
+                    .until(() -> new Figures(mesh.node(3).client())
+                            .scrape()
+                            .matches("(?s)(?=.*mesh_gateway_rollout_failed\\{).*mesh_gateway_site_sent.*"));
             for (TestNode node : mesh.nodes()) {
                 scrapes.add(new Figures(node.client()).scrape());
             }

@@ -76,7 +76,7 @@ class PublishTokenIT {
     }
 
     @Test
-    void jobsOnEmptyMachinesPublishAndPruneWithoutLearningTheLink() throws IOException {
+    void jobsOnEmptyMachinesPublishAndGoBackWithoutLearningTheLink() throws IOException {
         Typed first = publishFromAnEmptyMachine("one");
         ZoneJson zone = node.client().send(ZoneApi.find("shop"));
         assertThat(zone.labels()).containsEntry("stable", first.id());
@@ -88,7 +88,14 @@ class PublishTokenIT {
 
         assertThat(node.client().send(ZoneApi.find("shop")).labels()).containsEntry("stable", second.id());
         assertThat(status.done()).contains(second.id());
-        await().atMost(TestMesh.LIMIT).until(() -> !holds(first.id()));
+        assertThat(second.err()).contains("a publish token cannot lower that");
+        assertThat(withToken(token, "rollout", "undo", LABEL).done())
+                .contains(first.id().substring(0, 8));
+        assertThat(withToken(token, "rollout", "undo", LABEL).refused())
+                .contains("only a release that it has published");
+        assertThat(withToken(token, "rollout", "status", LABEL, "--wait", "--capsule", second.id())
+                        .status())
+                .isEqualTo(ExitCode.CANNOT_TELL);
         assertThat(holds(otherRelease)).isTrue();
         String link =
                 ZoneLink.parse(zone.link()).asOptional().orElseThrow().address().secretText();
@@ -108,6 +115,7 @@ class PublishTokenIT {
                         "POST " + OWN + "capsules",
                         "POST " + OWN + "patches",
                         "POST " + OWN + "releases",
+                        "POST " + OWN + "undo",
                         "PUT " + OWN + "candidates/" + ID,
                         "GET " + OWN + "status");
         assertThat(Stream.of("internal.shop", "stable.shop2")

@@ -109,7 +109,9 @@ class PublisherIT {
                 publish("second", "stable.past", "--version-label", "v2").id();
         long usedBytes = publisher.client().send(CapsuleApi.storage()).usedBytes();
         String third = publish("third", "stable.past").id();
-        assertThat(publish("third", "stable.past").id()).isEqualTo(third);
+        Typed repeated = publish("third", "stable.past");
+        assertThat(repeated.id()).isEqualTo(third);
+        assertThat(repeated.out()).containsPattern("receipt  [0-9a-f]{64}");
         assertThat(publisher.client().send(CapsuleApi.storage()).usedBytes()).isEqualTo(usedBytes);
 
         assertThat(publisher.mesh("rollout", "undo", "stable.past").done()).contains("(v2), as revision 4");
@@ -118,8 +120,8 @@ class PublisherIT {
                         .refused())
                 .contains("--allow-missing");
         assertThat(publisher.mesh("rollout", "history", "stable.past").done())
-                .containsPattern(Sizes.brief(first) + " .* no +publish")
-                .containsPattern("4 \\(current\\) .* UTC +v2 +" + Sizes.brief(second) + " .* yes +undo to 2")
+                .containsPattern(Sizes.brief(first) + " .* no +- +publish")
+                .containsPattern("4 \\(current\\) .* UTC +v2 +" + Sizes.brief(second) + " .* yes +- +undo to 2")
                 .contains("last 2 releases");
 
         publisher.mesh("rollout", "promote", "stable.past", "old.past").done();
@@ -150,14 +152,18 @@ class PublisherIT {
         Typed updated = publish("changed" + text, "stable.lean");
 
         assertThat(updated.err()).contains("the update costs each follower " + Sizes.bytes(TransferShape.ANSWER_BYTES));
-        assertThat(publisher
-                        .client()
-                        .send(RolloutApi.history("stable.lean"))
-                        .revisions()
-                        .getLast()
-                        .cost())
-                .isEqualTo(new ReleaseCostJson(
-                        TransferShape.ANSWER_BYTES, 2L * TransferShape.ANSWER_BYTES, 4L * TransferShape.ANSWER_BYTES));
+        // The compressed copy for first downloads follows after the move.
+        await().atMost(TestMesh.LIMIT)
+                .untilAsserted(() -> assertThat(publisher
+                                .client()
+                                .send(RolloutApi.history("stable.lean"))
+                                .revisions()
+                                .getLast()
+                                .cost())
+                        .isEqualTo(new ReleaseCostJson(
+                                TransferShape.ANSWER_BYTES,
+                                2L * TransferShape.ANSWER_BYTES,
+                                4L * TransferShape.ANSWER_BYTES)));
         String second = updated.id();
         assertThat(patchesTo(first)).isEmpty();
         assertThat(patchesTo(second)).containsExactlyInAnyOrder("patch-none", "patch-" + first);
@@ -171,7 +177,9 @@ class PublisherIT {
         publisher
                 .mesh("rollout", "promote", "canary.lean", "stable.lean", "--retain", "1")
                 .done();
-        assertThat(patchesTo(third)).containsExactlyInAnyOrder("patch-none", "patch-" + second);
+        await().atMost(TestMesh.LIMIT)
+                .untilAsserted(
+                        () -> assertThat(patchesTo(third)).containsExactlyInAnyOrder("patch-none", "patch-" + second));
         assertThat(patchesTo(second)).isEmpty();
         assertThat(publish("again" + text, "stable.lean", "--json").done())
                 .containsPattern("\"updateBytes\" ?: " + TransferShape.ANSWER_BYTES);
@@ -305,6 +313,27 @@ class PublisherIT {
         await().atMost(TestMesh.LIMIT).until(() -> zone("cut").warnings().isEmpty());
         assertThat(zone("cut").undelivered()).isFalse();
         publisher.mesh("zone", "renew", "cut").done();
+    }
+
+    @Test
+    void theFirstReleaseOfANodeWithoutAMeshSucceedsWithAWarning() throws IOException {
+        Path file = Files.writeString(work.resolve("alone.txt"), "the first release");
+        try (TestMesh alone = TestMesh.of(1).start()) {
+            Typed published = alone.node(1).mesh("capsule", "publish", file, "--as", "stable.alone");
+            Typed set = alone.node(1).mesh("zone", "set", "alone", "canary", published.id());
+            assertThat(List.of(published, set)).allSatisfy(it -> {
+                assertThat(it.status()).as(it.toString()).isZero();
+                assertThat(it.err()).contains("knows no other node yet");
+            });
+        }
+    }
+
+    @Test
+    void aLabelWithTheEndingOfApprovalsCanBeAnOrdinaryOne() throws IOException {
+        publish("the list of approvals", "stable--approvals.forms").done();
+        publish("a form", "stable.forms").done();
+        publish("another form", "stable.forms").done();
+        assertThat(publisher.client().get("rollouts").toString()).contains("stable--approvals.forms");
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.capsule.TestModules;
-import org.nonos.mesh.ctl.file.Backup;
+import org.nonos.mesh.ctl.backup.Backup;
 
 /** The node itself refuses what must not be published, whoever uploads it. */
 @UsesSharedMesh(last = true)

@@ -44,14 +44,14 @@ class AtomicRolloutTest extends WithFakeReleases {
     }
 
     @Test
-    void eachReleaseGetsItsOwnFolderAndOnlyTwoStay() throws Exception {
+    void eachReleaseGetsItsOwnFolderAndOnlyThreeStay() throws Exception {
         install("main=0");
         for (int number = 1; number <= 11; number++) {
             Path before = out().toRealPath();
             install("main=" + number);
             assertThat(content()).isEqualTo("main=" + number);
             assertThat(content(before)).isEqualTo("main=" + (number - 1));
-            assertThat(releaseFolders()).hasSize(2);
+            assertThat(releaseFolders()).hasSize(Math.min(number + 1, 3));
             // A forgotten option must not make the follow write into a release's folder.
             atomic = false;
         }
@@ -68,7 +68,8 @@ class AtomicRolloutTest extends WithFakeReleases {
 
         succeeds(NONE);
         assertThat(hooked).endsWith("a=2 b=2").containsOnlyOnce("a=2 b=2");
-        assertThat(releaseFolders()).hasSize(2);
+        // A folder that was staged before the crash stays as the spare.
+        assertThat(releaseFolders()).hasSizeBetween(2, 3);
     }
 
     @ParameterizedTest
@@ -232,8 +233,8 @@ class AtomicRolloutTest extends WithFakeReleases {
         install("main=2");
         assertThat(notes).anyMatch(it -> it.contains("2 files, such as main"));
         install("main=3");
-
-        assertThat(content()).isEqualTo("main=3");
+        install("main=4");
+        assertThat(content()).isEqualTo("main=4");
         assertThat(content(work)).contains("main=hotfix", "uploads/photo=precious", "7-0123abcd/main=foreign");
     }
 
@@ -267,7 +268,7 @@ class AtomicRolloutTest extends WithFakeReleases {
 
         assertThat(hooked).containsExactly("a=1 b=1", "a=2 b=2", "a=1 b=1", "a=2 b=2");
         assertThat(downloads).hasValue(edited ? 1 : 0);
-        assertThat(releaseFolders()).hasSize(2);
+        assertThat(releaseFolders()).hasSize(edited ? 3 : 2);
     }
 
     @Test

@@ -124,12 +124,12 @@ class InstallerCasesTest extends WithFakeReleases {
 
     @Test
     @Tag("slow")
-    void aHundredReleasesLeaveTwoAndSpareForeignFolders() throws Exception {
+    void aHundredReleasesLeaveThreeAndSpareForeignFolders() throws Exception {
         Files.createDirectories(work.resolve("current.releases/1-00000000"));
         for (int version = 1; version <= 100; version++) {
             install("a=" + version);
         }
         assertThat(content()).isEqualTo("a=100");
-        assertThat(work.resolve("current.releases").toFile().list()).hasSize(3).contains("1-00000000");
+        assertThat(work.resolve("current.releases").toFile().list()).hasSize(4).contains("1-00000000");
     }
 }

@@ -25,6 +25,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.follow.FolderRollout;
 import org.nonos.mesh.ctl.follow.FolderTerms;
 import org.nonos.mesh.ctl.follow.FollowSource;
+import org.nonos.mesh.ctl.follow.HealthCheck;
 import org.nonos.mesh.ctl.follow.UpdateHook;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.gateway.follow.FolderTable;
@@ -83,11 +84,13 @@ abstract class WithFakeReleases {
     boolean atomic;
     boolean retry;
     Optional<UpdateHook> check = Optional.empty();
+    Optional<HealthCheck> health = Optional.empty();
     Runnable beforeStep = () -> {};
     final List<String> notes = new ArrayList<>();
     Runnable duringDownload = () -> {};
     UpdateHook afterHook = _ -> {};
     boolean lasting = true;
+    boolean listed;
     private int sessions;
     private ZoneStorage storage;
     FolderTable node;
@@ -257,7 +260,10 @@ abstract class WithFakeReleases {
                     Optional.empty(),
                     false,
                     lasting,
-                    Optional.of("web"));
+                    Optional.of("web"),
+                    false,
+                    false,
+                    listed);
         }
 
         @Override
@@ -286,7 +292,7 @@ abstract class WithFakeReleases {
                 drop,
                 unpack,
                 (path, _) -> path.equals("logs"),
-                new FolderTerms.Hooks(check, Optional.of(hook), retry));
+                new FolderTerms.Hooks(check, Optional.of(hook), retry, health));
         try (FollowedFolder folder = FollowedFolderAccess.open(out(), atomic, beforeStep)) {
             folder.recover();
             Source source = new Source();
@@ -294,6 +300,7 @@ abstract class WithFakeReleases {
                     new FolderRollout.Parts(folder, source, terms, source, () -> Clocks.at(nowMillis), new Random(1)));
             rollout.lookUp(false);
             rollout.work();
+            rollout.tidy();
             return rollout.status();
         }
     }

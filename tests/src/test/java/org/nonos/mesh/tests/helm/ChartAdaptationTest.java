@@ -1,6 +1,7 @@
 package org.nonos.mesh.tests.helm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.nonos.mesh.tests.helm.MeshChart.asMaps;
 import static org.nonos.mesh.tests.helm.MeshChart.at;
 import static org.nonos.mesh.tests.helm.MeshChart.only;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,13 +176,41 @@ class ChartAdaptationTest {
         assertThat(MeshChart.asMap(at(ingress, "metadata", "annotations")))
                 .containsEntry("nginx.ingress.kubernetes.io/enable-access-log", "false")
                 .containsEntry("nginx.ingress.kubernetes.io/proxy-body-size", "9m");
-        var metrics = MeshChart.asMap(at(ingress, "spec", "rules", 0, "http", "paths", 1));
-        assertThat(metrics).containsEntry("path", "/actuator");
+        List<String> paths = MeshChart.asMaps(at(ingress, "spec", "rules", 0, "http", "paths")).stream()
+                .filter(it -> !it.get("pathType").equals("Exact"))
+                .map(it -> (String) it.get("path"))
+                .toList();
+        assertThat(paths).noneMatch("/actuator/prometheus"::startsWith);
+        try (Stream<Path> page =
+                Files.list(MeshChart.FOLDER.resolve("../../gateway-service/rest/src/main/resources/static"))) {
+            assertThat(paths).containsAll(page.map(it -> "/" + it.getFileName()).toList());
+        }
+    }
+
+    @Test
+    void gatewaysGetRoutesInsteadOfIngresses() throws IOException {
+        var objects = render("""
+                ingress: {host: a.example, parentRefs: [name: public]}
+                web: {host: b.example, contact: me, parentRefs: [{name: public, sectionName: https}]}
+                follows:
+                  existingSecret: links
+                  entries:
+                    - {name: stable.shop, action: start, listen: 8080, service: {sessionAffinity: ClientIP},
+                       ingress: {host: c.example, parentRefs: [{name: public, namespace: edge}]}}
+                """);
+
         assertThat(objects)
-                .filteredOn(it -> at(it, "metadata", "name").equals(at(metrics, "backend", "service", "name")))
-                .singleElement()
-                .satisfies(service ->
-                        assertThat(MeshChart.asMap(at(service, "spec"))).doesNotContainKey("selector"));
+                .map(StrictKubernetes::parse)
+                .noneMatch(it -> it.getKind().equals("Ingress"));
+        assertThat(objects)
+                .filteredOn(it -> it.get("kind").equals("HTTPRoute"))
+                .map(it -> at(it, "spec", "hostnames", 0) + ":" + at(it, "spec", "rules", 0, "backendRefs", 0, "port"))
+                .containsExactlyInAnyOrder("a.example:8640", "b.example:8650", "c.example:80");
+        assertThat(objects)
+                .anyMatch(it -> it.get("kind").equals("Service")
+                        && "ClientIP".equals(MeshChart.asMap(at(it, "spec")).get("sessionAffinity")));
+        assertThatThrownBy(() -> render("ingress: {host: a.example, tlsSecret: tls, parentRefs: [name: public]}"))
+                .hasMessageContaining("remove className and tlsSecret");
     }
 
     @Test
@@ -209,7 +239,13 @@ class ChartAdaptationTest {
         var objects = render("web: {host: a.example, contact: me, proxies: 2, annotations: {team: mesh}}");
 
         assertThat(at(only(objects, "Ingress"), "metadata", "annotations"))
-                .isEqualTo(Map.of("nginx.ingress.kubernetes.io/enable-access-log", "false", "team", "mesh"));
+                .isEqualTo(Map.of(
+                        "nginx.ingress.kubernetes.io/enable-access-log",
+                        "false",
+                        "traefik.ingress.kubernetes.io/router.observability.accesslogs",
+                        "false",
+                        "team",
+                        "mesh"));
         assertThat(variables(objects, "gateway")).contains("MESH_GATEWAY_WEB_PROXIES=2");
     }
 

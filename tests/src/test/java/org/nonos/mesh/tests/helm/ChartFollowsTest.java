@@ -50,7 +50,7 @@ class ChartFollowsTest {
         assertThat(lists(pod))
                 .containsExactly("start stable.shop link-file=/run/secrets/follows/shop public listed live"
                         + " allow=clock+random require=groth16:ab@1,2 require=sp1:0xcd delay=1m..10m probe=/health;"
-                        + " seed canary.blog link-file=/run/secrets/follows/blog direct report");
+                        + " seed canary.blog link-file=/run/secrets/follows/blog direct report replica");
     }
 
     @ParameterizedTest
@@ -99,6 +99,9 @@ class ChartFollowsTest {
         {name: a.shop, action: run}                    | action
         {name: a.shop, action: start, link: secret}    | link
         {name: a.shop, action: start, delay: 10}       | delay
+        {name: a.shop, action: start, delay: 60d}      | the limit is 30d
+        {name: a.shop, action: start, delay: 1.5h..1m} | shorter time first
+        {name: a.shop, action: seed, require: ['approved:a', 'sp1:b']} | only requirement
         {name: a.shop, action: start, probe: / listed} | probe
         {name: a.shop, action: start, require: [key]}  | require
         {name: a.shop, action: seed, allow: [clock]}   | only seeds

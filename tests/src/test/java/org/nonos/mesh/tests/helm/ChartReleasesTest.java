@@ -88,7 +88,7 @@ class ChartReleasesTest {
         assertThat(all(Service.class))
                 .filteredOn(it -> it.getSpec().getPublishNotReadyAddresses() == null)
                 .map(it -> it.getMetadata().getName())
-                .containsExactlyInAnyOrder("m-stable-shop", "m-none");
+                .containsExactlyInAnyOrder("m-stable-shop");
         assertThat(named(PodDisruptionBudget.class, "m").getSpec().getUnhealthyPodEvictionPolicy())
                 .isEqualTo("AlwaysAllow");
     }

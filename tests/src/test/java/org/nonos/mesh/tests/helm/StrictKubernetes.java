@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -34,6 +35,8 @@ final class StrictKubernetes {
             Pod.class,
             "networking.k8s.io/v1/Ingress",
             Ingress.class,
+            "gateway.networking.k8s.io/v1/HTTPRoute",
+            HTTPRoute.class,
             "v1/ServiceAccount",
             ServiceAccount.class,
             "apps/v1/StatefulSet",

@@ -2,24 +2,35 @@ package org.nonos.mesh.tests.observability;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.nonos.mesh.admin.follow.FollowApi;
 import org.nonos.mesh.admin.follow.NewFollowJson;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.tests.acceptance.TestMesh;
 
-/** Makes a node follow a label of its own, because the metrics of rollouts exist only while it follows one. */
+/** Makes a node serve and report on a label of its own, because the metrics of sites and rollouts exist only then. */
 public record FollowedLabel(NodeClient client) implements AutoCloseable {
 
     private static final String NAME = "stable.dashboards";
 
     public static FollowedLabel on(NodeClient client) throws IOException {
-        String capsule = TestMesh.publishCapsule(client, NAME.getBytes(UTF_8), "followed.txt")
+        ByteArrayOutputStream site = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(site)) {
+            zip.putNextEntry(new ZipEntry("index.html"));
+            zip.write(NAME.getBytes(UTF_8));
+        }
+        String capsule = TestMesh.publishCapsule(client, site.toByteArray(), "followed.zip")
                 .capsule()
                 .capsuleId();
         client.send(ZoneApi.setLabel("dashboards", "stable", capsule));
-        client.send(FollowApi.put(NAME, new NewFollowJson("seed", null, null, null, null, null, null, null, null)));
+        client.send(FollowApi.put(
+                NAME,
+                new NewFollowJson(
+                        "start", null, null, true, null, null, null, null, null, null, true, null, null, null)));
         return new FollowedLabel(client);
     }
 

@@ -44,7 +44,7 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
     private boolean hookEdits;
 
     @FunctionalInterface
-    private interface Task<T> {
+    interface Task<T> {
         T run() throws IOException, InterruptedException;
     }
 
@@ -211,7 +211,7 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
         return edited.isPresent() || release.bareZip();
     }
 
-    private static <T> T unchecked(Task<T> task) {
+    static <T> T unchecked(Task<T> task) {
         try {
             return task.run();
         } catch (IOException e) {

@@ -26,6 +26,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.tests.model.Folders;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.ZoneAddress;
+import org.nonos.mesh.zone.ZoneSignals;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
 import org.nonos.mesh.zone.rollout.Sighting;
 
@@ -36,6 +37,11 @@ record FolderSource(Follower follower, String sessionId) implements FollowSource
         @Override
         public Lookup lookUp(FollowSpec spec, boolean recheck) {
             return follower.readLabel(real, spec, recheck);
+        }
+
+        @Override
+        public Optional<ZoneSignals> signals(FollowSpec spec) {
+            return real.signals(spec);
         }
 
         @Override
@@ -148,7 +154,10 @@ record FolderSource(Follower follower, String sessionId) implements FollowSource
                 Optional.empty(),
                 false,
                 true,
-                Optional.empty());
+                follower.rollsAs(),
+                false,
+                follower.rollsAs().isPresent(),
+                false);
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.nonos.mesh.gateway.follow.FollowSpec;
 import org.nonos.mesh.gateway.follow.FollowSyntax;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.follow.LabelSource;
+import org.nonos.mesh.gateway.follow.ReportBoard;
 import org.nonos.mesh.gateway.follow.TypedLabel;
 import org.nonos.mesh.gateway.follow.ZoneLabels;
 import org.nonos.mesh.gateway.service.follow.FollowListAccess;
@@ -87,6 +88,11 @@ abstract class Follower {
     /** Returns whether something besides its machine's limits keeps this follower from taking the release. */
     abstract boolean rejects(Published release);
 
+    /** Returns the name under which a rolling folder reports. */
+    Optional<String> rollsAs() {
+        return Optional.empty();
+    }
+
     void restart() {
         machine.restart();
         machine.network.settle();
@@ -100,7 +106,7 @@ abstract class Follower {
         folders = new FolderTable(
                 table,
                 subject -> new FolderSource.Labels(this, new TypedLabel(machine.zone.roles, subject)),
-                _ -> (_, _, _) -> Optional.empty());
+                subject -> ReportBoard.of(machine.zone.roles, subject));
         view = new FollowListAccess(context, machine.zone.roles, host, table, folders);
     }
 

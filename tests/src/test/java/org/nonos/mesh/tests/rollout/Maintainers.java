@@ -24,8 +24,11 @@ final class Maintainers {
 
     static final Label LABEL = Companion.labelOf(Publisher.NAME.label()).orElseThrow();
 
-    /** @param number counts the maintainers' decisions */
-    record Decision(int number, Published release, Bytes32 companion) {}
+    /**
+     * @param number counts the maintainers' decisions
+     * @param policy counts the changes of members before this decision
+     */
+    record Decision(int number, int policy, Published release, Bytes32 companion) {}
 
     private final Machine machine;
     private final RandomGenerator random;
@@ -66,7 +69,10 @@ final class Maintainers {
 
     Bytes32 approve(Published release) {
         decisions.add(new Decision(
-                decisions.size(), release, publish(release, chain, Publisher.NAME.label(), members.subList(0, 2))));
+                decisions.size(),
+                chain.changes().size(),
+                release,
+                publish(release, chain, Publisher.NAME.label(), members.subList(0, 2))));
         return decisions.getLast().companion();
     }
 

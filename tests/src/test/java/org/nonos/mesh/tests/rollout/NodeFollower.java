@@ -37,6 +37,14 @@ final class NodeFollower extends Follower {
         FollowTableAccess.sweep(table);
     }
 
+    /** Puts the follow back to a backup from before its requirement. The operator knows only her latest options. */
+    void restore() {
+        table.put(spec(Options.DEFAULT), true);
+        machine.restart();
+        machine.network.settle();
+        openTable(new FollowTable.Settings(declared, false, false, true));
+    }
+
     /** Stops the node, lets a command start one without the usual settings, and starts the node again. */
     void lendToOneCommand() {
         machine.restart();

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -35,11 +37,13 @@ final class Oracle {
     private final Tally tally;
     private final List<Waiting> waiting = new ArrayList<>();
     private final Set<Published> revoked = new HashSet<>();
-    private final Set<Published> approved = new HashSet<>();
+    private final Map<Published, Integer> approvedUnder = new HashMap<>();
+    private final Map<Published, Integer> namedUnder = new HashMap<>();
     private Optional<Maintainers.Decision> latestDecision = Optional.empty();
     private List<String> required = List.of();
     private FollowDelay delay = FollowDelay.NONE;
     private Optional<Published> running = Optional.empty();
+    private Optional<Published> previous = Optional.empty();
     private Optional<Published> label = Optional.empty();
     private ZoneVersion version = ZoneVersion.FIRST;
     private int highestNumber = -1;
@@ -71,20 +75,29 @@ final class Oracle {
         changedAtMillis = network.nowMillis();
     }
 
-    /** A release is approved if the maintainers' latest known decision was for it when the label last named it. */
+    /** A release is approved if the maintainers' latest known decision was for it when the label last named it, and until they are replaced. */
     void sawApproval(Optional<Maintainers.Decision> shown) {
         latestDecision = Stream.concat(latestDecision.stream(), shown.stream())
                 .max(Comparator.comparingInt(Maintainers.Decision::number));
-        label.ifPresent(approved::remove);
-        latestDecision
-                .map(Maintainers.Decision::release)
-                .filter(it -> label.equals(Optional.of(it)))
-                .ifPresent(approved::add);
+        label.ifPresent(approvedUnder::remove);
+        latestDecision.ifPresent(latest -> {
+            label.ifPresent(it -> namedUnder.put(it, latest.policy()));
+            waiting.replaceAll(
+                    it -> namedUnder.getOrDefault(it.release(), latest.policy()) < latest.policy() && needsApprovals()
+                            ? new Waiting(it.release(), it.earliestMillis(), it.latestMillis(), false)
+                            : it);
+            approvedUnder.values().removeIf(it -> it < latest.policy());
+            label.filter(latest.release()::equals).ifPresent(it -> approvedUnder.put(it, latest.policy()));
+        });
+    }
+
+    private boolean needsApprovals() {
+        return required.stream().anyMatch(it -> it.startsWith("approved:"));
     }
 
     boolean meets(Published release) {
-        if (required.stream().anyMatch(it -> it.startsWith("approved:"))) {
-            return running.equals(Optional.of(release)) || approved.contains(release);
+        if (needsApprovals()) {
+            return running.equals(Optional.of(release)) || approvedUnder.containsKey(release);
         }
         return required.isEmpty()
                 || (required.contains(Published.KEY) && release.proved() && !revoked.contains(release));
@@ -116,7 +129,9 @@ final class Oracle {
 
     private void beginDelay(Published release) {
         long nowMillis = network.nowMillis();
-        long earliestMillis = find(release).map(Waiting::earliestMillis).orElse(Long.MAX_VALUE);
+        long earliestMillis = previous.equals(Optional.of(release))
+                ? nowMillis
+                : find(release).map(Waiting::earliestMillis).orElse(Long.MAX_VALUE);
         waiting.removeIf(it -> it.release().equals(release));
         if (release.number() <= highestNumber) {
             waiting.replaceAll(it -> new Waiting(it.release(), it.earliestMillis(), it.latestMillis(), false));
@@ -149,6 +164,7 @@ final class Oracle {
             tally.count(Tally.Outcome.TOOK_SUPERSEDED);
         }
         waiting.subList(0, waiting.indexOf(entry) + 1).clear();
+        previous = running;
         running = Optional.of(release);
         return true;
     }

@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Lets a publisher and her followers live through 400 virtual days of {@link Event}s, with the real zones, state cores, follow tables,
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("slow")
 class RolloutModelTest {
-    static final long SEED = 1;
+    static final long SEED = 3;
 
     private static final int MIN_SWITCHES = 20;
 
@@ -51,6 +53,29 @@ class RolloutModelTest {
             assertThat(tally.of(Role.SEED))
                     .as("the switches of the seed, which requires nothing")
                     .isGreaterThan(tally.of(Role.SITE));
+        }
+    }
+
+    @Test
+    void aRestoredFollowKeepsItsVersionUntilItsOperatorHasLooked() throws IOException {
+        Tally tally = Run.of(SEED, (world, _) -> {
+            world.begin();
+            world.restoreBeforeARequirement();
+        });
+
+        assertThat(List.of(Role.SEED, Role.SITE))
+                .allMatch(it -> tally.of(it) == 2, "has taken only the two proved releases");
+    }
+
+    @ParameterizedTest(name = "approvals: {0}")
+    @ValueSource(booleans = {false, true})
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
+    void rollingServersTakeTurnsAndAReportedSuccessWasTrue(boolean approvals) throws IOException {
+        long first = Long.getLong("model.seed", SEED);
+        for (long seed = first; seed < first + Long.getLong("model.seeds", 1); seed++) {
+            assertThat(Fleet.live(seed, approvals))
+                    .as("the waits that have succeeded")
+                    .isGreaterThanOrEqualTo(Fleet.Event.values().length);
         }
     }
 }

@@ -38,6 +38,10 @@ enum Theft {
         ORDINARY.forEach(it -> deck.add(() -> world.apply(it)));
         Stream.of(values()).forEach(it -> deck.add(() -> it.attempt(world, maintainers)));
         for (int pass = 0; pass < PASSES; pass++) {
+            // This release still waits for its delay when its maintainers are replaced.
+            world.apply(Event.RELEASE);
+            world.round(false);
+            world.pass(Intervals.DAY);
             maintainers.replaceMembers();
             world.apply(Event.RELEASE);
             world.round(false);
@@ -48,6 +52,11 @@ enum Theft {
                 world.pass(random.nextLong(2 * Intervals.DAY));
                 world.round(false);
             }
+            // Even the longest delay ends before the maintainers change again.
+            world.apply(Event.RELEASE);
+            world.round(false);
+            world.pass(5 * Intervals.DAY);
+            world.round(false);
         }
     }
 

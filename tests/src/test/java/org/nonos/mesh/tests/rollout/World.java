@@ -167,6 +167,23 @@ final class World implements AutoCloseable {
         }
     }
 
+    /** Restores the seed and the site from backups that lack their requirement, while the label names a release without a proof. */
+    void restoreBeforeARequirement() {
+        Options required = new Options(FollowDelay.NONE, List.of(Published.KEY), false);
+        List<NodeFollower> restored = List.of(seed, site);
+        restored.forEach(it -> it.command(required));
+        round(false);
+        restored.forEach(NodeFollower::restore);
+        apply(Event.UNPROVED_RELEASE);
+        round(false);
+        restored.forEach(NodeFollower::restart);
+        pass(Intervals.DAY);
+        round(false);
+        restored.forEach(it -> it.command(required));
+        apply(Event.RELEASE);
+        round(false);
+    }
+
     void publisherLeavesFor(long millis) {
         publisher.leave();
         endAfter(millis, "the publisher is back", publisher::comeBack);

@@ -32,6 +32,7 @@ import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.FollowerDetails;
 import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.HeadSettings;
 import org.nonos.mesh.zone.Label;
@@ -166,7 +167,11 @@ final class MirrorTargets {
                         "zone-report", 768, bytes -> whole(bytes, FollowerReport::read), "FollowerReport.read")
                 .holding(Oracle.settles(it -> written(it::write)))
                 .within(Bound.TEXT)
-                .seededWith(written(REPORT::write));
+                .seededWith(
+                        written(REPORT::write),
+                        written(
+                                REPORT.with(new FollowerDetails(true, false, 1, 2, 3, List.of(4L), Optional.empty()))
+                                        ::write));
     }
 
     private static <T> Decoded<T> whole(byte[] bytes, Function<ByteReader, T> reader) {

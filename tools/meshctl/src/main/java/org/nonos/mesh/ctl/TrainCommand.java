@@ -41,6 +41,7 @@ final class TrainCommand implements Callable<Integer> {
     private static final int LOOKS = 800;
 
     private static final int SHARED_BYTES = 16 << 20;
+    private static final int RELEASE_BYTES = 1 << 20;
     private static final int SMALL_FILES = 100;
     private static final int WAIT_SECONDS = 60;
 
@@ -85,6 +86,8 @@ final class TrainCommand implements Callable<Integer> {
         share(node, peer);
         share(peer, node);
         shareThroughMirror(node, peer);
+        NodeTraining.announce("shipping releases");
+        release(node, peer);
         ask(node);
     }
 
@@ -97,6 +100,38 @@ final class TrainCommand implements Callable<Integer> {
             String link = outputOf("share", file.toString(), "--data=" + node);
             MeshCtl.run("get", link, "--output=" + file + "-copy", "--data=" + node);
             MeshCtl.run("zone", "list", "--data=" + node);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A publisher waits for each of these commands. A failure costs only speed. */
+    private static void release(Path node, Path peer) {
+        try (ScratchFolder scratch = ScratchFolder.temporary();
+                NodeClient owner = NodeClient.ofDataFolder(node, "")) {
+            Path folder = Files.createDirectory(scratch.path().resolve("build"));
+            Files.write(folder.resolve("library"), new byte[RELEASE_BYTES]);
+            for (int version = 1; version <= 2; version++) {
+                Files.write(folder.resolve("version"), new byte[version]);
+                if (MeshCtl.run("capsule", "publish", folder.toString(), "--as=stable.app", "--json", "--data=" + node)
+                        == ExitCode.OK) {
+                    MeshCtl.run(
+                            "name",
+                            "add",
+                            "app",
+                            owner.send(ZoneApi.show("app")).link(),
+                            "--data=" + peer);
+                    MeshCtl.run(
+                            "follow",
+                            "stable.app",
+                            "--once",
+                            "--atomic",
+                            "--report",
+                            "--output=" + folder + "-copy",
+                            "--data=" + peer);
+                    MeshCtl.run("rollout", "status", "stable.app", "--wait", "--timeout=5s", "--data=" + node);
+                }
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

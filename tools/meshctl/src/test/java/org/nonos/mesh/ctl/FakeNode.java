@@ -118,7 +118,11 @@ final class FakeNode implements AutoCloseable {
 
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
-            String path = exchange.getRequestURI().toString().substring("/api/v1/".length());
+            // The text that identifies a wait is random.
+            String path = exchange.getRequestURI()
+                    .toString()
+                    .substring("/api/v1/".length())
+                    .replaceFirst("wait=[0-9a-f-]{36}", "wait=");
             if (path.startsWith("capsules?name=") || path.startsWith("zones?")) {
                 assertThatCode(beforeUpload::call).doesNotThrowAnyException();
             }

@@ -46,8 +46,8 @@ class TemporaryFilesTest {
     @Tag("slow")
     void theNextBackupRemovesWhatAKilledOneLeftAndSparesOneThatRuns() throws Exception {
         Files.writeString(Files.createDirectory(data.resolve("gateway")).resolve("identity.key"), "key");
-        Files.createFile(data.resolve("state.db"));
-        Path pipe = data.resolve("pipe");
+        Files.createFile(data.resolve("gateway/names.db"));
+        Path pipe = data.resolve("gateway/pipe");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();
         String[] again = {"backup", folder + "/b.zip", "--data", data.toString()};

@@ -68,6 +68,7 @@ final class CandidateFetcher {
     private boolean fetch(Bytes32 capsule, BooleanSupplier wanted) {
         String subject = "the announced capsule " + ShortId.print(capsule);
         try {
+            follow.requireConfirmed(capsule);
             follow.judge().admitCandidate(capsule);
             host.fetch(follow.spec(), capsule, follow.runningCapsule(), wanted);
             logOnce(capsule, "held", "keeps a copy of " + subject);

@@ -54,6 +54,11 @@ public interface CapsuleHost {
      */
     void fetch(FollowSpec spec, Bytes32 capsule, Optional<Bytes32> running, BooleanSupplier wanted);
 
+    /** Returns the encoded digests of the files in a held archive, or no bytes if they are unknown. */
+    default byte[] digestsOf(Bytes32 capsule) {
+        return new byte[0];
+    }
+
     /** Offers a held capsule to other nodes, if it was fetched unlisted. */
     void offer(Bytes32 capsule);
 

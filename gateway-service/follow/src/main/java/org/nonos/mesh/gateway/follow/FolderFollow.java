@@ -22,6 +22,7 @@ import org.nonos.mesh.zone.rollout.RolloutEffect;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
 import org.nonos.mesh.zone.rollout.RolloutInput;
 import org.nonos.mesh.zone.rollout.RolloutState;
+import org.nonos.mesh.zone.rollout.RolloutStatus;
 import org.nonos.mesh.zone.rollout.Work;
 
 /**
@@ -43,7 +44,21 @@ final class FolderFollow extends LabelFollow {
     /** This is false for a single round, and once another command has taken the folder over. */
     volatile boolean listed;
 
+    /** A rollback fetches this release to repair its folder. The state layer would cancel a listed fetch that nobody claims. */
+    private volatile Optional<Bytes32> returningTo = Optional.empty();
+
+    /** The state layer keeps a public copy only for an owner, so the first round of a listed job claims its copies as that job will. */
+    volatile boolean claiming;
+
     private volatile boolean watched;
+    private volatile boolean offered;
+
+    /** This is present if the folder takes turns with other servers. */
+    final Optional<RollingTurn> turn;
+
+    private record Fault(Optional<Bytes32> capsule, RolloutFailure failure) {}
+
+    private volatile Optional<Fault> unhealthy = Optional.empty();
 
     FolderFollow(FollowParts parts, WriterRequest.Attach attach) {
         super(
@@ -55,6 +70,8 @@ final class FolderFollow extends LabelFollow {
                 ZoneFailure.require(ApprovalLedger.decode(attach.ledger()), ZoneFailure.Reason.BAD_INPUT));
         this.subject = attach.subject();
         this.listed = subject.lasting();
+        this.claiming = subject.lasting() || subject.listed();
+        this.turn = Optional.of(new RollingTurn(parts.context(), this::rollout)).filter(_ -> subject.rolling());
     }
 
     /** The zone's name is only a placeholder, because the folder's {@link LabelSource} reads the name that was typed. */
@@ -65,29 +82,61 @@ final class FolderFollow extends LabelFollow {
                         subject.label().orElseGet(() -> new Label(FollowJson.folderName(subject.jobId()))),
                         new Petname(FollowJson.FOLDER)),
                 Optional.empty(),
-                new FollowSpec.Terms(false, false, false, List.of(), attach.required()),
+                new FollowSpec.Terms(false, false, subject.listed(), List.of(), attach.required()),
                 attach.delay(),
                 "/",
                 subject.live(),
                 subject.reportAs(),
-                false,
+                subject.replica(),
+                subject.listed() && subject.direct().orElse(false),
                 Optional.empty(),
                 Optional.empty());
     }
 
     FollowStatus status(boolean silent) {
+        // These are read first, so that no report ends a claim or answers a request with an earlier status.
+        int claim = turn.map(RollingTurn::claim).orElse(0);
+        List<Long> answered = requests.answered();
         return new FollowStatus(
                 spec,
                 false,
-                driver.status(),
+                rollout(),
                 Optional.of(new FollowStatus.Folder(
-                        subject.jobId(), subject.name().map(LabelName::text).orElse(id), silent)));
+                        subject.jobId(),
+                        subject.name().map(LabelName::text).orElse(id),
+                        silent,
+                        subject.lasting(),
+                        claim)),
+                judge.standing(),
+                turn.flatMap(RollingTurn::waitsFor),
+                answered);
+    }
+
+    /** Leaves the list and the copies to a successor. */
+    void retire() {
+        listed = false;
+        claiming = false;
+    }
+
+    private RolloutStatus rollout() {
+        RolloutStatus status = driver.status();
+        return unhealthy
+                .filter(it -> it.capsule().equals(status.state().running().map(Release::capsule)))
+                .map(it -> status.failing(it.failure()))
+                .orElse(status);
+    }
+
+    /** A first round takes no turns, so it leaves the switch to its kept job. */
+    @Override
+    public boolean maySwitchTo(Release release) {
+        return turn.map(it -> it.admits(release)).orElse(true);
     }
 
     /** Does what the writer asks. {@link FolderTable} has already dealt with the requests that concern the session. */
     WriterReply answer(WriterRequest request) {
         List<Work> handed = new ArrayList<>();
         long millis = 0;
+        byte[] digests = new byte[0];
         try {
             switch (request) {
                 case WriterRequest.Advance() ->
@@ -96,9 +145,16 @@ final class FolderFollow extends LabelFollow {
                 case WriterRequest.Report(RolloutInput input) -> report(input);
                 case WriterRequest.LookUp(boolean expectsNoNews) -> lookUpNow(expectsNoNews);
                 case WriterRequest.Judge(Release release, boolean next) ->
-                    millis = next ? judge.admitNext(release) : judge.admit(release);
+                    millis = next ? judge.admitNext(release) : admitRunning(release);
                 case WriterRequest.JudgePrevious(Bytes32 capsule) -> judge.admitPrevious(capsule);
                 case WriterRequest.Fetch(Bytes32 capsule) -> fetch(capsule);
+                case WriterRequest.Digests(Bytes32 capsule) -> digests = host.digestsOf(capsule);
+                case WriterRequest.Checked(long asked, Optional<String> problem) -> {
+                    unhealthy = problem.map(it -> new Fault(
+                            runningCapsule(),
+                            new RolloutFailure(RolloutFailure.Kind.BLOCKED, ErrorCodes.CONFLICT, it)));
+                    requests.answer(asked);
+                }
                 case WriterRequest.Attach _,
                         WriterRequest.Await _,
                         WriterRequest.Heartbeat _,
@@ -108,11 +164,38 @@ final class FolderFollow extends LabelFollow {
             return refusal(e);
         }
         return new WriterReply(
-                driver.status(), judge.ledger().encode(), handed.stream().findFirst(), millis, Optional.empty());
+                rollout(),
+                judge.ledger().encode(),
+                handed.stream().findFirst(),
+                millis,
+                Optional.empty(),
+                requests.count(),
+                turn.flatMap(RollingTurn::waitsFor),
+                digests);
     }
 
     WriterReply refusal(RolloutFailure failure) {
-        return new WriterReply(driver.status(), judge.ledger().encode(), Optional.empty(), 0, Optional.of(failure));
+        return new WriterReply(
+                rollout(),
+                judge.ledger().encode(),
+                Optional.empty(),
+                0,
+                Optional.of(failure),
+                requests.count(),
+                Optional.empty(),
+                new byte[0]);
+    }
+
+    /** A follow that has become listed offers the copy that it has fetched before. */
+    private long admitRunning(Release release) {
+        long untilMillis = judge.admit(release);
+        if (spec.terms().listed()
+                && !offered
+                && host.describeCopy(release.capsule()).isPresent()) {
+            host.offer(release.capsule());
+            offered = true;
+        }
+        return untilMillis;
     }
 
     private void report(RolloutInput input) {
@@ -167,13 +250,12 @@ final class FolderFollow extends LabelFollow {
                 () -> driver.status().next().map(Release::capsule).equals(Optional.of(capsule));
         boolean forRollback = !isNext.getAsBoolean()
                 && driver.status().state().previous().map(Release::capsule).equals(Optional.of(capsule));
+        if (forRollback) {
+            returningTo = Optional.of(capsule);
+        }
         keepPresentReleases();
         try {
-            host.fetch(
-                    spec,
-                    capsule,
-                    runningCapsule(),
-                    () -> !driver.isClosed() && (forRollback || isNext.getAsBoolean()));
+            fetch(capsule, () -> !driver.isClosed() && (forRollback || isNext.getAsBoolean()));
         } catch (RolloutFailure e) {
             // Only the content shows whether a proof belongs to it, and that refusal explains a failed fetch best.
             judge.requireProof(capsule);
@@ -186,17 +268,23 @@ final class FolderFollow extends LabelFollow {
         keep(new RolloutEffect.Keep(driver.status().next().map(Release::capsule), runningCapsule(), Optional.empty()));
     }
 
-    /** The installed release is only a spare copy, because the folder has its files. */
+    /** The installed release is only a spare copy, because the folder has its files. A listed follow keeps it for the other nodes. */
     @Override
     public void keep(RolloutEffect.Keep versions) {
-        copies.keep(new RolloutEffect.Keep(versions.next(), Optional.empty(), versions.running()));
+        if (versions.running().equals(returningTo)) {
+            returningTo = Optional.empty();
+        }
+        copies.keep(
+                spec.terms().listed()
+                        ? new RolloutEffect.Keep(versions.next(), versions.running(), returningTo)
+                        : new RolloutEffect.Keep(versions.next(), Optional.empty(), versions.running()));
     }
 
     /** A single round leaves its capsule in the cache, where the next round finds it as the base of a patch. */
     @Override
-    void claim(Set<Bytes32> needed, Set<Bytes32> spare, boolean offered) {
-        if (listed) {
-            super.claim(needed, spare, offered);
+    void claim(Set<Bytes32> needed, Set<Bytes32> spare, boolean offers) {
+        if (claiming) {
+            super.claim(needed, spare, offers);
         }
     }
 
@@ -237,6 +325,7 @@ final class FolderFollow extends LabelFollow {
     @Override
     public void withdraw() {
         // The files stay for whatever the user has started from them.
+        offered = false;
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
@@ -16,6 +17,7 @@ import org.nonos.mesh.install.writer.WriterReply;
 import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.zone.SealedReport;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
+import org.nonos.mesh.zone.rollout.RolloutInput;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
 
 /**
@@ -28,21 +30,25 @@ public final class FolderTable {
     private static final long SILENT_MILLIS = 3 * JobApi.REPORT_INTERVAL.toMillis();
 
     private record Session(
-            FolderFollow follow, FollowLoops<FolderFollow> loops, FollowReports reports, AtomicLong heardAtMillis) {}
+            FolderFollow follow,
+            FollowLoops<FolderFollow> loops,
+            ReportBoard board,
+            FollowReports reports,
+            AtomicLong heardAtMillis) {}
 
     private final FollowParts parts;
     private final Function<WriterRequest.Subject, LabelSource> labels;
-    private final Function<WriterRequest.Subject, FollowReports.Sender> senders;
+    private final Function<WriterRequest.Subject, ReportBoard> boards;
     private final Map<String, Session> sessions = new ConcurrentHashMap<>();
-    private boolean running;
+    private volatile boolean running;
 
     public FolderTable(
             FollowTable table,
             Function<WriterRequest.Subject, LabelSource> labels,
-            Function<WriterRequest.Subject, FollowReports.Sender> senders) {
+            Function<WriterRequest.Subject, ReportBoard> boards) {
         this.parts = table.parts();
         this.labels = labels;
-        this.senders = senders;
+        this.boards = boards;
     }
 
     /** Lets the lasting follows watch their labels. */
@@ -74,9 +80,17 @@ public final class FolderTable {
             unsent = session.reports()
                     .end(statusOf(session), Math.clamp(silentAfterMillis, 0, SealedReport.RETENTION_MILLIS), failure);
         }
-        return unsent.map(it -> session.follow()
+        WriterReply reply = unsent.map(it -> session.follow()
                         .refusal(new RolloutFailure(RolloutFailure.Kind.TRANSIENT, ErrorCodes.LINK_UNREACHABLE, it)))
                 .orElseGet(() -> session.follow().answer(request));
+        // A publisher may be waiting for the end of the work, or for the answer to her request.
+        if (running
+                && session.follow().subject.lasting()
+                && (request instanceof WriterRequest.Checked
+                        || (request instanceof WriterRequest.Advance && reply.millis() > 0))) {
+            report(session);
+        }
+        return reply;
     }
 
     private synchronized Session attach(String sessionId, WriterRequest.Attach attach) {
@@ -100,13 +114,15 @@ public final class FolderTable {
         sessionsOf(subject.jobId()).forEach(it -> {
             it.reports().cancel();
             if (subject.lasting()) {
-                it.follow().listed = false;
+                it.follow().retire();
             }
         });
+        ReportBoard board = boards.apply(subject);
         Session session = new Session(
                 follow,
                 new FollowLoops<>(follow.parts, follow),
-                new FollowReports(parts.context(), senders.apply(subject), "", parts.host()::log),
+                board,
+                new FollowReports(parts.context(), board, "", parts.host()::log),
                 new AtomicLong(parts.context().steadyMillis()));
         sessions.put(sessionId, session);
         if (running && subject.lasting()) {
@@ -117,8 +133,8 @@ public final class FolderTable {
 
     /** Takes a job's folder off the list, and ends its reports. Its writer is not stopped. */
     public synchronized void unlist(String jobId) {
-        sessionsOf(jobId).filter(it -> it.follow().listed).forEach(it -> {
-            it.follow().listed = false;
+        sessionsOf(jobId).filter(it -> it.follow().claiming).forEach(it -> {
+            it.follow().retire();
             it.reports().cancel();
         });
     }
@@ -126,9 +142,29 @@ public final class FolderTable {
     /** Sends the reports that are due. One thread calls this about every second, and it waits for no other node. */
     public void tick() {
         closeSilentSessions();
-        sessions.values().stream()
-                .filter(it -> hasNews(it.follow().driver.status()))
-                .forEach(it -> it.reports().update(statusOf(it)));
+        sessions.values().forEach(this::report);
+    }
+
+    private void report(Session session) {
+        if (hasNews(session.follow().driver.status())) {
+            session.reports().update(() -> statusOf(session), publish -> takeTurn(session, publish));
+        }
+    }
+
+    private static void takeTurn(Session session, BooleanSupplier publish) {
+        FolderFollow follow = session.follow();
+        if (follow.subject.lasting()
+                && follow.turn
+                        .filter(it -> it.advance(publish, session.board()))
+                        .isPresent()) {
+            follow.driver.report(new RolloutInput.Recheck());
+            session.loops().wakeSwitcher();
+        }
+    }
+
+    /** Returns the threads of all sessions, whose steps a model can take itself. */
+    Stream<FollowLoops<FolderFollow>> loops() {
+        return sessions.values().stream().map(Session::loops);
     }
 
     /** A writer that has yet to check its installed release has no news. */
@@ -157,7 +193,10 @@ public final class FolderTable {
                                             0,
                                             Optional.of("The command that writes the folder no longer runs.")));
                 });
-        sessions.values().removeIf(it -> it.follow().driver.isClosed() && !it.follow().listed);
+        sessions.values()
+                .removeIf(it -> it.follow().driver.isClosed()
+                        && !it.follow().listed
+                        && (!it.follow().claiming || isSilent(it)));
     }
 
     /** Returns the listed folders in the order of their jobs. This call does not block. */
@@ -167,6 +206,14 @@ public final class FolderTable {
                 .sorted(Comparator.comparing(it -> it.follow().id))
                 .map(this::statusOf)
                 .toList();
+    }
+
+    /** Returns the jobs whose copies must stay. A first round that has just ended counts, because its kept job is about to begin. */
+    public Stream<String> claimingJobs() {
+        return sessions.values().stream()
+                .map(Session::follow)
+                .filter(it -> it.claiming)
+                .map(it -> it.subject.jobId());
     }
 
     private Stream<Session> sessionsOf(String jobId) {

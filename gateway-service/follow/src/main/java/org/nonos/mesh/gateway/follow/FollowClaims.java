@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.follow;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.gateway.zone.store.RowTable;
@@ -37,6 +38,11 @@ public final class FollowClaims {
                 .filter(it ->
                         it.startsWith(PREFIX) && !isFolder(it) && !followNames.contains(it.substring(PREFIX.length())))
                 .forEach(it -> host.release(it));
+    }
+
+    /** Returns the names of the folders that have claimed copies. */
+    Stream<String> folders() {
+        return host.owners().stream().filter(FollowClaims::isFolder).map(it -> it.substring(PREFIX.length()));
     }
 
     /** The name of a site or seed always has a dot. */

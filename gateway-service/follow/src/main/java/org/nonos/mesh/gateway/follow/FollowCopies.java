@@ -80,6 +80,15 @@ final class FollowCopies {
                         .toList();
     }
 
+    /** Adds a release that waits for its delay, as the oldest candidate. It remains one only while it waits. */
+    synchronized void proposeWaiting(Bytes32 capsule) {
+        if (!candidates().contains(capsule)) {
+            candidates = Stream.concat(candidates.stream(), Stream.of(new Candidate(capsule, 0)))
+                    .limit(MAX_CANDIDATES)
+                    .toList();
+        }
+    }
+
     synchronized void drop(Bytes32 capsule) {
         candidates =
                 candidates.stream().filter(it -> !it.capsule().equals(capsule)).toList();

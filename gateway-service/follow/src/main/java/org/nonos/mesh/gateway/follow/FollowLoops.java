@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.follow;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.nonos.mesh.gateway.signal.SignalInbox;
@@ -9,6 +10,7 @@ import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.FollowPause;
 import org.nonos.mesh.zone.rollout.RolloutDriver;
 
@@ -22,6 +24,8 @@ final class FollowLoops<F extends LabelFollow> {
 
     /** A node may need some minutes for its first links, so this many of its first lookups are repeated without backing off. */
     private static final int QUICK_RETRIES = 36;
+
+    private static final long VISITOR_LOOKUP_MILLIS = 30 * Intervals.SECOND;
 
     private final FollowParts parts;
     private final ZoneContext context;
@@ -40,6 +44,8 @@ final class FollowLoops<F extends LabelFollow> {
     private final AtomicBoolean reacting = new AtomicBoolean();
     private Optional<LabelSource.Lookup> last = Optional.empty();
     private int quickRetriesLeft = QUICK_RETRIES;
+    private long nextLookupForVisitorMillis = Long.MIN_VALUE;
+    private volatile boolean lookingForVisitor;
 
     FollowLoops(FollowParts parts, F follow) {
         this.parts = parts;
@@ -81,15 +87,23 @@ final class FollowLoops<F extends LabelFollow> {
 
     void start() {
         startWatching();
-        repeat(() -> fetcher.forMillis(candidates.advance()));
-        repeat(() -> awaitWork(driver.advance()));
+        repeat(() -> {
+            long idleMillis = driver.advance();
+            if (idleMillis > 0 && follow.spec().reportAs().isPresent()) {
+                Objects.requireNonNull(parts.onSettled().get()).run();
+            }
+            awaitWork(idleMillis);
+        });
     }
 
-    /** Starts only the threads that a folder needs. Its writer asks for each step, and it has no candidates. */
+    /** Starts only the threads that a folder needs, whose writer asks for each step. */
     void startWatching() {
         repeat(this::watch);
         repeat(() -> listener.forMillis(signals.advance()));
         repeat(() -> carrier.forMillis(follow.judge().advance()));
+        if (follow instanceof NodeFollow || follow.spec().terms().listed()) {
+            repeat(() -> fetcher.forMillis(candidates.advance()));
+        }
     }
 
     /** Waits for this long, or until a lookup may have brought new work. */
@@ -116,6 +130,40 @@ final class FollowLoops<F extends LabelFollow> {
         driver.close();
         unsubscribe.run();
         wake();
+    }
+
+    /** Has a release fetched although its delay has not ended. */
+    void fetchAhead(Bytes32 capsule) {
+        follow.copies().proposeWaiting(capsule);
+        fetcher.wake();
+    }
+
+    /** Reads the label in the background, because a visitor's request suggests that this node has missed a move. Visitors cannot make it do so often. */
+    synchronized void lookUpForVisitor() {
+        if (parts.metered() || lookingForVisitor || context.steadyMillis() < nextLookupForVisitorMillis) {
+            return;
+        }
+        nextLookupForVisitorMillis = context.steadyMillis() + VISITOR_LOOKUP_MILLIS;
+        lookingForVisitor = true;
+        context.executor().execute(() -> {
+            try {
+                follow.watch(true);
+                switcher.wake();
+                carrier.wake();
+            } catch (ZoneFailure _) {
+                // The follow's status shows the failure.
+            } finally {
+                lookingForVisitor = false;
+            }
+        });
+    }
+
+    boolean isLookingForVisitor() {
+        return lookingForVisitor;
+    }
+
+    void wakeSwitcher() {
+        switcher.wake();
     }
 
     void wake() {
@@ -154,7 +202,7 @@ final class FollowLoops<F extends LabelFollow> {
     /** Reads the label once, and returns when the next lookup is due. */
     void watch() {
         try {
-            last = Optional.of(follow.watch(pause.expectsNoNews()));
+            last = Optional.of(follow.watch(pause.expectsNoNews() || isAheadOfLastLookup()));
             quickRetriesLeft = 0;
         } catch (ZoneFailure _) {
             last = Optional.empty();
@@ -172,6 +220,15 @@ final class FollowLoops<F extends LabelFollow> {
         } catch (InterruptedException _) {
             throw ZoneFailure.interrupted();
         }
+    }
+
+    /** Returns whether a signal has already caused the lookup for the news that a mirror brings. */
+    private boolean isAheadOfLastLookup() {
+        return last.filter(it -> it.sighting()
+                                .version()
+                                .compareTo(driver.status().state().seen().version())
+                        < 0)
+                .isPresent();
     }
 
     private FollowPause.News awaitNews() {

@@ -1,12 +1,17 @@
 package org.nonos.mesh.gateway.follow;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.nonos.mesh.approval.ApprovalLedger;
 import org.nonos.mesh.gateway.signal.SignalInbox;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.store.RowTable;
 
-/** Holds the parts that all follows of a node share. */
+/**
+ * Holds the parts that all follows of a node share.
+ *
+ * @param onSettled runs when a site or seed that reports has done all its work, and does not block
+ */
 record FollowParts(
         ZoneContext context,
         LabelSource labels,
@@ -14,9 +19,11 @@ record FollowParts(
         RowTable<FollowRow> rows,
         RowTable<List<FollowCopies.Candidate>> candidates,
         RowTable<ApprovalLedger> ledgers,
+        RowTable<Boolean> restored,
         SignalInbox inbox,
+        AtomicReference<Runnable> onSettled,
         boolean metered) {
     FollowParts reading(LabelSource other) {
-        return new FollowParts(context, other, host, rows, candidates, ledgers, inbox, metered);
+        return new FollowParts(context, other, host, rows, candidates, ledgers, restored, inbox, onSettled, metered);
     }
 }

@@ -1,13 +1,18 @@
 package org.nonos.mesh.gateway.follow;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.rollout.ReportComposer;
+import org.nonos.mesh.zone.rollout.RolloutStatus;
 
 /** Sends one follow's reports to its publisher, in their order. It does nothing for a follow that does not report. */
 public final class FollowReports {
@@ -24,6 +29,10 @@ public final class FollowReports {
     private final ReportComposer composer = new ReportComposer();
     private final AtomicBoolean sending = new AtomicBoolean();
     private final AtomicBoolean ended = new AtomicBoolean();
+
+    /** This holds a status that was submitted while an earlier report was on its way. */
+    private final AtomicReference<Optional<Supplier<FollowStatus>>> newer = new AtomicReference<>(Optional.empty());
+
     private Optional<String> logged = Optional.empty();
 
     FollowReports(ZoneContext context, Sender sender, String hostName, Consumer<String> log) {
@@ -33,29 +42,41 @@ public final class FollowReports {
         this.log = log;
     }
 
-    /** Submits the present status in the background, unless the last report is still on its way. */
+    /** Submits the present status in the background, after any report that is still on its way. */
     void update(FollowStatus follow) {
-        if (follow.spec().reportAs().isEmpty() || ended.get()) {
+        update(() -> follow, _ -> {});
+    }
+
+    /** @param first runs in the background before the report is made, and can have earlier reports sent */
+    void update(Supplier<FollowStatus> follow, Consumer<BooleanSupplier> first) {
+        if (follow.get().spec().reportAs().isEmpty() || ended.get()) {
             return;
         }
-        FollowerReport report = compose(follow);
+        // The composer must see each refusal, even while a report is on its way.
+        compose(follow.get());
+        newer.set(Optional.of(follow));
         if (sending.compareAndSet(false, true)) {
             context.executor().execute(() -> {
                 try {
-                    sendAndLog(follow, report);
+                    first.accept(() -> sendAndLog(follow.get()));
+                    Objects.requireNonNull(newer.getAndSet(Optional.empty())).ifPresent(it -> sendAndLog(it.get()));
                 } finally {
                     sending.set(false);
                 }
+                Objects.requireNonNull(newer.get()).ifPresent(it -> update(it, _ -> {}));
             });
         }
     }
 
-    private synchronized void sendAndLog(FollowStatus follow, FollowerReport report) {
+    /** Returns whether another node has the report. */
+    private synchronized boolean sendAndLog(FollowStatus follow) {
+        FollowerReport report = compose(follow);
         Optional<String> problem = ended.get() ? logged : send(follow, report, OptionalLong.empty());
         if (!problem.equals(logged)) {
             logged = problem;
             log.accept(follow.name() + ": " + problem.orElse("Its reports arrive again."));
         }
+        return problem.isEmpty() && !ended.get();
     }
 
     /**
@@ -85,10 +106,21 @@ public final class FollowReports {
 
     private FollowerReport compose(FollowStatus follow) {
         synchronized (composer) {
-            return composer.compose(
-                    follow.spec().reportAs().filter(it -> !it.isEmpty()).orElse(hostName),
-                    follow.action(),
-                    follow.rollout());
+            FollowerReport report = composer.compose(
+                            follow.spec().reportAs().filter(it -> !it.isEmpty()).orElse(hostName),
+                            follow.action(),
+                            follow.rollout())
+                    .with(follow.details(composer.refused()));
+            if (report.state() != FollowerReport.State.FAILED
+                    && follow.approvalProblem().isPresent()) {
+                return report.failed(
+                        follow.rollout().state().seen().version(),
+                        follow.approvalProblem().get());
+            }
+            return follow.waitsFor()
+                    .filter(_ -> follow.phase() == RolloutStatus.Phase.WAITING)
+                    .map(report::waiting)
+                    .orElse(report);
         }
     }
 

@@ -8,6 +8,7 @@ import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.FollowerDetails;
 import org.nonos.mesh.zone.ZoneSignals;
 import org.nonos.mesh.zone.ZoneVersion;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
@@ -28,6 +29,7 @@ final class FollowSignals {
     private final LabelFollow follow;
     private final Runnable onChange;
     private Optional<ZoneSignals> reader = Optional.empty();
+    private final long openedAtMillis;
     private long cursor;
     private ZoneVersion signalled = ZoneVersion.FIRST;
     private int lookups = MAX_LOOKUPS;
@@ -39,6 +41,7 @@ final class FollowSignals {
         this.context = parts.context();
         this.follow = follow;
         this.onChange = onChange;
+        this.openedAtMillis = context.nowMillis();
     }
 
     /** Does what is due, and returns the milliseconds until it should be called again if no signal comes. */
@@ -49,6 +52,10 @@ final class FollowSignals {
         }
         if (context.steadyMillis() < dueAtMillis) {
             return dueAtMillis - context.steadyMillis();
+        }
+        if (follow.lookingMillis() > 0) {
+            // A mirror has announced the same version, and the end of that lookup wakes this thread.
+            return Math.max(1, follow.lookingMillis());
         }
         try {
             follow.watch(false);
@@ -88,7 +95,25 @@ final class FollowSignals {
                         .filter(this::isNews)
                         .ifPresent(this::moved);
                 takeNewestCandidate(signals, catchingUp ? sinceLastKnownMove(signals, news) : news);
+                news.forEach(it -> signals.unpatchedIn(
+                                it.record(), follow.spec().name().label())
+                        .ifPresent(capsule -> follow.unpatched = Optional.of(capsule)));
+                if (follow.spec().reportAs().isPresent()) {
+                    takeReportRequests(signals, news);
+                }
             });
+        }
+    }
+
+    /** A follow that began after a request was not running at the moment that the request asks about. */
+    private void takeReportRequests(ZoneSignals signals, List<SignalInbox.Heard> news) {
+        for (SignalInbox.Heard heard : news) {
+            if (heard.cursor() >= openedAtMillis
+                    && signals.requestsReport(
+                            heard.record(), follow.spec().name().label())) {
+                follow.requested(FollowerDetails.brief(heard.record().capsuleId()));
+                onChange.run();
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import org.nonos.mesh.zone.follow.LabelName;
  *
  * @param link the zone's link; it is empty if the node knows the zone by its name
  * @param reportAs is present if the follow reports; an empty text stands for the machine's host name
+ * @param replica whether the follow's silence holds no rollout up
  * @param direct whether fetches skip the relays; lookups of the label never do
  * @param listen is the ordinary HTTP port of a site
  * @param folder is the absolute path at which the node writes the files of each version; only the settings can name one
@@ -24,6 +25,7 @@ public record FollowSpec(
         String probePath,
         boolean live,
         Optional<String> reportAs,
+        boolean replica,
         boolean direct,
         Optional<ListenAddress> listen,
         Optional<String> folder) {
@@ -53,6 +55,7 @@ public record FollowSpec(
                 probePath,
                 live,
                 reportAs,
+                replica,
                 direct,
                 listen,
                 folder);
@@ -74,6 +77,7 @@ public record FollowSpec(
         words.addAll(live ? List.of("live") : List.of());
         words.addAll(direct ? List.of("direct") : List.of());
         reportAs.ifPresent(it -> words.addAll(it.isEmpty() ? List.of("report") : List.of("report", "report-as=" + it)));
+        words.addAll(replica ? List.of("replica") : List.of());
         listen.ifPresent(it -> words.add("listen=" + it.text()));
         return words;
     }

@@ -1,7 +1,11 @@
 package org.nonos.mesh.gateway.follow;
 
+import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.admin.follow.FollowJson;
+import org.nonos.mesh.approval.ApprovalGate;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.FollowerDetails;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
 
 /**
@@ -9,19 +13,27 @@ import org.nonos.mesh.zone.rollout.RolloutStatus;
  *
  * @param declared whether the follow comes from the node's settings
  * @param folder is present if a command writes the releases to a folder
+ * @param approvals is present if the follow requires approvals
+ * @param waitsFor says why the follow does not switch although no delay holds it
+ * @param answered holds the requests for a fresh report since which the follow has shown that it is alive
  */
-public record FollowStatus(FollowSpec spec, boolean declared, RolloutStatus rollout, Optional<Folder> folder) {
+public record FollowStatus(
+        FollowSpec spec,
+        boolean declared,
+        RolloutStatus rollout,
+        Optional<Folder> folder,
+        Optional<ApprovalGate.Standing> approvals,
+        Optional<String> waitsFor,
+        List<Long> answered) {
+
     /**
      * Identifies a command's folder without its path or its link.
      *
      * @param silent whether the command has stopped calling the node
+     * @param lasting is false for a single round
+     * @param claim is {@link FollowerDetails#claim}
      */
-    public record Folder(String jobId, String name, boolean silent) {}
-
-    /** Describes a site or seed. */
-    public FollowStatus(FollowSpec spec, boolean declared, RolloutStatus rollout) {
-        this(spec, declared, rollout, Optional.empty());
-    }
+    public record Folder(String jobId, String name, boolean silent, boolean lasting, int claim) {}
 
     public String name() {
         return folder.map(Folder::name).orElseGet(spec.name()::text);
@@ -29,5 +41,34 @@ public record FollowStatus(FollowSpec spec, boolean declared, RolloutStatus roll
 
     public String action() {
         return folder.isPresent() ? FollowJson.FOLDER : spec.action();
+    }
+
+    /** A release that is ready and waits for its turn counts as waiting. */
+    public RolloutStatus.Phase phase() {
+        return waitsFor.isPresent() && rollout.phase() == RolloutStatus.Phase.FETCHING && folder.isPresent()
+                ? RolloutStatus.Phase.WAITING
+                : rollout.phase();
+    }
+
+    /** Says why the follow has refused the approvals that the label carries now. */
+    public Optional<String> approvalProblem() {
+        return approvals
+                .flatMap(ApprovalGate.Standing::refusal)
+                .map(it -> "The label's approvals are refused: " + it.replaceAll("\\p{C}", " ") + ".");
+    }
+
+    FollowerDetails details(Optional<Bytes32> refused) {
+        return new FollowerDetails(
+                folder.map(Folder::lasting).orElse(true),
+                spec.replica(),
+                0,
+                refused.map(FollowerDetails::brief).orElse(0L),
+                folder.map(Folder::claim).orElse(0),
+                answered,
+                approvals.map(it -> new FollowerDetails.Approvals(
+                        FollowerDetails.brief(it.companion()),
+                        it.refusal().isPresent(),
+                        FollowerDetails.brief(it.policy()),
+                        it.expiresAtMillis() / 1_000)));
     }
 }

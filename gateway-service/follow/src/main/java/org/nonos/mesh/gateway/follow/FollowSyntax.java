@@ -31,7 +31,7 @@ public final class FollowSyntax {
             Pattern.compile("(?i)[;\\r\\n]|,(?!\\d|(?:clock|random)\\b|(?:groth16|risc0|sp1|approved):)");
 
     private static final Pattern PATH = Pattern.compile("/(?:[\\w.~!$&'()*+,;=:@/?-]|%\\p{XDigit}{2}){0,255}");
-    private static final Set<String> FLAGS = Set.of("public", "listed", "direct", "live", "report");
+    private static final Set<String> FLAGS = Set.of("public", "listed", "direct", "live", "report", "replica");
     private static final Set<String> SINGLE =
             Set.of("link", "link-file", "delay", "probe", "report-as", "listen", "folder");
     private static final Set<String> REPEATABLE = Set.of("allow", "require");
@@ -114,6 +114,7 @@ public final class FollowSyntax {
                 probe,
                 syntax.has("live"),
                 syntax.reportAs(terms),
+                syntax.has("replica"),
                 syntax.has("direct"),
                 syntax.one("listen").map(FollowSyntax::listen),
                 syntax.one("folder").map(FollowSyntax::folder));
@@ -159,9 +160,12 @@ public final class FollowSyntax {
             require(
                     SINGLE.contains(key) || REPEATABLE.contains(key),
                     (key.matches("[a-z_-]{1,16}") ? key : "one word")
-                            + " is not an option; use link=, link-file=, public, listed, direct, allow=, require=, delay=, probe=, listen=, folder=, live, report or report-as=");
+                            + " is not an option; use link=, link-file=, public, listed, direct, allow=, require=, delay=, probe=, listen=, folder=, live, report, report-as= or replica");
             require(!value.isBlank(), key + " is empty; write " + key + "=VALUE without spaces, or leave it out");
         }
+        require(
+                !value.toLowerCase(Locale.ROOT).contains("require="),
+                "an option runs into the require= after it; put a space between them");
         require(!has(key) || REPEATABLE.contains(key), key + " is given twice");
         options.computeIfAbsent(key, _ -> new ArrayList<>()).add(value);
     }
@@ -197,6 +201,7 @@ public final class FollowSyntax {
 
     private Optional<String> reportAs(FollowSpec.Terms terms) {
         require(has("report") || !has("report-as"), "report-as applies only with report");
+        require(has("report") || !has("replica"), "replica applies only with report");
         require(
                 terms.listed() || !has("report"),
                 "a hidden site cannot report, because a report names its node; leave report out, or make the site listed or public");

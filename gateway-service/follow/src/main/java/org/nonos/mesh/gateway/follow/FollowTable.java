@@ -6,12 +6,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.nonos.mesh.gateway.signal.SignalInbox;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.ZoneLink;
@@ -37,8 +40,14 @@ public final class FollowTable {
      *
      * @param forOneCommand whether a command has started this node for its own work. Such a node may lack the usual settings, such as the
      *     declared follows and the revoked proofs, so it neither changes nor runs any follow
+     * @param restored whether this is the first start after a restore. The stored follows may then lack a requirement that was added after the backup
      */
-    public record Settings(List<FollowSpec> declared, boolean metered, boolean forOneCommand) {}
+    public record Settings(List<FollowSpec> declared, boolean metered, boolean forOneCommand, boolean restored) {
+
+        public Settings(List<FollowSpec> declared, boolean metered, boolean forOneCommand) {
+            this(declared, metered, forOneCommand, false);
+        }
+    }
 
     private final Map<LabelName, FollowLoops<NodeFollow>> follows = new ConcurrentHashMap<>();
     private final FollowParts parts;
@@ -57,10 +66,16 @@ public final class FollowTable {
                 rows,
                 tables.openConcealed("follow-candidates", FollowCopies.FORMAT),
                 tables.openConcealed("follow-approvals", ReleaseJudge.FORMAT),
+                tables.openConcealed(
+                        "follows-restored", new RowFormat<Boolean>((_, out) -> out.u8(1), ByteReader::flag)),
                 new SignalInbox(context.wallClock()),
+                new AtomicReference<>(() -> {}),
                 settings.metered());
         this.claims = new FollowClaims(host, tables);
         this.dormant = settings.forOneCommand();
+        if (settings.restored()) {
+            rows.keys().forEach(key -> parts.restored().put(key, true));
+        }
         if (!dormant) {
             settings.declared().forEach(spec -> open(changed(rows.get(FollowRow.key(spec.name())), spec, true)));
         }
@@ -102,11 +117,16 @@ public final class FollowTable {
     synchronized void sweep() {
         try {
             claims.releaseAllBut(follows.keySet().stream().map(LabelName::text).collect(Collectors.toSet()));
+            Set<Bytes32> folderKeys = claims.folders().map(FollowRow::keyOf).collect(Collectors.toSet());
             Set<Bytes32> keys = follows.keySet().stream().map(FollowRow::key).collect(Collectors.toSet());
             parts.candidates().keys().stream()
-                    .filter(it -> !keys.contains(it))
+                    .filter(it -> !keys.contains(it) && !folderKeys.contains(it))
                     .toList()
                     .forEach(parts.candidates()::remove);
+            parts.restored().keys().stream()
+                    .filter(it -> !keys.contains(it))
+                    .toList()
+                    .forEach(parts.restored()::remove);
             parts.ledgers().keys().stream()
                     .filter(it -> !keys.contains(it))
                     .skip(MAX_ENDED_LEDGERS)
@@ -187,7 +207,13 @@ public final class FollowTable {
                 .map(it -> asked.requiring(it.spec().terms().required()))
                 .orElse(asked);
         FollowRow row = changed(old, spec, false);
-        write(() -> parts.rows().put(FollowRow.key(spec.name()), row), old);
+        write(
+                () -> {
+                    parts.rows().put(FollowRow.key(spec.name()), row);
+                    before.filter(it -> it.follow().status().waitsFor().isPresent())
+                            .ifPresent(it -> it.follow().confirm());
+                },
+                old);
         if (old.filter(it -> !spec.terms().admitsAllOf(it.spec().terms())).isPresent()) {
             parts.host().withdraw(spec.name());
         }
@@ -237,8 +263,21 @@ public final class FollowTable {
         }
     }
 
+    /** Lets a follow that was restored from a backup take new versions again. */
+    public void confirm(LabelName name) {
+        FollowLoops<NodeFollow> loops = require(name);
+        loops.follow().confirm();
+        loops.follow().driver().report(new RolloutInput.Retry());
+        loops.wake();
+    }
+
     FollowParts parts() {
         return parts;
+    }
+
+    /** Sets what runs when a site or seed may have news for its publisher. The action must not block. */
+    public void onSettled(Runnable action) {
+        parts.onSettled().set(action);
     }
 
     /** Returns the inbox from which the follows take their signals. */
@@ -273,6 +312,12 @@ public final class FollowTable {
                 .map(it -> it.follow().status())
                 .sorted(Comparator.comparing(FollowStatus::name))
                 .toList();
+    }
+
+    Optional<FollowLoops<NodeFollow>> find(String name) {
+        return follows.values().stream()
+                .filter(it -> it.follow().id.equals(name))
+                .findFirst();
     }
 
     FollowLoops<NodeFollow> require(LabelName name) {

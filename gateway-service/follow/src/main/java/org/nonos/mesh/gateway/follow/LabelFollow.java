@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.follow;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.approval.ApprovalLedger;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -25,6 +26,9 @@ abstract sealed class LabelFollow implements RolloutHost permits NodeFollow, Fol
     final FollowParts parts;
     final CapsuleHost host;
     final FollowSpec spec;
+    /** A lookup over open circuits has ended within this time, unless a node is silent. */
+    private static final long USUAL_LOOKUP_MILLIS = Intervals.SECOND;
+
     /** This text tells the node's follows apart in its tables and claims. */
     final String id;
     /** This is present if the operator has chosen the time between lookups. */
@@ -33,7 +37,14 @@ abstract sealed class LabelFollow implements RolloutHost permits NodeFollow, Fol
     final RolloutDriver driver;
     final FollowCopies copies;
     final ReleaseJudge judge;
+    final ReportRequests requests = new ReportRequests();
     private volatile Optional<ZoneSignals> signals;
+
+    /** The owner has signalled that she has made no patch for her move to this capsule. */
+    volatile Optional<Bytes32> unpatched = Optional.empty();
+
+    /** This is the steady time until which a lookup that is under way makes another one unnecessary. */
+    private volatile long lookingUntilMillis = Long.MIN_VALUE;
 
     LabelFollow(
             FollowParts parts,
@@ -63,6 +74,16 @@ abstract sealed class LabelFollow implements RolloutHost permits NodeFollow, Fol
     }
 
     abstract void storeLedger(ApprovalLedger ledger);
+
+    /** @throws RolloutFailure if the operator must confirm the follow before it fetches this capsule */
+    void requireConfirmed(Bytes32 capsule) {
+        // Only a site or seed is stored in the node's backup.
+    }
+
+    /** Takes a request for a fresh report. */
+    void requested(long id) {
+        requests.hear(id);
+    }
 
     /** Replaces the copies that this follow has in the state layer. */
     void claim(Set<Bytes32> needed, Set<Bytes32> spare, boolean listed) {
@@ -99,8 +120,28 @@ abstract sealed class LabelFollow implements RolloutHost permits NodeFollow, Fol
         return driver.status().state().running().map(Release::capsule);
     }
 
+    /** Fetches a capsule that has been judged. The state layer waits briefly for a patch from the running version, unless none will come. */
+    void fetch(Bytes32 capsule, BooleanSupplier wanted) {
+        BooleanSupplier mayGetPatch = () -> !unpatched.equals(Optional.of(capsule));
+        try {
+            host.fetch(spec, capsule, runningCapsule(), () -> wanted.getAsBoolean() && mayGetPatch.getAsBoolean());
+        } catch (RolloutFailure e) {
+            if (mayGetPatch.getAsBoolean() || !e.code().equals(ErrorCodes.CAPSULE_NOT_HELD) || !wanted.getAsBoolean()) {
+                throw e;
+            }
+            host.fetch(spec, capsule, Optional.empty(), wanted);
+        }
+    }
+
+    /** Returns for how long a lookup that is under way is worth waiting for. */
+    long lookingMillis() {
+        return Math.max(lookingUntilMillis, parts.context().steadyMillis())
+                - parts.context().steadyMillis();
+    }
+
     /** @throws ZoneFailure if the zone cannot be read, which the status then shows too */
     LabelSource.Lookup watch(boolean recheck) {
+        lookingUntilMillis = parts.context().steadyMillis() + USUAL_LOOKUP_MILLIS;
         try {
             LabelSource.Lookup lookup = read(recheck);
             driver.report(new RolloutInput.Sighted(lookup.sighting()));
@@ -108,6 +149,8 @@ abstract sealed class LabelFollow implements RolloutHost permits NodeFollow, Fol
         } catch (ZoneFailure e) {
             driver.report(new RolloutInput.LookupFailed(failureOf(e)));
             throw e;
+        } finally {
+            lookingUntilMillis = Long.MIN_VALUE;
         }
     }
 

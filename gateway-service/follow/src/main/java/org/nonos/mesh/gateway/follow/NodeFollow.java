@@ -1,23 +1,32 @@
 package org.nonos.mesh.gateway.follow;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.approval.ApprovalLedger;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutDriver;
 import org.nonos.mesh.zone.rollout.RolloutEffect;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
 import org.nonos.mesh.zone.rollout.RolloutState;
+import org.nonos.mesh.zone.rollout.RolloutStatus;
 
 /** One site or seed that the node follows. It does the work of its {@link RolloutDriver} with the node's zones, storage and runtime. */
 final class NodeFollow extends LabelFollow {
     private static final Set<String> LAYER_FAULTS = Set.of(ErrorCodes.LAYER_UNAVAILABLE, ErrorCodes.LAYER_BUSY);
 
+    private static final String RESTORED =
+            "The node was restored from a backup, so this follow keeps its version. Check its options, repeat any later change such as a new requirement, and then run mesh capsule confirm ";
+
     private final boolean declared;
+    private volatile boolean unconfirmed;
     private volatile boolean claimed;
+    private volatile Map<Bytes32, Long> firstSeenMillis = Map.of();
     private boolean offered;
     private boolean activated;
 
@@ -33,6 +42,8 @@ final class NodeFollow extends LabelFollow {
                 row.state(),
                 parts.ledgers().get(FollowRow.key(row.spec().name())).orElse(ApprovalLedger.EMPTY));
         this.declared = row.declared();
+        noteWaiting(row.state());
+        this.unconfirmed = parts.restored().keys().contains(FollowRow.key(spec.name()));
     }
 
     @Override
@@ -45,7 +56,33 @@ final class NodeFollow extends LabelFollow {
     }
 
     FollowStatus status() {
-        return new FollowStatus(spec, declared, driver.status());
+        return new FollowStatus(
+                spec, declared, driver.status(), Optional.empty(), judge.standing(), hold(), requests.answered());
+    }
+
+    private Optional<String> hold() {
+        return Optional.of(RESTORED + spec.name().text() + ".").filter(_ -> unconfirmed);
+    }
+
+    /** Lets a restored follow take new versions again. */
+    void confirm() {
+        parts.restored().remove(FollowRow.key(spec.name()));
+        unconfirmed = false;
+    }
+
+    /** A seed offers what it fetches, so a restored follow must not even fetch another version. */
+    @Override
+    void requireConfirmed(Bytes32 capsule) {
+        if (hold().isPresent() && !runningCapsule().equals(Optional.of(capsule))) {
+            throw new RolloutFailure(RolloutFailure.Kind.BLOCKED, ErrorCodes.CONFLICT, hold().orElseThrow());
+        }
+    }
+
+    /** The node itself serves the release, so hearing the request shows that the follow is alive. */
+    @Override
+    void requested(long id) {
+        super.requested(id);
+        requests.answer(requests.count());
     }
 
     /** Returns whether the state layer has learned which copies this follow needs. */
@@ -53,8 +90,31 @@ final class NodeFollow extends LabelFollow {
         return claimed;
     }
 
+    /** Returns the time until the shortest delay of a waiting release has passed. After a restart, that delay begins anew unless the drawn one ends first. */
+    long untilEligibleMillis(Release release) {
+        RolloutStatus status = driver.status();
+        long nowMillis = parts.context().nowMillis();
+        long earliestMillis = firstSeenMillis.getOrDefault(release.capsule(), nowMillis)
+                + spec.delay().minMillis();
+        return status.state().backlog().waiting().stream()
+                .filter(it -> it.release().isSame(release))
+                .mapToLong(it -> Math.min(it.dueAtMillis(), earliestMillis) - nowMillis)
+                .findFirst()
+                .orElse(0);
+    }
+
+    private void noteWaiting(RolloutState state) {
+        Map<Bytes32, Long> before = firstSeenMillis;
+        firstSeenMillis = state.backlog().waiting().stream()
+                .map(it -> it.release().capsule())
+                .distinct()
+                .collect(Collectors.toMap(
+                        it -> it, it -> before.getOrDefault(it, parts.context().nowMillis())));
+    }
+
     @Override
     public void store(RolloutState state) {
+        noteWaiting(state);
         try {
             parts.rows().put(FollowRow.key(spec.name()), new FollowRow(spec, declared, state));
         } catch (ZoneFailure e) {
@@ -107,8 +167,9 @@ final class NodeFollow extends LabelFollow {
     @Override
     public Release.Details prepare(Release release, BooleanSupplier wanted) {
         requireResumed();
+        requireConfirmed(release.capsule());
         judge.admitNext(release);
-        host.fetch(spec, release.capsule(), runningCapsule(), wanted);
+        fetch(release.capsule(), wanted);
         // The approvals may have expired or been replaced during the fetch.
         Release.Details details = judge.admitCopy(release)
                 .orElseThrow(() -> new RolloutFailure(

@@ -76,8 +76,22 @@ final class ReleaseJudge implements ApprovalGate.Host {
     }
 
     private long requireApprovals(Release release) {
-        return refusing(() ->
-                gate.map(it -> it.admit(release, parts.context().nowMillis())).orElse(0L));
+        try {
+            return gate.map(it -> it.admit(release, parts.context().nowMillis()))
+                    .orElse(0L);
+        } catch (ApprovalRefusal e) {
+            RolloutFailure refusal = refusal(e.clause());
+            throw gate.orElseThrow().isUnderFormerPolicy(release)
+                            && state().wanted().filter(release::isSame).isEmpty()
+                            && state().running().filter(release::isSame).isEmpty()
+                    ? RolloutFailure.obsolete(refusal.sentence())
+                    : refusal;
+        }
+    }
+
+    /** Returns nothing unless approvals are required. This call does not block. */
+    Optional<ApprovalGate.Standing> standing() {
+        return gate.map(ApprovalGate::standing);
     }
 
     /** Judges a release to which the follow is about to switch. */
@@ -98,6 +112,16 @@ final class ReleaseJudge implements ApprovalGate.Host {
                 it.version(),
                 spec.terms().serves() ? host.kindOf(spec, release.capsule()) : "",
                 approvedUntilMillis));
+    }
+
+    /** Judges a release that still waits, and whose assets a visitor needs. Any thread may call this method. */
+    void admitAhead(Release release) {
+        requireProof(release.capsule());
+        try {
+            gate.ifPresent(it -> it.check(release, parts.context().nowMillis()));
+        } catch (ApprovalRefusal e) {
+            throw refusal(e.clause());
+        }
     }
 
     /** Judges a capsule that the follow has run before. The approvals under which it ran still count. */

@@ -27,12 +27,14 @@ public final class TypedLabel implements LabelSource {
 
     @Override
     public Lookup lookUp(FollowSpec spec, boolean recheck) {
-        NameLookup lookup = new NameLookup(link -> roles.lookup()
-                .find(
-                        link,
-                        false,
-                        DirectChoice.of(subject.direct().orElse(null)),
-                        recheck ? LookupMode.RECHECK : LookupMode.FOLLOW));
+        NameLookup lookup = new NameLookup(link -> subject.listed()
+                ? ZoneLabels.find(roles, link, true, recheck)
+                : roles.lookup()
+                        .find(
+                                link,
+                                false,
+                                DirectChoice.of(subject.direct().orElse(null)),
+                                recheck ? LookupMode.RECHECK : LookupMode.FOLLOW));
         Resolution.Pending name = pending(roles.resolver().start(subject.target()));
         while (name.labels().size() > 1) {
             name = pending(ZoneResolver.next(name, lookup.find(name.zone())));
@@ -41,7 +43,12 @@ public final class TypedLabel implements LabelSource {
         signals = Optional.of(ZoneSignals.of(name.zone().address(), found.head()));
         return new Lookup(
                 ZoneLabels.sightingOf(found, name.labels().getFirst(), false),
-                () -> roles.reads().awaitNews(found));
+                () -> ZoneLabels.heeding(
+                        roles,
+                        found,
+                        subject.listed()
+                                ? roles.reads().awaitNews(found, found.isolation())
+                                : roles.reads().awaitNews(found)));
     }
 
     /** Returns the reader for the zone that has the last label. */

@@ -50,16 +50,31 @@ public record ZoneLabels(NodeRoles roles) implements LabelSource {
     public Lookup lookUp(FollowSpec spec, boolean recheck) {
         ZoneLink link = linkOf(spec);
         Bytes32 zone = link.address().id().hash();
-        // A public fetch can reveal whose lookup preceded it, so listed follows have their own circuits.
-        Isolation isolation = Isolation.of(spec.terms().listed() ? "listed-follow" : "follow", zone)
-                .withVanguards();
-        FoundZone found = roles.lookup().followed().find(link, false, isolation, recheck);
+        FoundZone found = find(roles, link, spec.terms().listed(), recheck);
         boolean own = roles.owned()
                 .find(zone)
                 .filter(it -> it.head().equals(found.head()))
                 .isPresent();
         return new Lookup(
-                sightingOf(found, spec.name().label(), own), () -> roles.reads().awaitNews(found, isolation));
+                sightingOf(found, spec.name().label(), own),
+                () -> heeding(roles, found, roles.reads().awaitNews(found, found.isolation())));
+    }
+
+    static FoundZone find(NodeRoles roles, ZoneLink link, boolean listed, boolean recheck) {
+        // A public fetch can reveal whose lookup preceded it, so listed follows have their own circuits.
+        Isolation isolation = Isolation.of(
+                        listed ? "listed-follow" : "follow", link.address().id().hash())
+                .withVanguards();
+        return roles.lookup().followed().find(link, false, isolation, recheck);
+    }
+
+    /** Passes the result of a wait on, and has the next lookup begin at the node that has announced a newer head. */
+    static Optional<Boolean> heeding(NodeRoles roles, FoundZone found, Optional<Boolean> newer) {
+        roles.reads()
+                .waitsAt(found)
+                .filter(_ -> newer.orElse(false))
+                .ifPresent(it -> roles.lookup().followed().expectNewsAt(it, found.isolation()));
+        return newer;
     }
 
     /** @param own whether this node has signed the head, which then needs no confirmation */

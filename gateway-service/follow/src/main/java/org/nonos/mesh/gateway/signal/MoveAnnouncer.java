@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
+import org.nonos.mesh.gateway.zone.release.Revision;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.gateway.zone.store.RowTable;
 import org.nonos.mesh.protocol.wire.ByteReader;
@@ -21,12 +22,16 @@ import org.nonos.mesh.zone.LabelTarget;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneSignals;
 import org.nonos.mesh.zone.ZoneVersion;
+import org.nonos.mesh.zone.follow.LabelName;
 
 /**
  * Signals each change of an owned zone's labels or key. It compares the zone with what it has last signalled, so it covers every command,
  * and also a change that is delivered only after a restart. Renewals and changed files send nothing.
  */
 public final class MoveAnnouncer {
+
+    /** Followers wait for a patch only if the capsule is longer than this. */
+    private static final long MAX_UNAWAITED_BYTES = 512 << 10;
 
     private final NodeRoles roles;
     private final SignalSender sender;
@@ -40,6 +45,15 @@ public final class MoveAnnouncer {
         this.sender = sender;
         this.signalled = tables.open(
                 "signalled", new RowFormat<Bytes32>((digest, out) -> out.bytes32(digest), ByteReader::bytes32));
+    }
+
+    /** Tells the followers in the background that they need not wait for a patch. */
+    public void announceUnpatched(LabelName name, Revision revision) {
+        roles.owned()
+                .withLabelledName(name.zone())
+                .filter(_ -> revision.contents().bytes() > MAX_UNAWAITED_BYTES)
+                .map(zone -> ZoneSignals.unpatched(zone.key(), name.label(), revision.capsule(), sender.untilCycle()))
+                .ifPresent(signal -> sender.context().executor().execute(() -> sender.sendOnce(signal)));
     }
 
     /** Sends the zone's signal if one is due, and blocks until it has left. */

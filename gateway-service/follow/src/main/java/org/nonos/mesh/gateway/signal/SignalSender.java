@@ -38,6 +38,13 @@ public record SignalSender(
         return handOver(signal);
     }
 
+    /** Does the same for a signal whose sender replaces it with a new one if nobody reacts. */
+    void sendOnce(Holder signal) {
+        if (!network.isOffline()) {
+            handOver(signal);
+        }
+    }
+
     /** A node can take a signal and keep it to itself. */
     private void repeatUnlessHeard(Holder signal, long pauseMillis) {
         context.executor().afterMillis(pauseMillis, () -> {

@@ -133,4 +133,11 @@ class FollowSyntaxTest {
         assertThat(read(full)).hasSize(FollowTable.MAX_FOLLOWS);
         assertThatThrownBy(() -> read(full + ";seed a.b")).hasMessageContaining("at most");
     }
+
+    @Test
+    void aRequirementThatIsJoinedToAFolderIsRefused() {
+        assertThatThrownBy(
+                        () -> FollowSyntax.list(List.of("seed stable.shop folder=/srv/xrequire=approved:1"), it -> it))
+                .hasMessageContaining("put a space");
+    }
 }

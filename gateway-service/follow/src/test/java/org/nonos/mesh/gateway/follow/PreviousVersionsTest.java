@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,5 +138,40 @@ class PreviousVersionsTest {
                 .isEmpty();
         assertThat(new PreviousVersions(table, host, Duration.ZERO).before("stable.shop", TWO))
                 .isEmpty();
+    }
+
+    /** Lets the label name the second version while the follow goes on running the first. */
+    private Supplier<Optional<Bytes32>> searchDuring(String options) {
+        owner.setLabel("shop", "stable", TWO.hex());
+        mesh.advance(Intervals.SECOND);
+        restart(options);
+        FollowLoops<NodeFollow> loops = table.find("stable.shop").orElseThrow();
+        LaterVersions later = new LaterVersions(table, _ -> loops.candidates().advance());
+        return () -> later.after("stable.shop", ONE).get();
+    }
+
+    @Test
+    void aLaterVersionIsFetchedForAVisitorOnlyAfterTheShortestDelay() {
+        Supplier<Optional<Bytes32>> search = searchDuring("delay=10m..30d");
+        assertThat(search.get()).isEmpty();
+        assertThat(host.fetched).containsExactly(ONE);
+
+        mesh.advance(10 * Intervals.MINUTE);
+
+        assertThat(search.get()).contains(TWO);
+        assertThat(host.served.values()).containsExactly(ONE);
+        assertThat(host.offered).isEmpty();
+    }
+
+    @Test
+    void aLaterVersionMustMeetTheRequirement() {
+        host.proofs.put(ONE, KEY);
+        Supplier<Optional<Bytes32>> search = searchDuring("delay=0s..30d require=" + KEY);
+        host.copies.add(TWO);
+        assertThat(search.get()).isEmpty();
+
+        host.proofs.put(TWO, KEY);
+
+        assertThat(search.get()).contains(TWO);
     }
 }

@@ -29,6 +29,11 @@ public final class FollowApi {
         return Call.post(NoContent.class, "follows/{name}/check", name).repeatable();
     }
 
+    /** Lets a site or seed that was restored from a backup take new versions again. */
+    public static Call<NoContent> confirm(String name) {
+        return Call.post(NoContent.class, "follows/{name}/confirm", name).repeatable();
+    }
+
     /** Reports how a command's folder stands. The command repeats this call as often as {@code JobApi.report}. */
     public static Call<NoContent> reportFolder(String jobId, FolderReportJson report) {
         return Call.put(NoContent.class, "follows/folders/{jobId}", jobId)

@@ -29,6 +29,8 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param direct whether its fetches skip the relays where they can
  * @param listen the IP address and port at which the site answers ordinary HTTP while a version runs
  * @param folder the folder that a declared follow writes; its link {@code current} leads to the version's files
+ * @param waitsFor why the follow does not switch although no delay holds it, such as another server's turn or a restore
+ * @param approvalProblem why the follow has refused the approvals that the label carries now
  */
 public record FollowJson(
         String name,
@@ -56,7 +58,9 @@ public record FollowJson(
         @Nullable String jobId,
         boolean direct,
         @Nullable String listen,
-        @Nullable String folder) {
+        @Nullable String folder,
+        @Nullable String waitsFor,
+        @Nullable String approvalProblem) {
 
     /** The action of a follow that a command runs. */
     public static final String FOLDER = "folder";
@@ -64,6 +68,65 @@ public record FollowJson(
     /** A node of release 0.4.0 does not send the requirement. */
     public FollowJson {
         require = Objects.requireNonNullElse(require, List.of());
+    }
+
+    /** Describes a follow as release 0.5.0 did. */
+    public FollowJson(
+            String name,
+            String action,
+            boolean declared,
+            boolean listed,
+            String state,
+            @Nullable FollowedVersionJson wanted,
+            @Nullable FollowedVersionJson running,
+            @Nullable FollowedVersionJson previous,
+            @Nullable String address,
+            long switchAtMillis,
+            long switchedAtMillis,
+            long confirmedAtMillis,
+            long expiresAtMillis,
+            boolean stale,
+            @Nullable String problem,
+            @Nullable String problemCode,
+            @Nullable String lookupProblem,
+            List<String> require,
+            @Nullable FollowedVersionJson suspended,
+            long behindSinceMillis,
+            boolean expiresSoon,
+            long switches,
+            @Nullable String jobId,
+            boolean direct,
+            @Nullable String listen,
+            @Nullable String folder) {
+        this(
+                name,
+                action,
+                declared,
+                listed,
+                state,
+                wanted,
+                running,
+                previous,
+                address,
+                switchAtMillis,
+                switchedAtMillis,
+                confirmedAtMillis,
+                expiresAtMillis,
+                stale,
+                problem,
+                problemCode,
+                lookupProblem,
+                require,
+                suspended,
+                behindSinceMillis,
+                expiresSoon,
+                switches,
+                jobId,
+                direct,
+                listen,
+                folder,
+                null,
+                null);
     }
 
     /** Describes a follow that fetches through relays. */

@@ -31,6 +31,8 @@ public final class FollowJsonBuilder {
     private boolean direct;
     private @Nullable String listen;
     private @Nullable String folder;
+    private @Nullable String waitsFor;
+    private @Nullable String approvalProblem;
 
     public FollowJsonBuilder name(String name) {
         this.name = name;
@@ -162,6 +164,16 @@ public final class FollowJsonBuilder {
         return this;
     }
 
+    public FollowJsonBuilder waitsFor(@Nullable String waitsFor) {
+        this.waitsFor = waitsFor;
+        return this;
+    }
+
+    public FollowJsonBuilder approvalProblem(@Nullable String approvalProblem) {
+        this.approvalProblem = approvalProblem;
+        return this;
+    }
+
     public FollowJson build() {
         return new FollowJson(
                 name,
@@ -189,6 +201,8 @@ public final class FollowJsonBuilder {
                 jobId,
                 direct,
                 listen,
-                folder);
+                folder,
+                waitsFor,
+                approvalProblem);
     }
 }

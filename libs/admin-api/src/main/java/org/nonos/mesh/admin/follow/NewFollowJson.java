@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param reportAs the name in those reports, instead of the machine's host name
  * @param direct whether fetches skip the relays, which shows this node's id and address to each source; a hidden site cannot
  * @param listen the port, or the IP address and port, at which a site also answers ordinary HTTP; a port alone is on loopback
+ * @param replica says, with {@code report}, that this server may be removed at any time, so that its silence holds no rollout up
  */
 public record NewFollowJson(
         @Nullable String action,
@@ -35,7 +36,42 @@ public record NewFollowJson(
         @Nullable Boolean report,
         @Nullable String reportAs,
         @Nullable Boolean direct,
-        @Nullable String listen) {
+        @Nullable String listen,
+        @Nullable Boolean replica) {
+
+    /** Makes a request for a server that is meant to stay. */
+    public NewFollowJson(
+            @Nullable String action,
+            @Nullable String link,
+            @Nullable Boolean atNode,
+            @Nullable Boolean listed,
+            @Nullable String allow,
+            @Nullable List<String> require,
+            @Nullable String delay,
+            @Nullable String probe,
+            @Nullable Boolean live,
+            @Nullable Boolean dropRequire,
+            @Nullable Boolean report,
+            @Nullable String reportAs,
+            @Nullable Boolean direct,
+            @Nullable String listen) {
+        this(
+                action,
+                link,
+                atNode,
+                listed,
+                allow,
+                require,
+                delay,
+                probe,
+                live,
+                dropRequire,
+                report,
+                reportAs,
+                direct,
+                listen,
+                null);
+    }
 
     /** Makes a request for a follow that fetches through relays. */
     public NewFollowJson(

@@ -1,6 +1,7 @@
 package org.nonos.mesh.admin.follow;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.NoContent;
 
@@ -26,6 +27,28 @@ public final class ReportApi {
     /** Reads a rollout's status. The node normally retains a release that it has seen complete, so that an undo is possible; {@code peek} prevents that. */
     public static Call<RolloutStatusJson> status(String name, int expect, boolean peek) {
         return status(name, expect).query("peek", peek, false);
+    }
+
+    /**
+     * Reads a rollout's status, which is complete only if at least this many different nodes report.
+     *
+     * @param wait is a random text that all calls of one wait repeat. A lasting follow then counts only once it has sent a fresh report
+     */
+    public static Call<RolloutStatusJson> status(String name, int expect, int machines, @Nullable String wait) {
+        return status(name, expect).query("machines", machines, 1).query("wait", wait);
+    }
+
+    /** Does the same. With {@code hold}, the node delays its answer about a pending rollout until a report arrives, or for a few seconds. */
+    public static Call<RolloutStatusJson> status(
+            String name, int expect, int machines, @Nullable String wait, boolean hold) {
+        return status(name, expect, machines, wait).query("hold", hold, false);
+    }
+
+    /** Changes or shows the list of the nodes whose reports count. */
+    public static Call<AcceptedNodesJson> accept(String name, AcceptNodesJson change) {
+        return Call.post(AcceptedNodesJson.class, "rollouts/{name}/accept", name)
+                .json(change)
+                .timeout(TIMEOUT);
     }
 
     /** Removes retired servers from the status. A server that reports again comes back. */

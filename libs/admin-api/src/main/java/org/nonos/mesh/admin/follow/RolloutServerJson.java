@@ -13,6 +13,9 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param running the id of the capsule that it runs
  * @param version the publisher's text for the running capsule
  * @param reason says why the wanted capsule does not run
+ * @param cloned whether this node reports from several copies of its data folder
+ * @param policy the first 8 digits of the newest policy that the server has accepted, or null if it does not say that it requires approvals
+ * @param approvalExpiresAtMillis when the newest approvals that it has accepted expire, or 0
  */
 public record RolloutServerJson(
         String id,
@@ -24,7 +27,26 @@ public record RolloutServerJson(
         @Nullable String running,
         String version,
         @Nullable String reason,
-        long reportedAtMillis) {
+        long reportedAtMillis,
+        boolean cloned,
+        @Nullable String policy,
+        long approvalExpiresAtMillis) {
+
+    /** Describes a server as release 0.5.0 did. */
+    public RolloutServerJson(
+            String id,
+            String name,
+            String node,
+            String action,
+            String state,
+            @Nullable String wanted,
+            @Nullable String running,
+            String version,
+            @Nullable String reason,
+            long reportedAtMillis) {
+        this(id, name, node, action, state, wanted, running, version, reason, reportedAtMillis, false, null, 0);
+    }
+
     /** These are the values of {@code state}; {@code UNKNOWN} stands for any other. */
     public enum State {
         FAILED,

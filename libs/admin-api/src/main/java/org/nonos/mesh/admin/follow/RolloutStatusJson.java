@@ -1,6 +1,7 @@
 package org.nonos.mesh.admin.follow;
 
 import java.util.List;
+import java.util.Objects;
 import org.nonos.mesh.admin.JsonEnums;
 
 /**
@@ -12,6 +13,10 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param storesAsked the number of directories and mirrors that may have reports
  * @param storesRead the number of those that have answered
  * @param servers lists those that need attention first
+ * @param unconfirmed the number of servers that have yet to answer this wait's request for a fresh report
+ * @param accepted the addresses of the nodes whose reports count; if there are none, all reports count
+ * @param missing the accepted nodes that have not reported
+ * @param ignored the number of servers of other nodes
  */
 public record RolloutStatusJson(
         String name,
@@ -22,7 +27,45 @@ public record RolloutStatusJson(
         boolean overflow,
         int storesAsked,
         int storesRead,
-        List<RolloutServerJson> servers) {
+        List<RolloutServerJson> servers,
+        int unconfirmed,
+        List<String> accepted,
+        List<String> missing,
+        int ignored) {
+
+    /** A node of release 0.5.0 does not send the lists. */
+    public RolloutStatusJson {
+        accepted = Objects.requireNonNullElse(accepted, List.of());
+        missing = Objects.requireNonNullElse(missing, List.of());
+    }
+
+    /** Describes a rollout as release 0.5.0 did. */
+    public RolloutStatusJson(
+            String name,
+            String capsuleId,
+            String state,
+            String summary,
+            int current,
+            boolean overflow,
+            int storesAsked,
+            int storesRead,
+            List<RolloutServerJson> servers) {
+        this(
+                name,
+                capsuleId,
+                state,
+                summary,
+                current,
+                overflow,
+                storesAsked,
+                storesRead,
+                servers,
+                0,
+                List.of(),
+                List.of(),
+                0);
+    }
+
     /** These are the values of {@code state}; {@code UNKNOWN} stands for any other. Only {@code COMPLETE} is a success. */
     public enum State {
         COMPLETE,

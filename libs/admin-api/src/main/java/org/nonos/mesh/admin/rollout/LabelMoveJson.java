@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param incomplete is true while the change waits for a mirror, or the capsule is not yet protected from removal
  * @param lastsUntilMillis is when the label expires without this node, or 0 if no other node has it
  * @param patchProblem says why a patch is missing, or is null; the label has moved anyway
+ * @param failedUnder is the label whose servers have refused this release, or null; the label has moved anyway
  */
 public record LabelMoveJson(
         String name,
@@ -24,7 +25,35 @@ public record LabelMoveJson(
         boolean undelivered,
         boolean incomplete,
         long lastsUntilMillis,
-        @Nullable String patchProblem) {
+        @Nullable String patchProblem,
+        @Nullable String failedUnder) {
+
+    /** Describes a move to a release that is not known to have failed. */
+    public LabelMoveJson(
+            String name,
+            RevisionJson revision,
+            boolean changed,
+            int retain,
+            int pruned,
+            boolean zoneCreated,
+            boolean undelivered,
+            boolean incomplete,
+            long lastsUntilMillis,
+            @Nullable String patchProblem) {
+        this(
+                name,
+                revision,
+                changed,
+                retain,
+                pruned,
+                zoneCreated,
+                undelivered,
+                incomplete,
+                lastsUntilMillis,
+                patchProblem,
+                null);
+    }
+
     /** Describes a move without a problem. */
     public LabelMoveJson(
             String name,

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param allowMissing accepts a capsule that the node does not know, or that nobody offers any more
  * @param noPatches moves the label without making patches
  * @param approvals holds the text of each maintainer's approval
+ * @param ifComplete refuses a release whose rollout under the other label has not completed
  */
 public record PromotionJson(
         @Nullable String from,
@@ -19,7 +20,20 @@ public record PromotionJson(
         @Nullable Boolean allowShrink,
         @Nullable Boolean allowMissing,
         @Nullable Boolean noPatches,
-        @Nullable List<String> approvals) {
+        @Nullable List<String> approvals,
+        @Nullable Boolean ifComplete) {
+
+    /** Asks for a move whatever the other label's servers have reported. */
+    public PromotionJson(
+            @Nullable String from,
+            @Nullable Integer retain,
+            @Nullable Boolean allowShrink,
+            @Nullable Boolean allowMissing,
+            @Nullable Boolean noPatches,
+            @Nullable List<String> approvals) {
+        this(from, retain, allowShrink, allowMissing, noPatches, approvals, null);
+    }
+
     /** Asks for a move with patches. */
     public PromotionJson(
             @Nullable String from,

@@ -9,8 +9,21 @@ import org.jspecify.annotations.Nullable;
  * @param capsuleName is the name of the label's latest capsule, which the next one should keep
  * @param closed whether the mesh needs a realm key
  * @param needsApprovals is true if the label moves only with approvals
+ * @param failedCapsuleId is the label's capsule if a server has refused it; an upload of the same content then gets a new id, once the proof cycle of that capsule has ended
+ * @param nextCycleInMillis is the time until the node's next proof cycle begins
  */
-public record PublishTicketJson(long ticket, @Nullable String capsuleName, boolean closed, boolean needsApprovals) {
+public record PublishTicketJson(
+        long ticket,
+        @Nullable String capsuleName,
+        boolean closed,
+        boolean needsApprovals,
+        @Nullable String failedCapsuleId,
+        long nextCycleInMillis) {
+
+    /** Creates the answer for a label whose release has not failed. */
+    public PublishTicketJson(long ticket, @Nullable String capsuleName, boolean closed, boolean needsApprovals) {
+        this(ticket, capsuleName, closed, needsApprovals, null, 0);
+    }
 
     /** Creates the answer of a node in an open mesh. */
     public PublishTicketJson(long ticket, @Nullable String capsuleName) {

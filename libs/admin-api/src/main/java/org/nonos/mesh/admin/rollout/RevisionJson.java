@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param current is true if the label is at this revision now
  * @param held is true if the node has a copy of the capsule
  * @param cost is what followers had to download when the label moved, or null if that is unknown
+ * @param outcome is pending, complete, failed or unhealthy (it has failed after it completed), or null if no server has reported on this revision
  */
 public record RevisionJson(
         long revision,
@@ -25,7 +26,24 @@ public record RevisionJson(
         String source,
         boolean current,
         boolean held,
-        @Nullable ReleaseCostJson cost) {
+        @Nullable ReleaseCostJson cost,
+        @Nullable String outcome) {
+
+    /** Describes a move whose outcome is unknown. */
+    public RevisionJson(
+            long revision,
+            long atMillis,
+            String capsuleId,
+            String version,
+            long bytes,
+            String cause,
+            String source,
+            boolean current,
+            boolean held,
+            @Nullable ReleaseCostJson cost) {
+        this(revision, atMillis, capsuleId, version, bytes, cause, source, current, held, cost, null);
+    }
+
     /** Describes a move whose cost is unknown. */
     public RevisionJson(
             long revision,

@@ -83,6 +83,11 @@ public final class RolloutApi {
                 .timeout(UPLOAD_TIMEOUT);
     }
 
+    /** Changes an {@link #upload} so that its content consists of pieces that copy from an earlier release, and make {@code length} bytes. */
+    public static Call<UploadedJson> withBase(Call<UploadedJson> upload, String baseId, long length) {
+        return upload.query("base", baseId).query("length", length);
+    }
+
     /**
      * Makes the patches for {@link #release} in advance, so that no request lasts long. Each call takes about a second. Repeat it until
      * the answer is finished, because the node drops the work after 30 seconds without a call.
@@ -92,6 +97,11 @@ public final class RolloutApi {
                 .json(release)
                 .timeout(Call.LONG_TIMEOUT)
                 .repeatable();
+    }
+
+    /** Does the same. With {@code updateOnly}, the compressed copy for first downloads may be left until the label has moved. */
+    public static Call<PatchProgressJson> preparePatches(String name, NewReleaseJson release, boolean updateOnly) {
+        return preparePatches(name, release).query("updateOnly", updateOnly, false);
     }
 
     /** Shows the progress of the patches that the node is making now, for any label. */

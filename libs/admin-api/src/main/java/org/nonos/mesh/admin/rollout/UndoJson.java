@@ -11,15 +11,27 @@ import org.jspecify.annotations.Nullable;
  * @param allowMissing accepts a capsule that the node does not know, or that nobody offers any more
  * @param noPatches moves the label without making patches
  * @param approvals holds the text of each maintainer's approval
+ * @param lastGood goes to the newest release whose rollout has completed, and excludes a target
  */
 public record UndoJson(
         @Nullable Long toRevision,
         @Nullable String to,
         @Nullable Boolean allowMissing,
         @Nullable Boolean noPatches,
-        @Nullable List<String> approvals) {
+        @Nullable List<String> approvals,
+        @Nullable Boolean lastGood) {
     /** This request goes back to the previous release. */
     public static final UndoJson PREVIOUS = new UndoJson(null, null, null);
+
+    /** Asks for the previous release, or for a target. */
+    public UndoJson(
+            @Nullable Long toRevision,
+            @Nullable String to,
+            @Nullable Boolean allowMissing,
+            @Nullable Boolean noPatches,
+            @Nullable List<String> approvals) {
+        this(toRevision, to, allowMissing, noPatches, approvals, null);
+    }
 
     /** Asks for a move with patches. */
     public UndoJson(@Nullable Long toRevision, @Nullable String to, @Nullable Boolean allowMissing) {

@@ -11,9 +11,19 @@ import org.nonos.mesh.zone.rollout.Work;
  * @param work is the step that the writer must take and report
  * @param millis is the time until more work is due after {@code Advance}, and the expiry of the approvals after {@code Judge}
  * @param failure says why the node has refused or failed to do what was asked
+ * @param asked counts the requests for a fresh report, which the writer answers with {@code Checked}
+ * @param waitsFor says why a prepared release does not get its turn
+ * @param digests is empty unless the request was {@code Digests}
  */
 public record WriterReply(
-        RolloutStatus status, byte[] ledger, Optional<Work> work, long millis, Optional<RolloutFailure> failure) {
+        RolloutStatus status,
+        byte[] ledger,
+        Optional<Work> work,
+        long millis,
+        Optional<RolloutFailure> failure,
+        long asked,
+        Optional<String> waitsFor,
+        byte[] digests) {
     /** Returns this reply, or throws its failure. */
     public WriterReply orThrow() {
         if (failure.isPresent()) {

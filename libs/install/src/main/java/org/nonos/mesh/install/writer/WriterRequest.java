@@ -21,6 +21,9 @@ public sealed interface WriterRequest {
      * @param direct is the user's choice whether lookups skip the relays
      * @param lasting is false for a single round, which the node neither watches, lists nor keeps copies for
      * @param reportAs is present if the publisher gets reports
+     * @param replica whether the folder's silence holds no rollout up
+     * @param rolling whether the folder takes turns with the label's other servers
+     * @param listed whether releases are fetched in public and offered to other nodes, in which case {@code direct} applies to the fetches
      */
     record Subject(
             String jobId,
@@ -30,7 +33,10 @@ public sealed interface WriterRequest {
             Optional<Boolean> direct,
             boolean live,
             boolean lasting,
-            Optional<String> reportAs) {
+            Optional<String> reportAs,
+            boolean replica,
+            boolean rolling,
+            boolean listed) {
         @Override
         public String toString() {
             return "Subject[" + jobId + "]";
@@ -64,6 +70,14 @@ public sealed interface WriterRequest {
     /** Shows that the writer is alive. This is the only request besides {@link Detach} that may overlap with another. */
     record Heartbeat() implements WriterRequest {}
 
+    /**
+     * Gives the result of the writer's latest look at the running release.
+     *
+     * @param asked is the number of requests for a fresh report that the node had heard before that look
+     * @param problem says why the service is not healthy
+     */
+    record Checked(long asked, Optional<String> problem) implements WriterRequest {}
+
     /** Reads the label now. The status shows a failure. */
     record LookUp(boolean expectsNoNews) implements WriterRequest {}
 
@@ -75,6 +89,9 @@ public sealed interface WriterRequest {
 
     /** Fetches a capsule that has been judged, and gives up when the label no longer needs it. */
     record Fetch(Bytes32 capsule) implements WriterRequest {}
+
+    /** Asks for the digests of the files in a capsule that has been fetched. */
+    record Digests(Bytes32 capsule) implements WriterRequest {}
 
     /**
      * Ends the follow, and sends its last report.

@@ -5,12 +5,17 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 
 /** Permission bits, as in chmod. Where a file system has none, a file reads as 0644, a folder as 0755, and changes do nothing. */
 public final class UnixModes {
     private static final String LETTERS = "rwxrwxrwx";
     private static final int OWNER_READ = 0400;
+
+    /** These are declared in the order of {@link #LETTERS}. */
+    private static final List<PosixFilePermission> PERMISSIONS = List.of(PosixFilePermission.values());
 
     private UnixModes() {}
 
@@ -22,11 +27,11 @@ public final class UnixModes {
         if (!existFor(path)) {
             return Files.isDirectory(path) ? 0755 : 0644;
         }
-        return Integer.parseInt(
-                PosixFilePermissions.toString(Files.getPosixFilePermissions(path))
-                        .replaceAll("[rwx]", "1")
-                        .replace('-', '0'),
-                2);
+        int mode = 0;
+        for (PosixFilePermission permission : Files.getPosixFilePermissions(path)) {
+            mode |= OWNER_READ >> PERMISSIONS.indexOf(permission);
+        }
+        return mode;
     }
 
     public static void set(Path path, int mode) throws IOException {
@@ -44,9 +49,13 @@ public final class UnixModes {
                 : new FileAttribute<?>[0];
     }
 
-    /** Never on Windows, which lets a user execute nearly every file. */
+    /** Reads the mode, so that the answer depends neither on the user nor on the mount. It is false on Windows, and for a missing file. */
     public static boolean isExecutable(Path file) {
-        return existFor(file) && Files.isExecutable(file);
+        try {
+            return existFor(file) && (of(file) & 0111) != 0;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     public static void makeExecutable(Path file) throws IOException {

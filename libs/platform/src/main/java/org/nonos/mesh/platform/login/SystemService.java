@@ -22,8 +22,11 @@ public final class SystemService {
     /** Only root can write to this folder, which has the settings and the realm key of the package's node. */
     public static final Path SETTINGS = Path.of("/etc/sovereign-mesh");
 
+    /** This is the data folder of the package's node. Its settings are a link into {@link #SETTINGS}. */
+    public static final Path NODE_DATA = Path.of("/var/lib/sovereign-mesh/.nonos-mesh");
+
     private static final String ACCOUNT = "sovereign-mesh";
-    private static final Path GATEWAY = Path.of("/var/lib/sovereign-mesh/.nonos-mesh/gateway");
+    private static final Path GATEWAY = NODE_DATA.resolve("gateway");
 
     private SystemService() {}
 
@@ -45,10 +48,10 @@ public final class SystemService {
         UnixModes.set(file, UnixModes.of(file) | 0040);
     }
 
-    /** Starts the node with its present settings, now and at each boot. */
+    /** Starts the node with its present settings, now and at each boot. The caller finds out whether it has become ready. */
     public static void restartNode() throws IOException, InterruptedException {
         run("systemctl", "enable", ACCOUNT);
-        run("systemctl", "restart", ACCOUNT);
+        Programs.execute(List.of("systemctl", "restart", ACCOUNT));
     }
 
     public static boolean isNodeActive() throws IOException, InterruptedException {
@@ -57,12 +60,19 @@ public final class SystemService {
 
     /** Reads a small file of the node's gateway with the node's own rights, because the node could make it a link to a secret of root. */
     public static Optional<String> readAsNode(String name) throws IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(List.of("timeout", "20", "setpriv", "--reuid", ACCOUNT, "--regid", ACCOUNT));
-        command.addAll(List.of("--clear-groups", "--reset-env", "setsid", "--wait", "head", "--bytes=4096"));
-        command.add(GATEWAY.resolve(name).toString());
+        List<String> command = new ArrayList<>(List.of("timeout", "20"));
+        command.addAll(
+                asNode(List.of("head", "--bytes=4096", GATEWAY.resolve(name).toString())));
         Programs.Result read = Programs.execute(command);
         return Optional.of(read.output().strip()).filter(it -> read.status() == 0 && it.matches("[!-~]+"));
+    }
+
+    /** Returns a command that root can run with the node's rights, and without its own variables or terminal. */
+    public static List<String> asNode(List<String> command) {
+        List<String> whole = new ArrayList<>(List.of("setpriv", "--reuid", ACCOUNT, "--regid", ACCOUNT));
+        whole.addAll(List.of("--clear-groups", "--reset-env", "setsid", "--wait"));
+        whole.addAll(command);
+        return whole;
     }
 
     /** Starts the unit for root's jobs now and at each boot. The unit starts the node too. */

@@ -40,7 +40,7 @@ public final class SystemdUserService implements UserService {
                     ServiceFailure.Kind.UNAVAILABLE,
                     "systemd does not run for this user ("
                             + shown.output().lines().findFirst().orElse("no answer")
-                            + "); run this in a login session, without sudo or su, or start the node with mesh up");
+                            + "); run this in a login session, without sudo or su, or start the node with mesh up; systemctl status sovereign-mesh shows the package's system service");
         }
         if (!Files.exists(file)) {
             return Optional.empty();

@@ -51,11 +51,23 @@ public record NameRules(Set<Trait> traits, int maxNameLength, int maxPathBytes) 
 
     /** Equal for names that the disk may take for one. Where disks differ, as for ß and ss, it errs towards equal. */
     public String key(String name) {
+        if (isAscii(name)) {
+            return traits.contains(Trait.IGNORES_CASE) ? name.toUpperCase(Locale.ROOT) : name;
+        }
         String key = traits.contains(Trait.IGNORES_FORM)
                 ? decomposed(IGNORED.matcher(name).replaceAll(""))
                 : name;
         key = traits.contains(Trait.IGNORES_CASE) ? key.toLowerCase(Locale.ROOT).toUpperCase(Locale.ROOT) : key;
         return traits.contains(Trait.IGNORES_FORM) ? decomposed(key) : key;
+    }
+
+    private static boolean isAscii(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) > 0x7f) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** As the disk will list it. */
@@ -93,7 +105,8 @@ public record NameRules(Set<Trait> traits, int maxNameLength, int maxPathBytes) 
                         && (name.endsWith(".")
                                 || name.endsWith(" ")
                                 || DEVICE.matcher(name).matches()
-                                || SHORT_NAME.matcher(name).matches()));
+                                || (name.contains("~")
+                                        && SHORT_NAME.matcher(name).matches())));
     }
 
     private int length(String name) {

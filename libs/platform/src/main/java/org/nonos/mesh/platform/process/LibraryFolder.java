@@ -88,8 +88,12 @@ public final class LibraryFolder {
 
     /** Creates a private folder within {@link #current}. If this process does not delete it, a later one does. */
     public static Path createPrivate() throws IOException {
-        Path own = PrivateFiles.createTempFolder(current(), ownPrefix());
-        try (DirectoryStream<Path> others = Files.newDirectoryStream(current(), PREFIX + "*")) {
+        return createPrivate(current());
+    }
+
+    static Path createPrivate(Path parent) throws IOException {
+        Path own = PrivateFiles.createTempFolder(parent, ownPrefix());
+        try (DirectoryStream<Path> others = Files.newDirectoryStream(parent, PREFIX + "*")) {
             others.forEach(other -> removeIfAbandoned(other, own));
         } catch (IOException e) {
             // Some systems let users write to the temporary folder, but not list it.

@@ -3,8 +3,10 @@ package org.nonos.mesh.platform.process;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.nonos.mesh.platform.file.FileTrees;
 
 /**
@@ -13,6 +15,9 @@ import org.nonos.mesh.platform.file.FileTrees;
  */
 public final class SqliteLoader {
     private static final String PATH_PROPERTY = "org.sqlite.lib.path";
+
+    /** An operator may have named a folder in the driver's own way. That folder is tried first. */
+    private static final String DRIVERS_FOLDER_PROPERTY = "org.sqlite.tmpdir";
 
     private static boolean loaded;
 
@@ -28,12 +33,13 @@ public final class SqliteLoader {
         if (loaded || System.getProperty(PATH_PROPERTY) != null) {
             return true;
         }
-        if (!LibraryFolder.allowsExecution(LibraryFolder.current())) {
+        Optional<Path> parent = folder();
+        if (parent.isEmpty()) {
             return false;
         }
         String name = System.mapLibraryName("sqlitejdbc");
         try (InputStream packed = SqliteLoader.class.getResourceAsStream(resourceFolder.get() + "/" + name)) {
-            Path folder = LibraryFolder.createPrivate();
+            Path folder = LibraryFolder.createPrivate(parent.get());
             try {
                 if (packed != null) {
                     Files.copy(packed, folder.resolve(name));
@@ -50,5 +56,15 @@ public final class SqliteLoader {
             // The result tells the caller that the library is missing.
         }
         return loaded;
+    }
+
+    /** Returns the folder into which the library is unpacked, unless none of the named ones allows execution. */
+    static Optional<Path> folder() {
+        return Stream.concat(
+                        Stream.ofNullable(System.getProperty(DRIVERS_FOLDER_PROPERTY))
+                                .map(Path::of),
+                        Stream.of(LibraryFolder.current()))
+                .filter(LibraryFolder::allowsExecution)
+                .findFirst();
     }
 }

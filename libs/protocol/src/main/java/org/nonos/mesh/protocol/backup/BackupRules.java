@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 public record BackupRules(Set<String> identity, Set<String> skipped) {
 
     public static final String FILE = "backup-rules";
+    /** A restore leaves an empty file of this name in the folders of the gateway and of state, and the next start deletes it. */
+    public static final String RESTORED = "restored";
+
     public static final BackupRules NONE = new BackupRules(Set.of(), Set.of());
 
     private static final String IDENTITY = "identity ";

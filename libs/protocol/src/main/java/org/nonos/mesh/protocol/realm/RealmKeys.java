@@ -2,7 +2,9 @@ package org.nonos.mesh.protocol.realm;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,6 +114,20 @@ public final class RealmKeys {
         return IntStream.of(values).distinct().count() < MIN_DISTINCT
                 || steps.distinct().count() < MIN_DISTINCT
                 || IntStream.of(values).allMatch(it -> it == '\n' || (it >= ' ' && it <= '~'));
+    }
+
+    /**
+     * Returns whether one of these keys is a known key with another joined to it, as by {@code cat} after a file without its last line break.
+     *
+     * @param known holds fingerprints
+     */
+    public boolean joins(Collection<String> known) {
+        return texts.stream()
+                .map(RealmKeys::secretOf)
+                .filter(it -> it.length == 2 * RealmKey.MIN_BYTES)
+                .flatMap(it -> Stream.of(
+                        Arrays.copyOf(it, RealmKey.MIN_BYTES), Arrays.copyOfRange(it, RealmKey.MIN_BYTES, it.length)))
+                .anyMatch(half -> known.contains(new RealmKey(half).fingerprint()));
     }
 
     public List<RealmKey> all() {

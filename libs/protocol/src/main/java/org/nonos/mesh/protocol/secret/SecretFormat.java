@@ -3,7 +3,9 @@ package org.nonos.mesh.protocol.secret;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The secrets of any node that their format gives away. Service, onion and proof keys are derived, and have no files. */
 enum SecretFormat {
@@ -47,6 +49,14 @@ enum SecretFormat {
         return hasMagic(bytes, at, end, magic)
                 && form.matcher(new String(bytes, at, Math.min(MAX_BYTES, end - at), ISO_8859_1))
                         .lookingAt();
+    }
+
+    /** Finds a secret in a whole file's text, whose bytes do not show it if it was saved as UTF-16. */
+    static Optional<String> kindIn(String text) {
+        return Stream.of(APPROVAL_KEY, EXPORTED_ZONE_KEY, BRIDGE_KEY)
+                .filter(it -> it.form.matcher(text).find())
+                .map(it -> it.kind)
+                .findFirst();
     }
 
     /** A token of release 0.1.0 looks like any hash, so it takes the file's name as well. */

@@ -171,6 +171,7 @@ public final class SecretScanner {
         }
         byte[] text = KnownSecrets.normalise(Arrays.copyOfRange(window, from, from + (int) length));
         return known.kindOf(text)
+                .or(() -> SecretFormat.kindIn(new String(text, ISO_8859_1)))
                 .or(() -> SecretFormat.isTokenFile(fileName, new String(text, ISO_8859_1))
                         ? Optional.of(SecretFormat.TOKEN.kind)
                         : Optional.empty());

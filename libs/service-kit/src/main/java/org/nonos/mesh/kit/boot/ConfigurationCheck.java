@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.protocol.realm.RealmKeys;
 import org.nonos.mesh.protocol.text.Quotes;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.env.DefaultPropertiesPropertySource;
@@ -56,6 +57,12 @@ public final class ConfigurationCheck implements EnvironmentPostProcessor, Order
                 }
             }
         }
+        // The log is set up only after this step.
+        IdleLines.check(
+                keys,
+                environment,
+                sentence -> application.addInitializers(
+                        _ -> LoggerFactory.getLogger(ConfigurationCheck.class).warn("{}", sentence)));
     }
 
     private static void checkVariable(ConfigurationKeys keys, String name) {
@@ -89,7 +96,7 @@ public final class ConfigurationCheck implements EnvironmentPostProcessor, Order
         }
     }
 
-    private static boolean isPlaceholder(ConfigurableEnvironment environment, String name) {
+    static boolean isPlaceholder(ConfigurableEnvironment environment, String name) {
         return environment.getPropertySources().stream()
                 .filter(EnumerablePropertySource.class::isInstance)
                 .map(EnumerablePropertySource.class::cast)

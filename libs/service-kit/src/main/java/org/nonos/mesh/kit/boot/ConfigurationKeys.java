@@ -144,6 +144,14 @@ public final class ConfigurationKeys {
                         .noneMatch(key -> key.startsWith(section) && !key.equals(section + "enabled")));
     }
 
+    /** Returns whether the framework or a library has this setting, or a map or list that contains it. */
+    boolean isOfOthers(String name) {
+        ConfigurationPropertyName key = ConfigurationPropertyName.adapt(name, '.');
+        return others.stream()
+                .map(it -> ConfigurationPropertyName.adapt(it, '.'))
+                .anyMatch(it -> it.equals(key) || it.isAncestorOf(key));
+    }
+
     /** The setting that an environment variable of this name sets. */
     Optional<Setting> variable(String name) {
         String wanted = VARIABLE_INDEX.matcher(name.toUpperCase(Locale.ROOT)).replaceAll("");

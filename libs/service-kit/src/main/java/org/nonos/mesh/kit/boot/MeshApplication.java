@@ -144,6 +144,8 @@ public final class MeshApplication {
         defaults.put("logging.level.org.springdoc", "error");
         // Its warnings would name the services that a browser visits.
         defaults.put("logging.level.reactor.netty.http.client", "off");
+        // Its warnings about malformed requests would name the visitors' addresses.
+        defaults.put("logging.level.reactor.netty.http.server", "error");
         // It logs a stack trace when another node exits during its clean-up. A failure to load is thrown anyway.
         defaults.put("logging.level.org.sqlite.SQLiteJDBCLoader", "off");
         // It logs a stack trace for each failed lookup of a stopped service, which ConnectionWatch reports in one line.

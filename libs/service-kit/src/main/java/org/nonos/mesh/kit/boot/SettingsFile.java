@@ -87,6 +87,11 @@ public final class SettingsFile implements PropertySourceLoader {
             this.strict = strict;
         }
 
+        /** Returns the lines, which have the numbers that they have in the file. */
+        List<String> lines() {
+            return strict.lines().toList();
+        }
+
         /** What releases up to 0.1.0 read behind this name: the framework's own reader does it; empty where it fails. */
         String before(String name) {
             try {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.nonos.mesh.protocol.text.Spelling;
 import org.nonos.mesh.protocol.text.TypedText;
 
 /**
@@ -18,6 +19,9 @@ final class SettingsLines {
     private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
     private static final Pattern OURS = Pattern.compile("(?isU)(mesh\\.[^=:\\s]*)\\s*[=:]?(.*)");
     private static final Pattern NEXT_SETTING = Pattern.compile("(?i)\\s*(?:[#!].*|mesh\\..*|[a-z][\\w.-]*\\s*=.*|)");
+
+    /** This begins an option within a value, such as {@code require=}. The name of a setting has a dot. */
+    private static final Pattern OPTION = Pattern.compile("(?i)\\s*(--)?[a-z][\\w-]*=.*");
 
     /** What a backslash stands before when it escapes; {@code \t} and its like do not occur in our values. */
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u([0-9a-fA-F]{4})|([\\\\=:#! \"'$]))");
@@ -53,21 +57,28 @@ final class SettingsLines {
         }
         List<String> parts = new ArrayList<>(List.of(ours.group(2)));
         int next = from + 1;
-        while (isContinued(parts.getLast(), next)) {
-            parts.add(TypedText.strip(lines.get(next++)));
+        boolean hasOptions = Spelling.letters(ours.group(1)).startsWith("meshgatewayfollows");
+        while (isContinued(parts.getLast(), next, hasOptions)) {
+            String part = TypedText.strip(lines.get(next++));
+            // Without a space, an option would become a part of the value before it.
+            boolean separate = hasOptions
+                    && OPTION.matcher(part).matches()
+                    && !parts.getLast().endsWith(" \\");
+            parts.add(separate ? " " + part : part);
         }
         strict.append(ours.group(1)).append('=').append(escaped(value(parts))).append("\n".repeat(next - from));
         return next - from;
     }
 
-    private boolean isContinued(String part, int next) {
+    private boolean isContinued(String part, int next, boolean hasOptions) {
         int backslashes = 0;
         while (backslashes < part.length() && part.charAt(part.length() - 1 - backslashes) == '\\') {
             backslashes++;
         }
         return backslashes % 2 == 1
                 && next < lines.size()
-                && !NEXT_SETTING.matcher(lines.get(next)).matches();
+                && (!NEXT_SETTING.matcher(lines.get(next)).matches()
+                        || (hasOptions && OPTION.matcher(lines.get(next)).matches()));
     }
 
     private static String value(List<String> parts) {

@@ -56,6 +56,25 @@ class UnsignedJarsTest {
     }
 
     @Test
+    void aSealedJarLosesItsSeals() throws IOException {
+        Path jar = folder.resolve("library.jar");
+        String manifest = "Manifest-Version: 1.0\nSealed: true\nMulti-Release: true\n\nName: a/\nSealed: true\n\n";
+        try (FileSystem inside = FileSystems.newFileSystem(jar, Map.of("create", true))) {
+            Files.createDirectory(inside.getPath("META-INF"));
+            Files.writeString(inside.getPath(JarFile.MANIFEST_NAME), manifest);
+        }
+
+        UnsignedJars.main(folder.toString());
+
+        try (JarFile file = new JarFile(jar.toFile())) {
+            assertThat(file.getManifest().getMainAttributes().getValue("Sealed"))
+                    .isNull();
+            assertThat(file.getManifest().getEntries()).isEmpty();
+            assertThat(file.isMultiRelease()).isTrue();
+        }
+    }
+
+    @Test
     void aJarWithoutASignatureIsNotTouched() throws Exception {
         Path jar = copyOfTheJarOf(Test.class);
         byte[] before = Files.readAllBytes(jar);

@@ -12,8 +12,17 @@ import org.nonos.mesh.zone.ZoneVersion;
 public final class ReportComposer {
     private Optional<RolloutFailure> refusal = Optional.empty();
     private ZoneVersion attempt = ZoneVersion.FIRST;
+    private Optional<Bytes32> refused = Optional.empty();
 
     public FollowerReport compose(String name, String action, RolloutStatus status) {
+        Optional<Bytes32> tried = tried(status);
+        if (status.problem()
+                .filter(it -> it.kind() != RolloutFailure.Kind.TRANSIENT)
+                .isPresent()) {
+            refused = tried;
+        } else if (refused.equals(tried)) {
+            refused = Optional.empty();
+        }
         Optional<RolloutFailure> latest = refusalOfWanted(status);
         if (!latest.equals(refusal)) {
             refusal = latest;
@@ -33,12 +42,20 @@ public final class ReportComposer {
                         .orElse(""));
     }
 
+    /** Returns the last capsule that a composed status has shown as refused, unless a later attempt at it has gone well. */
+    public Optional<Bytes32> refused() {
+        return refused;
+    }
+
+    private static Optional<Bytes32> tried(RolloutStatus status) {
+        return status.next().or(status.state()::running).map(Release::capsule);
+    }
+
     /** A fault of the network is no refusal, and neither is the failure of an older release while the wanted one awaits its delay. */
     private static Optional<RolloutFailure> refusalOfWanted(RolloutStatus status) {
-        Optional<Bytes32> tried = status.next().or(status.state()::running).map(Release::capsule);
         return status.problem()
                 .filter(it -> it.kind() != RolloutFailure.Kind.TRANSIENT)
-                .filter(_ -> tried.equals(status.state().wanted().map(Release::capsule)));
+                .filter(_ -> tried(status).equals(status.state().wanted().map(Release::capsule)));
     }
 
     private static FollowerReport.State progressOf(RolloutStatus status) {

@@ -10,6 +10,11 @@ final class Retries {
     private static final long MAX_PAUSE_MILLIS = Duration.ofMinutes(20).toMillis();
     private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(2).toMillis(), MAX_PAUSE_MILLIS);
     private static final Backoff LONG_PAUSES = new Backoff(Duration.ofMinutes(1).toMillis(), MAX_PAUSE_MILLIS);
+    /** Asking the node's own layer costs no traffic, and a site stays down until that layer is asked again. */
+    private static final Backoff LOCAL_PAUSES =
+            new Backoff(Duration.ofSeconds(2).toMillis(), Duration.ofSeconds(8).toMillis());
+
+    private static final String LAYER_UNAVAILABLE = "layer-unavailable";
     /** A label can arrive before its capsule's records do, so the first faults of the network are not reported. */
     private static final int SILENT_FAILURES = 3;
 
@@ -29,7 +34,7 @@ final class Retries {
         boolean lasting = failure.kind() != RolloutFailure.Kind.TRANSIENT;
         failures++;
         last = Optional.of(failure);
-        pauseMillis = (lasting ? LONG_PAUSES : PAUSES).after(pauseMillis);
+        pauseMillis = pausesAfter(failure).after(pauseMillis);
         dueAtMillis = nowMillis + random.nextLong(pauseMillis / 2, pauseMillis + 1);
         if (!lasting && failures <= SILENT_FAILURES) {
             return false;
@@ -37,6 +42,13 @@ final class Retries {
         boolean news = problem.filter(it -> it.code().equals(failure.code())).isEmpty();
         problem = last;
         return news;
+    }
+
+    private static Backoff pausesAfter(RolloutFailure failure) {
+        if (failure.kind() != RolloutFailure.Kind.TRANSIENT) {
+            return LONG_PAUSES;
+        }
+        return failure.code().equals(LAYER_UNAVAILABLE) ? LOCAL_PAUSES : PAUSES;
     }
 
     /** Makes the next attempt due, and keeps the problem on show until that attempt succeeds. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
@@ -20,6 +21,7 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
 
     private final RolloutPolicy policy;
     private final RandomGenerator random;
+    private final Predicate<Release> maySwitch;
     private final long openedAtMillis;
     private final Retries ofRunning;
     private final Retries ofNext;
@@ -30,6 +32,7 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
     private boolean activationDue;
     private Optional<Release> next = Optional.empty();
     private boolean prepared;
+    private Optional<RolloutState.Pointer> preparedUnder = Optional.empty();
     private Optional<Work> work = Optional.empty();
     private Optional<RolloutFailure> lookupProblem = Optional.empty();
     private long freshUntilMillis = Long.MIN_VALUE;
@@ -37,6 +40,17 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
 
     /** @param random draws the delays and spreads the retries */
     public RolloutCore(RolloutState stored, RolloutPolicy policy, RandomGenerator random, Clocks clocks) {
+        this(stored, policy, random, clocks, _ -> true);
+    }
+
+    /** @param maySwitch is {@link RolloutHost#maySwitchTo} */
+    RolloutCore(
+            RolloutState stored,
+            RolloutPolicy policy,
+            RandomGenerator random,
+            Clocks clocks,
+            Predicate<Release> maySwitch) {
+        this.maySwitch = maySwitch;
         this.state = stored;
         this.beforeSwitch = stored;
         this.policy = policy;
@@ -101,7 +115,8 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
                         confirmed ? clocks.wallMillis() : seen.confirmedAtMillis(),
                         seen.companionAfter(sighting)),
                 sighting.capsule(),
-                () -> clocks.wallMillis() + policy.delay().drawMillis(random));
+                () -> clocks.wallMillis()
+                        + (isReturn(sighting) ? 0 : policy.delay().drawMillis(random)));
         if (verdict != Verdict.ACTIVE && !state.seen().companion().equals(seen.companion())) {
             // The new approvals may be those that a suspended release lacks.
             ofRunning.hurry();
@@ -115,6 +130,16 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
         }
         lookupProblem = Optional.empty();
         freshUntilMillis = clocks.steadyMillis() + FRESH_MILLIS;
+    }
+
+    /** The previous release has outlasted its delay once, and an undo is urgent. A new key may mean that a thief has published that release. */
+    private boolean isReturn(Sighting sighting) {
+        return policy.keepsSuperseded()
+                && state.previous()
+                        .filter(it -> it.zone().equals(sighting.zone())
+                                && it.version().epoch() == sighting.version().epoch()
+                                && sighting.capsule().equals(Optional.of(it.capsule())))
+                        .isPresent();
     }
 
     private void lookupFailed(RolloutFailure failure) {
@@ -187,10 +212,17 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
         if (undated.isPresent()) {
             return Optional.of(new Work(Work.Step.INSPECT, undated.get()));
         }
-        if (!prepared) {
+        // Approvals that have arrived since the preparation began may have removed the release's maintainers.
+        if (!prepared || !preparedUnder.equals(state.seen().companion())) {
+            prepared = false;
+            preparedUnder = state.seen().companion();
             return Optional.of(new Work(Work.Step.PREPARE, release));
         }
         boolean repair = state.running().filter(release::isSame).isPresent();
+        if (!repair && state.running().isPresent() && verdict != Verdict.REFUSED && !maySwitch.test(release)) {
+            ofNext.resetUntil(clocks.steadyMillis() + policy.recheckMillis());
+            return Optional.empty();
+        }
         if (!repair && clocks.steadyMillis() >= freshUntilMillis) {
             // While the label is unreadable, the regular lookups go on, and the first one that succeeds ends the
             // retry's pause.
@@ -220,6 +252,11 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
             case RolloutInput.Done() -> done(ended, clocks, out);
             case RolloutInput.Failed(RolloutFailure failure)
             when ended.concernsRunning() -> runningFailed(ended, failure, clocks, out);
+            case RolloutInput.Failed(RolloutFailure failure)
+            when failure.isObsolete() && isSuperseded(release) -> {
+                state = state.with(state.backlog().keeping(it -> !it.isSame(release)));
+                out.add(new RolloutEffect.Refused(release, failure));
+            }
             case RolloutInput.Failed(RolloutFailure failure) -> {
                 if (ended.step() == Work.Step.SWITCH) {
                     state = beforeSwitch;
@@ -227,6 +264,10 @@ public final class RolloutCore implements LayerCore<RolloutInput, RolloutEffect>
                 nextFailed(next.orElse(release), failure, clocks, out);
             }
         }
+    }
+
+    private boolean isSuperseded(Release release) {
+        return state.wanted().filter(release::isSame).isEmpty();
     }
 
     private void approved(Work ended, Release.Details details) {

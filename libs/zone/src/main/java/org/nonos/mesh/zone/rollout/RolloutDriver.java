@@ -35,7 +35,7 @@ public final class RolloutDriver {
             RolloutHost host,
             Supplier<Clocks> clocks,
             RandomGenerator random) {
-        this.core = new RolloutCore(stored, policy, random, clocks.get());
+        this.core = new RolloutCore(stored, policy, random, clocks.get(), host::maySwitchTo);
         this.host = host;
         this.clocks = clocks;
         this.status = new AtomicReference<>(core.status(clocks.get()));

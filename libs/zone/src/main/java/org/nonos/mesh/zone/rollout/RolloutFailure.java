@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 public final class RolloutFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final int MAX_CHARS = 1_000;
+    private static final String OBSOLETE = "release-superseded";
 
     /** Says who can end the failure. */
     public enum Kind {
@@ -46,6 +47,15 @@ public final class RolloutFailure extends RuntimeException {
                 Kind.TRANSIENT,
                 "link-unreachable",
                 "No other node that has the zone can be reached, so there may be a newer version; mesh doctor checks the connection.");
+    }
+
+    /** Returns the refusal of a waiting release that can never run. The core drops that release, unless the label still names it. */
+    public static RolloutFailure obsolete(String sentence) {
+        return new RolloutFailure(Kind.REFUSED, OBSOLETE, sentence);
+    }
+
+    boolean isObsolete() {
+        return code.equals(OBSOLETE);
     }
 
     public Kind kind() {

@@ -34,6 +34,14 @@ public interface RolloutHost {
      */
     Release.Details prepare(Release release, BooleanSupplier wanted);
 
+    /**
+     * Returns whether a prepared release may now replace one that is in use. This call must not block. After a refusal, the core asks again at
+     * each recheck.
+     */
+    default boolean maySwitchTo(Release release) {
+        return true;
+    }
+
     /** Puts a prepared release in the place of the running one. */
     void switchTo(Release release, long sinceMillis);
 

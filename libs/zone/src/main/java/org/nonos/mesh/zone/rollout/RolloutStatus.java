@@ -53,6 +53,23 @@ public record RolloutStatus(
                 state, policy, verdict, next, problem, lastFailure, lookupProblem, switches, openedAtMillis, now);
     }
 
+    /** Returns this status with a fault of the running release that the host has found. A successor or another problem takes priority. */
+    public RolloutStatus failing(RolloutFailure fault) {
+        return next.isPresent() || problem.isPresent()
+                ? this
+                : new RolloutStatus(
+                        state,
+                        policy,
+                        verdict,
+                        next,
+                        Optional.of(fault),
+                        Optional.of(fault),
+                        lookupProblem,
+                        switches,
+                        openedAtMillis,
+                        clocks);
+    }
+
     public Phase phase() {
         if (problem.isPresent()) {
             return Phase.FAILED;

@@ -266,4 +266,40 @@ class RolloutCoreTest extends WithFollower {
         look();
         assertThat(stored.wanted().map(Release::capsule)).isEqualTo(label);
     }
+
+    @Test
+    void aReturnToThePreviousReleaseSkipsTheDelayUnlessTheKeyHasChanged() {
+        start(DAY);
+        release(1, 0);
+        release(2, DAY);
+
+        release(1, 0);
+        assertThat(taken).containsExactly(1, 2, 1);
+
+        epoch++;
+        release(2, HOUR);
+        assertThat(taken).containsExactly(1, 2, 1);
+    }
+
+    @Test
+    void approvalsThatArriveDuringAFetchHaveTheReleaseJudgedAgainAndDropped() {
+        start(DAY);
+        release(1, 0);
+        release(2, HOUR);
+        duringFetch = number -> {
+            if (companion.isEmpty()) {
+                companion = Optional.of(Hashes.sha256());
+                point(3);
+                look();
+            } else if (number == 2) {
+                throw RolloutFailure.obsolete("Its maintainers have been replaced.");
+            }
+        };
+
+        pass(DAY);
+        assertThat(driver.status().phase()).isEqualTo(RolloutStatus.Phase.WAITING);
+
+        pass(DAY);
+        assertThat(taken).containsExactly(1, 3);
+    }
 }

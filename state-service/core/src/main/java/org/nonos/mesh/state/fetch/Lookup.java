@@ -77,7 +77,7 @@ final class Lookup {
         // Denials do not cut short a reply that is on its way: liars are quick.
         boolean nobodyLeft = unasked.isEmpty() || denials >= DENIALS;
         if (lists >= HOLDER_LISTS || nowMillis >= deadlineMillis || nobodyLeft && open.isEmpty()) {
-            open.values().forEach(inquiry -> inquiry.cancel(out));
+            cancel(out);
             return false;
         }
         if (nowMillis >= widenAtMillis) {
@@ -88,6 +88,10 @@ final class Lookup {
             ask(unasked.remove(), out);
         }
         return true;
+    }
+
+    void cancel(Effects<StateEffect> out) {
+        open.values().forEach(inquiry -> inquiry.cancel(out));
     }
 
     boolean isAnnounced() {

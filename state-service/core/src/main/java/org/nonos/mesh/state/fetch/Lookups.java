@@ -166,6 +166,15 @@ public final class Lookups {
         return decided;
     }
 
+    /** Ends the lookup of a capsule's holders, which can outlast the fetch that has begun it. */
+    public void abandon(Bytes32 capsuleId, Effects<StateEffect> out) {
+        Lookup lookup = catalogue.manifest(capsuleId) == null ? null : running.remove(capsuleId);
+        if (lookup != null) {
+            lookup.cancel(out);
+            catalogue.release(capsuleId);
+        }
+    }
+
     boolean isRunning(Bytes32 capsuleId) {
         return running.containsKey(capsuleId);
     }

@@ -54,6 +54,7 @@ final class PatchStage {
     private PatchDownloads downloads;
     private long beganAtMillis = Long.MAX_VALUE;
     private long writtenBytes;
+    private boolean waits = true;
 
     /** @param whole is false for a range, which uses no patch */
     PatchStage(String transferId, PatchChoice choice, boolean whole, GenerationWindow window) {
@@ -64,6 +65,11 @@ final class PatchStage {
         this.window = window;
         this.downloads = new PatchDownloads(target, List.of(), choice.parts());
         this.stage = whole && choice.isOpen() ? Stage.CHOOSING : Stage.UNUSED;
+    }
+
+    /** Has the next step choose among the patches that are known by then. */
+    void stopWaiting() {
+        waits = false;
     }
 
     boolean isOver() {
@@ -81,7 +87,8 @@ final class PatchStage {
             beganAtMillis = Math.min(beganAtMillis, nowMillis);
             long waitedMillis = nowMillis - beganAtMillis;
             Optional<PatchChain> best = choice.below(maxAnswers);
-            if (best.flatMap(PatchChain::base).isPresent()
+            if (!waits
+                    || best.flatMap(PatchChain::base).isPresent()
                     || waitedMillis >= MANIFEST_TIMEOUT_MILLIS
                     || !choice.expectsManifests(waitedMillis)) {
                 best.ifPresentOrElse(it -> download(it, transfers, nowMillis, out), () -> stage = Stage.UNUSED);

@@ -204,6 +204,10 @@ public final class Transfer implements Leg.User {
         return patches.isOver();
     }
 
+    boolean awaitsPatches() {
+        return !patches.isOver();
+    }
+
     private void search(Effects<StateEffect> out) {
         if (!searching) {
             searching = true;
@@ -635,6 +639,10 @@ public final class Transfer implements Leg.User {
 
     /** An unlisted request only waits for a direct fetch, and has no say in whether that fetch is postponed. */
     void wantedBy(StateInput.Fetch request) {
+        if (request.forFollow() && request.options().base().isEmpty()) {
+            // A follow repeats its request without a base once it has heard that no patch will come.
+            patches.stopWaiting();
+        }
         if (request.unlisted() && options.direct()) {
             unclaimedFollows++;
         } else if (request.forFollow()) {

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.fee.FareOrder;
@@ -189,6 +190,7 @@ public final class Transfers {
             return;
         }
         resumeAll(nowMillis);
+        Set<Transfer> before = Set.copyOf(live.values());
         List<Transfer> ready = live.values().stream()
                 .filter(transfer ->
                         !foundContent.isBeingChecked(transfer.manifest().capsuleId()))
@@ -199,6 +201,8 @@ public final class Transfers {
                 finish(transfer, nowMillis, out);
             }
         }
+        // The downloads of patches that have just been chosen begin at once.
+        live.values().stream().filter(it -> !before.contains(it)).toList().forEach(it -> it.advance(nowMillis, out));
         padding.forEach(transfer -> transfer.advance(nowMillis, out));
         padding.removeIf(Transfer::isOver);
         settle(out);
@@ -271,7 +275,19 @@ public final class Transfers {
 
     /** Generations of a fetch are in its file: from now on they may be read. */
     public void stored(String transferId, List<Integer> generations, long nowMillis, Effects<StateEffect> out) {
+        boolean ofPatch = live.containsKey(transferId)
+                && PatchName.isPatch(live.get(transferId).manifest());
         persist(transferId, transfer -> transfer.stored(generations, nowMillis, out), nowMillis, out);
+        if (ofPatch && !live.containsKey(transferId)) {
+            advancePatches(nowMillis, out);
+        }
+    }
+
+    /** Lets the fetches that wait for a patch go on before the next tick, because something has arrived that they may need. */
+    public void advancePatches(long nowMillis, Effects<StateEffect> out) {
+        if (live.values().stream().anyMatch(Transfer::awaitsPatches)) {
+            tick(nowMillis, out);
+        }
     }
 
     /** The same for chunks that were copied from a previous version. */

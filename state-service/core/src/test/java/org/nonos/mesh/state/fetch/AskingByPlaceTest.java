@@ -140,6 +140,22 @@ class AskingByPlaceTest {
     }
 
     @Test
+    void aLookupThatOutlastsItsFetchDoesNotBlockTheCapsulesRemoval() {
+        radius(1);
+        Bytes32 capsule = published(publisher);
+        storersOf(capsule).stream().skip(1).forEach(storer -> storer.silent = true);
+        reader.step(new StateInput.Fetch(capsule, FetchOptions.DEFAULT, false, answers::add));
+        for (int step = 0; step < 200 && !reader.holds(capsule); step++) {
+            mesh.run(50);
+        }
+        assertThat(reader.holds(capsule)).isTrue();
+
+        reader.step(new StateInput.Remove(capsule, false, _ -> true));
+
+        assertThat(reader.holds(capsule)).isFalse();
+    }
+
+    @Test
     void aCapsuleIsUnknownOnceFourStorersSaySo() {
         radius(0);
 

@@ -210,6 +210,17 @@ class PatchedFetchTest {
     }
 
     @Test
+    void aFollowThatKnowsThatNoPatchComesDoesNotWait() {
+        Bytes32 second = publishAfter(first);
+        begin(follower, Optional.of(first), second, Long.MAX_VALUE);
+        mesh.run(1_000);
+        assertThat(follower.requests(GET_SHARD)).isZero();
+        begin(follower, Optional.empty(), second, Long.MAX_VALUE);
+        mesh.run(1_000);
+        assertThat(follower.requests(GET_SHARD)).isPositive();
+    }
+
+    @Test
     void aStrangersPatchIsIgnored() {
         Bytes32 second = publishAfter(first);
         publishPatch(seed, first, second);

@@ -13,7 +13,7 @@ final class BaseIndex {
     static final int BUCKET_SLOTS = 4;
 
     private static final int MAX_SLOTS = 1 << 22;
-    private static final int MIN_SPACING_BYTES = 8;
+
     private static final int OFFSET_BITS = 40;
     private static final long OFFSET_MASK = (1L << OFFSET_BITS) - 1;
     private static final long[] GEAR = new SplittableRandom(1).longs(256).toArray();
@@ -25,8 +25,8 @@ final class BaseIndex {
     private final long anchorLimit;
     private final int shiftBits;
 
-    private BaseIndex(long baseBytes) {
-        spacingBytes = (int) Math.max(MIN_SPACING_BYTES, baseBytes / (MAX_SLOTS * 3 / 4));
+    private BaseIndex(long baseBytes, int minSpacingBytes) {
+        spacingBytes = (int) Math.max(minSpacingBytes, baseBytes / (MAX_SLOTS * 3 / 4));
         anchorLimit = Long.MAX_VALUE / spacingBytes;
         // Short strings recur too often in a long base to tell its places apart.
         shiftBits = spacingBytes <= 32 ? 4 : 1;
@@ -34,9 +34,9 @@ final class BaseIndex {
     }
 
     /** Reads the base once, and calls {@code heartbeat} after every few megabytes. */
-    static BaseIndex of(RandomBytes base, Runnable heartbeat) throws IOException {
+    static BaseIndex of(RandomBytes base, int minSpacingBytes, Runnable heartbeat) throws IOException {
         long length = base.length();
-        BaseIndex index = new BaseIndex(length);
+        BaseIndex index = new BaseIndex(length, minSpacingBytes);
         byte[] buffer = new byte[(int) Math.min(length, PatchFormat.IO_BYTES)];
         long hash = 0;
         for (long offset = 0; offset < length; offset += buffer.length) {

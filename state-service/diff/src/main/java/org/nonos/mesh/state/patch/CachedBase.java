@@ -21,6 +21,10 @@ final class CachedBase {
         Arrays.fill(cachedPages, -1);
     }
 
+    long length() {
+        return length;
+    }
+
     boolean contains(long offset) {
         return offset >= 0 && offset < length;
     }

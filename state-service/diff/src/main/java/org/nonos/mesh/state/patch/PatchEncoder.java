@@ -16,6 +16,23 @@ public final class PatchEncoder {
     /** A few samples may hit the only changes by chance, so this many are not held against the patch. */
     private static final int FORGIVEN_SAMPLES = 3;
 
+    private static final int DENSE_SPACING_BYTES = 8;
+
+    /** An index with this spacing is cheap, and finds the long copies that make up nearly all of a small change. */
+    private static final int SPARSE_SPACING_BYTES = 2 << 10;
+
+    /** A base of this length is indexed densely in a few hundredths of a second. */
+    private static final long MIN_SPARSE_BASE_BYTES = 4 << 20;
+
+    /** A patch of this length arrives in one round trip, so a denser search would save the followers little. */
+    private static final int SMALL_PATCH_BYTES = 128 << 10;
+
+    /** A patch of this length fits into one padded answer, so no search can save the followers anything. */
+    private static final int ONE_ANSWER_BYTES = 64 << 10;
+
+    /** The dense search is left out only if it would read at least this many bytes for each byte that it could save. */
+    private static final int BASE_BYTES_PER_PATCH_BYTE = 512;
+
     private final BaseIndex index;
     private final CachedBase base;
     private final RandomBytes target;
@@ -23,6 +40,8 @@ public final class PatchEncoder {
 
     /** The latest copy lay this much further into the base than into the target. The next window tries that first. */
     private long displacement;
+
+    private long doneBytes;
 
     private PatchEncoder(BaseIndex index, RandomBytes base, RandomBytes target) {
         this.index = index;
@@ -42,15 +61,27 @@ public final class PatchEncoder {
     public static boolean encode(
             RandomBytes base, RandomBytes target, long maxBytes, OutputStream patch, LongConsumer progress)
             throws IOException {
-        PatchEncoder encoder = new PatchEncoder(BaseIndex.of(base, () -> progress.accept(0)), base, target);
-        Section header = new Section();
-        header.write(PatchFormat.VERSION);
-        Varints.write(header, base.length());
-        Varints.write(header, target.length());
-        SectionWriter writer = new SectionWriter(patch, maxBytes);
-        return encoder.optimisticBytes() <= maxBytes
-                && writer.writeRaw(header)
-                && encoder.writeWindows(writer, progress);
+        if (base.length() >= MIN_SPARSE_BASE_BYTES) {
+            long goodEnoughBytes =
+                    Math.clamp(base.length() / BASE_BYTES_PER_PATCH_BYTE, ONE_ANSWER_BYTES, SMALL_PATCH_BYTES);
+            Section small = new Section();
+            PatchEncoder sparse =
+                    new PatchEncoder(BaseIndex.of(base, SPARSE_SPACING_BYTES, () -> progress.accept(0)), base, target);
+            // The limit on the sections ends the attempt at a large change before that change has been compressed in
+            // vain.
+            if (sparse.write(
+                    small,
+                    Math.min(maxBytes, goodEnoughBytes),
+                    8L * SMALL_PATCH_BYTES + target.length() / 256,
+                    _ -> progress.accept(0))) {
+                small.writeTo(patch);
+                progress.accept(target.length());
+                return true;
+            }
+        }
+        PatchEncoder dense =
+                new PatchEncoder(BaseIndex.of(base, DENSE_SPACING_BYTES, () -> progress.accept(0)), base, target);
+        return dense.optimisticBytes() <= maxBytes && dense.write(patch, maxBytes, Long.MAX_VALUE, progress);
     }
 
     /** Estimates the patch's length from below. A short target is not worth sampling. */
@@ -75,15 +106,28 @@ public final class PatchEncoder {
         return (long) ((ratios - FORGIVEN_SAMPLES) * stride);
     }
 
-    private boolean writeWindows(SectionWriter writer, LongConsumer progress) throws IOException {
-        for (long offset = 0; offset < target.length(); offset += window.length) {
-            int length = (int) Math.min(window.length, target.length() - offset);
-            for (Section section : sections(offset, length)) {
-                if (!writer.write(section)) {
+    /** @param maxSectionBytes limits the length of all sections before they are compressed */
+    private boolean write(OutputStream patch, long maxBytes, long maxSectionBytes, LongConsumer progress)
+            throws IOException {
+        Section header = new Section();
+        header.write(PatchFormat.VERSION);
+        Varints.write(header, base.length());
+        Varints.write(header, target.length());
+        SectionWriter writer = new SectionWriter(patch, maxBytes, () -> progress.accept(doneBytes));
+        if (!writer.writeRaw(header)) {
+            return false;
+        }
+        long sectionBytes = 0;
+        while (doneBytes < target.length()) {
+            int length = (int) Math.min(window.length, target.length() - doneBytes);
+            for (Section section : sections(doneBytes, length)) {
+                sectionBytes += section.size();
+                if (sectionBytes > maxSectionBytes || !writer.write(section)) {
                     return false;
                 }
             }
-            progress.accept(offset + length);
+            doneBytes += length;
+            progress.accept(doneBytes);
         }
         return true;
     }

@@ -23,11 +23,14 @@ final class SectionWriter {
     private static final double MAX_LZMA_RATIO = 0.8;
 
     private final OutputStream patch;
+    private final Runnable heartbeat;
     private long roomBytes;
     private int thoroughBudgetBytes = 1 << 20;
     private int fastBudgetBytes = 24 << 20;
 
-    SectionWriter(OutputStream patch, long maxBytes) {
+    /** @param heartbeat runs often during a slow compression, and may throw to cancel it */
+    SectionWriter(OutputStream patch, long maxBytes, Runnable heartbeat) {
+        this.heartbeat = heartbeat;
         this.patch = patch;
         roomBytes = maxBytes;
     }
@@ -105,7 +108,10 @@ final class SectionWriter {
         options.setPb(0);
         Section packed = bufferFor(content);
         try (OutputStream out = options.getOutputStream(new FinishableWrapperOutputStream(packed))) {
-            content.writeTo(out);
+            for (int at = 0; at < content.size(); at += PatchFormat.IO_BYTES) {
+                heartbeat.run();
+                out.write(content.array(), at, Math.min(PatchFormat.IO_BYTES, content.size() - at));
+            }
         }
         return packed;
     }

@@ -59,6 +59,19 @@ class PatchEncoderTest {
     }
 
     @Test
+    @Tag("slow")
+    void aShortBaseIsSearchedDenselyIfThatCanSaveAnAnswer() throws IOException {
+        byte[] base = noise(5 << 20, 256);
+        ByteArrayOutputStream target = new ByteArrayOutputStream();
+        target.writeBytes(base);
+        // A sparse index misses most of these pieces, which would then cost about 90 kB.
+        for (int piece = 0; piece < 1_000; piece++) {
+            target.write(base, random.nextInt(base.length - 100), 100);
+        }
+        assertThat(patchBytes(base, target.toByteArray())).isLessThan(20_000);
+    }
+
+    @Test
     void shiftedAddressesCostLessThanOneByteEach() throws IOException {
         byte[] base = noise(100_000, 256);
         byte[] target = base.clone();
@@ -112,7 +125,7 @@ class PatchEncoderTest {
                         base, RandomBytes.of(target), 20_000, OutputStream.nullOutputStream(), progress::add))
                 .isTrue();
         assertThat(base.readBytes).isLessThan(5 * base.length());
-        assertThat(progress).isSorted().endsWith(8L << 20, 9L << 20);
+        assertThat(progress).isSorted().startsWith(0L).endsWith(9L << 20);
     }
 
     /** Checks that the patch yields the target, and returns its length. */

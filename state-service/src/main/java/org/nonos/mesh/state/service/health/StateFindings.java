@@ -127,9 +127,10 @@ public final class StateFindings {
             case CHUNK_DAMAGED ->
                 Finding.warning(
                         "STATE-CHUNK-DAMAGED",
-                        "A stored chunk of a capsule is damaged. The node has stopped serving that chunk and"
-                                + " will fetch it again.",
-                        "Check the disk if this happens again. The finding clears when the capsule has been repaired.");
+                        "A stored capsule is damaged. The node has stopped offering that capsule, and fetches the damaged"
+                                + " chunks again.",
+                        "The event chunk-damaged names the capsule. If no other node has a whole copy, publish the file"
+                                + " again. Check the disk if this happens again.");
         };
     }
 }

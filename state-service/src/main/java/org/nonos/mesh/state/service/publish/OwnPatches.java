@@ -50,7 +50,7 @@ public record OwnPatches(CoreCalls core, NodeId self) {
     }
 
     /** Returns the manifest if this node has published the capsule and offers it now. */
-    Optional<Manifest> publication(Bytes32 id) {
+    public Optional<Manifest> publication(Bytes32 id) {
         Reply<CapsuleInfo> reply = core.ask(ask -> new StateInput.AskCapsule(id, ask));
         return reply instanceof Reply.Given<CapsuleInfo>(CapsuleInfo capsule) && capsule.offered()
                 ? Optional.of(capsule.manifest())

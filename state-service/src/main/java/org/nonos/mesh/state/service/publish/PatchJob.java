@@ -12,8 +12,13 @@ public final class PatchJob {
 
     static final long URGENT_MILLIS = 3_000;
 
+    /** The caller of a background job asks every second, and stops when its label has moved on. */
+    private static final long BACKGROUND_ABANDONED_MILLIS = 5_000;
+
     /** @param problem says why a patch is missing, and is empty if nothing went wrong */
     public record Progress(boolean finished, boolean queued, long doneBytes, long totalBytes, String problem) {
+        static final Progress QUEUED = new Progress(false, true, 0, 0, "");
+
         static Progress ended(String problem) {
             return new Progress(true, false, 0, 0, problem);
         }
@@ -24,7 +29,8 @@ public final class PatchJob {
     private final long orderedAtMillis;
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile long askedAtMillis;
-    private volatile Progress progress = new Progress(false, true, 0, 0, "");
+    private volatile boolean displaced;
+    private volatile Progress progress = Progress.QUEUED;
 
     PatchJob(PatchOrder order, LongSupplier steadyMillis) {
         this.order = order;
@@ -58,7 +64,17 @@ public final class PatchJob {
     }
 
     boolean isAbandoned() {
-        return steadyMillis.getAsLong() - askedAtMillis > ABANDONED_MILLIS;
+        return steadyMillis.getAsLong() - askedAtMillis
+                > (order.background() ? BACKGROUND_ABANDONED_MILLIS : ABANDONED_MILLIS);
+    }
+
+    /** Ends a background job, because somebody waits for another one. */
+    void displace() {
+        displaced = true;
+    }
+
+    boolean isDisplaced() {
+        return displaced;
     }
 
     boolean isLate() {
@@ -67,7 +83,7 @@ public final class PatchJob {
 
     /** @throws CancellationException if the encoding must end */
     void requireWanted() {
-        if (isAbandoned() || isLate()) {
+        if (displaced || isAbandoned() || isLate()) {
             throw new CancellationException();
         }
     }

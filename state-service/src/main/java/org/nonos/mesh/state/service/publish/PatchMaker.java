@@ -28,6 +28,9 @@ public final class PatchMaker implements PatchQueue.Worker {
 
     private static final int MAX_USELESS = 1_024;
 
+    /** A capsule is assumed to shrink this far if its predecessor has not been compressed. */
+    private static final double CAUTIOUS_RATIO = 1.0 / 16;
+
     /** An undo does not even try to encode more than this. */
     private static final long MAX_URGENT_BYTES = 256L << 20;
 
@@ -70,17 +73,20 @@ public final class PatchMaker implements PatchQueue.Worker {
     private Optional<Needs> needs(PatchOrder order) {
         return own.publication(order.target())
                 .filter(it -> PatchSavings.maxPatchBytes(it.description().layout()) > 0)
-                .map(it -> needs(order, it, own.held()))
+                .flatMap(it -> needs(order, it, own.held()))
                 .filter(it -> it.workBytes() > 0);
     }
 
-    private Needs needs(PatchOrder order, Manifest target, Map<PatchName, Manifest> held) {
+    private Optional<Needs> needs(PatchOrder order, Manifest target, Map<PatchName, Manifest> held) {
+        if (order.updateSuffices() && order.base().isPresent() && held.containsKey(order.update())) {
+            return Optional.empty();
+        }
         boolean updateSettled = held.containsKey(order.update()) || useless.containsKey(order.update());
         Manifest first = useless.containsKey(order.firstDownload()) ? target : held.get(order.firstDownload());
-        return new Needs(
+        return Optional.of(new Needs(
                 target,
                 order.base().filter(_ -> !updateSettled).flatMap(own::publication),
-                Optional.ofNullable(first).map(it -> it.description().length()));
+                Optional.ofNullable(first).map(it -> it.description().length())));
     }
 
     @Override
@@ -114,6 +120,12 @@ public final class PatchMaker implements PatchQueue.Worker {
             try (PatchDraft update = draft()) {
                 boolean encoded =
                         needs.base().isPresent() && encodeUpdate(needs.base().get(), update);
+                if (encoded
+                        && job.order().updateSuffices()
+                        && update.length() <= smallUpdateBytes(needs.base().orElseThrow())) {
+                    publish(job.order().update(), update);
+                    return problem;
+                }
                 long compressedBytes = needs.compressedBytes().isPresent()
                         ? needs.compressedBytes().get()
                         : makeFirstDownload();
@@ -124,6 +136,18 @@ public final class PatchMaker implements PatchQueue.Worker {
                 }
             }
             return problem;
+        }
+
+        /** Returns a length below which an update clearly beats the first download, judging by how well the base has shrunk. */
+        private long smallUpdateBytes(Manifest base) {
+            PatchName earlier = new PatchName(Optional.empty(), base.capsuleId());
+            Manifest compressed =
+                    useless.containsKey(earlier) ? base : own.held().get(earlier);
+            double ratio = compressed == null
+                    ? CAUTIOUS_RATIO
+                    : (double) compressed.description().length()
+                            / base.description().length();
+            return (long) (ratio * needs.length() / 4);
         }
 
         private boolean encodeUpdate(Manifest from, PatchDraft draft) throws IOException, InterruptedException {

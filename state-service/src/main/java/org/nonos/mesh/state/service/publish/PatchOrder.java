@@ -9,8 +9,12 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  *
  * @param base is the capsule that the label names before the move
  * @param urgent is true if the move must neither queue nor wait for a long encoding
+ * @param updateSuffices is true if a small update ends the work, because the first download is ordered again after the move
+ * @param background is true if nobody waits, so that the work yields to any other order
  */
-public record PatchOrder(Optional<Bytes32> base, Bytes32 target, boolean urgent) {
+public record PatchOrder(
+        Optional<Bytes32> base, Bytes32 target, boolean urgent, boolean updateSuffices, boolean background) {
+
     PatchName update() {
         return new PatchName(base, target);
     }

@@ -17,6 +17,10 @@ import org.slf4j.LoggerFactory;
 /** Works on one order at a time, because an encoder needs much memory. Callers repeat their order until it is finished. */
 public final class PatchQueue implements AutoCloseable {
     static final int MAX_JOBS = 64;
+
+    /** Background work waits this long after any other order, so that the node first serves the followers of that release. */
+    static final long QUIET_MILLIS = 10_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(PatchQueue.class);
 
     /** Does the work of the queue. */
@@ -31,6 +35,7 @@ public final class PatchQueue implements AutoCloseable {
     private final Worker worker;
     private final LongSupplier steadyMillis;
     private final Map<PatchOrder, PatchJob> jobs = new LinkedHashMap<>();
+    private volatile long quietFromMillis = Long.MIN_VALUE;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("mesh-state-patches").daemon().factory());
 
@@ -41,8 +46,15 @@ public final class PatchQueue implements AutoCloseable {
 
     /** Starts the work unless it is running, and waits at most this long for its end. */
     public PatchJob.Progress prepare(PatchOrder order, long waitMillis) throws InterruptedException {
+        if (!order.background()) {
+            displaceBackgroundJobs();
+        }
         if (!isKnown(order) && !worker.hasWork(order)) {
             return PatchJob.Progress.ended("");
+        }
+        if (order.background() && steadyMillis.getAsLong() < quietFromMillis) {
+            Thread.sleep(waitMillis);
+            return PatchJob.Progress.QUEUED;
         }
         PatchJob job = jobFor(order);
         // The encoder sees a deadline only between two windows, so a late job gets one more wait and is then left
@@ -57,12 +69,19 @@ public final class PatchQueue implements AutoCloseable {
                 jobs.remove(order, job);
             }
         }
-        return progress;
+        return job.isDisplaced() ? PatchJob.Progress.QUEUED : progress;
     }
 
-    /** Returns the progress of the running job, which is finished if there is none. */
+    private synchronized void displaceBackgroundJobs() {
+        quietFromMillis = steadyMillis.getAsLong() + QUIET_MILLIS;
+        jobs.values().stream().filter(it -> it.order().background()).forEach(PatchJob::displace);
+        jobs.values().removeIf(PatchJob::isDisplaced);
+    }
+
+    /** Returns the progress of the running job that somebody waits for, which is finished if there is none. */
     public synchronized PatchJob.Progress current() {
         return jobs.values().stream()
+                .filter(it -> !it.order().background())
                 .map(PatchJob::progress)
                 .filter(it -> !it.finished())
                 .findFirst()

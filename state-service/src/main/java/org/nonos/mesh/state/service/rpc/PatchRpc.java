@@ -106,7 +106,9 @@ public final class PatchRpc extends PatchesGrpc.PatchesImplBase {
         return new PatchOrder(
                 Optional.of(request.getBase()).filter(it -> !it.isEmpty()).map(StateRpc::id),
                 StateRpc.id(request.getTarget()),
-                request.getUrgent());
+                request.getUrgent(),
+                request.getUpdateSuffices(),
+                request.getBackground());
     }
 
     private static ByteString bytes(Bytes32 id) {

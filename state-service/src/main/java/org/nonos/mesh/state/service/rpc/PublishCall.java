@@ -4,7 +4,9 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.local.state.PublishHeader;
@@ -30,13 +32,22 @@ final class PublishCall implements StreamObserver<PublishPart> {
     private final StateMetrics metrics;
     private final StreamObserver<PublishedCapsule> answer;
     private final long startNanos = System.nanoTime();
+    private final Deltas deltas;
     private @Nullable Publication publication;
+    private DeltaUpload.Sink input = this::store;
     private String name = "";
     private String version = "";
     private long announcedBytes;
     private boolean over;
 
-    PublishCall(Publisher publisher, StateMetrics metrics, StreamObserver<PublishedCapsule> answer) {
+    /** Prepares an upload that copies from the header's base. */
+    @FunctionalInterface
+    interface Deltas {
+        DeltaUpload begin(PublishHeader header, DeltaUpload.Sink sink);
+    }
+
+    PublishCall(Publisher publisher, Deltas deltas, StateMetrics metrics, StreamObserver<PublishedCapsule> answer) {
+        this.deltas = deltas;
         this.publisher = publisher;
         this.metrics = metrics;
         this.answer = answer;
@@ -63,10 +74,17 @@ final class PublishCall implements StreamObserver<PublishPart> {
                 if (!part.getHeader().getProof().isEmpty()) {
                     running.attach(proof(part.getHeader()));
                 }
+                if (!part.getHeader().getBase().isEmpty()) {
+                    input = deltas.begin(part.getHeader(), this::store)::add;
+                }
             }
-            running.add(part.getData().asReadOnlyByteBuffer()).ifPresent(problem -> {
-                throw Status.INVALID_ARGUMENT.withDescription(problem).asRuntimeException();
-            });
+            input.add(part.getData().asReadOnlyByteBuffer());
+        });
+    }
+
+    private void store(ByteBuffer bytes) throws IOException, InterruptedException {
+        Objects.requireNonNull(publication).add(bytes).ifPresent(problem -> {
+            throw Status.INVALID_ARGUMENT.withDescription(problem).asRuntimeException();
         });
     }
 

@@ -37,6 +37,7 @@ import org.nonos.mesh.local.state.PageRequest;
 import org.nonos.mesh.local.state.PeerConfirmation;
 import org.nonos.mesh.local.state.PinRequest;
 import org.nonos.mesh.local.state.ProofRequest;
+import org.nonos.mesh.local.state.PublishHeader;
 import org.nonos.mesh.local.state.PublishPart;
 import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.local.state.ReceiptBytes;
@@ -56,6 +57,7 @@ import org.nonos.mesh.local.state.TransfersResponse;
 import org.nonos.mesh.local.state.UploadedView;
 import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -69,6 +71,7 @@ import org.nonos.mesh.state.api.StorageInfo;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
 import org.nonos.mesh.state.service.call.CoreCalls;
 import org.nonos.mesh.state.service.call.StateViews;
+import org.nonos.mesh.state.service.runtime.StateEngine;
 import org.nonos.mesh.state.service.runtime.StateRuntime;
 import org.nonos.mesh.state.service.storage.ContentRoom;
 
@@ -93,7 +96,7 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     @Override
     public StreamObserver<PublishPart> publishCapsule(StreamObserver<PublishedCapsule> answer) {
         try {
-            return new PublishCall(runtime.engine().publisher(), runtime.metrics(), answer);
+            return new PublishCall(runtime.engine().publisher(), this::beginDelta, runtime.metrics(), answer);
         } catch (StatusRuntimeException e) {
             answer.onError(e);
             return new Discard<>();
@@ -508,5 +511,18 @@ public final class StateRpc extends StateGrpc.StateImplBase {
 
         @Override
         public void onCompleted() {}
+    }
+
+    /** Only this node's own publications can be a base, so an upload never shows what the node has read anonymously. */
+    private DeltaUpload beginDelta(PublishHeader header, DeltaUpload.Sink sink) {
+        StateEngine engine = runtime.engine();
+        Bytes32 base = id(header.getBase());
+        ShardLayout layout = engine.ownPatches()
+                .publication(base)
+                .orElseThrow(DeltaUpload::unusableBase)
+                .description()
+                .layout();
+        return new DeltaUpload(
+                layout.length(), index -> engine.served().chunk(base, layout, index), header.getLength(), sink);
     }
 }

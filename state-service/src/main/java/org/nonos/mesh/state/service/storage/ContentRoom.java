@@ -258,7 +258,8 @@ public final class ContentRoom {
     private synchronized void refuseBeyondRoom(long bytes) throws NoRoomException {
         if (bytes > Math.max(0, leftOfQuota())) {
             throw new NoRoomException(
-                    "This takes " + DiskRoom.text(bytes) + ", more than the quota of " + DiskRoom.text(quotaBytes)
+                    "This takes a further " + DiskRoom.text(bytes) + ", more than the quota of "
+                            + DiskRoom.text(quotaBytes)
                             + " leaves. Raise mesh.state.storage.quota-bytes, or remove capsules; mesh capsule list shows who keeps each.");
         }
         OptionalLong free = freeBytes();

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.kit.store.StoreTrouble;
@@ -49,6 +50,12 @@ public final class ContentWorker implements AutoCloseable {
     private final Consumer<StateInput> inbox;
     private final StateMetrics metrics;
     private final ExecutorService threads;
+
+    /** A sync can take seconds, in which the fetch goes on. One thread keeps their order, so that an earlier failure is reported before the end. */
+    private final ExecutorService syncs = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("mesh-state-sync").daemon(true).factory());
+
+    private final AtomicBoolean syncWaits = new AtomicBoolean();
     private final PatchWorker patches;
 
     /** Holds the transfers of which writes are under way. */
@@ -91,13 +98,21 @@ public final class ContentWorker implements AutoCloseable {
                 }
             }
             storage.content().checksums().remember(effect.chunks(), effect.hashes());
-            if ((effect.generation() + 1) % GENERATIONS_PER_SYNC == 0) {
-                sync(effect.capsuleId());
-            }
+            StateInput stored = new StateInput.GenerationsStored(effect.transferId(), List.of(effect.generation()));
             if (endsLastWrite(effect.transferId())) {
-                sync(effect.capsuleId());
+                syncs.execute(guarded(effect.transferId(), () -> {
+                    sync(effect.capsuleId());
+                    inbox.accept(stored);
+                }));
+                return;
             }
-            inbox.accept(new StateInput.GenerationsStored(effect.transferId(), List.of(effect.generation())));
+            if ((effect.generation() + 1) % GENERATIONS_PER_SYNC == 0 && !syncWaits.getAndSet(true)) {
+                syncs.execute(guarded(effect.transferId(), () -> {
+                    syncWaits.set(false);
+                    sync(effect.capsuleId());
+                }));
+            }
+            inbox.accept(stored);
         });
     }
 
@@ -295,5 +310,6 @@ public final class ContentWorker implements AutoCloseable {
     public void close() {
         patches.close();
         threads.shutdownNow();
+        syncs.shutdownNow();
     }
 }

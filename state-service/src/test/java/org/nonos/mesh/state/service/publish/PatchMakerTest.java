@@ -71,7 +71,7 @@ class PatchMakerTest {
     }
 
     private PatchOrder update(int bits) throws Exception {
-        return new PatchOrder(Optional.of(publish(1, BYTES, bits)), publish(1, BYTES + 100, bits), false);
+        return new PatchOrder(Optional.of(publish(1, BYTES, bits)), publish(1, BYTES + 100, bits), false, false, false);
     }
 
     private Optional<String> make(PatchOrder order) throws Exception {
@@ -81,8 +81,10 @@ class PatchMakerTest {
     @Test
     void onlyUsefulPatchesArePublishedAndNoneIsEncodedTwice() throws Exception {
         PatchOrder noise = update(8);
-        PatchOrder unrelated = new PatchOrder(Optional.of(publish(2, BYTES, 4)), publish(3, BYTES, 4), false);
-        PatchOrder tiny = new PatchOrder(Optional.empty(), publish(4, 2 * ShardLayout.CHUNK_BYTES, 0), false);
+        PatchOrder unrelated =
+                new PatchOrder(Optional.of(publish(2, BYTES, 4)), publish(3, BYTES, 4), false, false, false);
+        PatchOrder tiny =
+                new PatchOrder(Optional.empty(), publish(4, 2 * ShardLayout.CHUNK_BYTES, 0), false, false, false);
         for (PatchOrder order : List.of(noise, unrelated, tiny)) {
             assertThat(make(order)).isEmpty();
             assertThat(maker.hasWork(order)).isFalse();
@@ -119,5 +121,17 @@ class PatchMakerTest {
         assertThatThrownBy(() -> engine.publisher()
                         .begin(order.update().name(), order.update().version(), Coding.FOUR_PLUS_TWO))
                 .hasMessageContaining("as a patch");
+    }
+
+    @Test
+    void onlyASmallUpdateLeavesTheCompressionForLater() throws Exception {
+        PatchOrder both = update(4);
+        PatchOrder small = new PatchOrder(both.base(), both.target(), false, true, false);
+        PatchOrder unrelated = new PatchOrder(both.base(), publish(3, BYTES, 4), false, true, false);
+        assertThat(make(small)).isEmpty();
+        assertThat(make(unrelated)).isEmpty();
+        assertThat(engine.ownPatches().held()).containsOnlyKeys(small.update(), unrelated.firstDownload());
+        assertThat(maker.hasWork(small)).isFalse();
+        assertThat(maker.hasWork(both)).isTrue();
     }
 }

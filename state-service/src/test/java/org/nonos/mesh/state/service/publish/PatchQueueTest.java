@@ -38,7 +38,7 @@ class PatchQueueTest implements PatchQueue.Worker {
     }
 
     private static PatchOrder order(int number, boolean urgent) {
-        return new PatchOrder(Optional.empty(), Hashes.sha256(new byte[number]), urgent);
+        return new PatchOrder(Optional.empty(), Hashes.sha256(new byte[number]), urgent, false, false);
     }
 
     @Test
@@ -74,5 +74,22 @@ class PatchQueueTest implements PatchQueue.Worker {
         gate.release();
         assertThat(queue.prepare(order(1, true), UNTIL_FINISHED_MILLIS).problem())
                 .isEqualTo(PatchMaker.TOO_SLOW);
+    }
+
+    @Test
+    void backgroundWorkYieldsAndBeginsAgainAfterAQuietTime() throws InterruptedException {
+        PatchOrder later = new PatchOrder(Optional.empty(), Hashes.sha256(new byte[9]), false, false, true);
+        queue.prepare(later, 0);
+        assertThat(queue.prepare(order(1, true), 0).finished())
+                .as("an undo is not refused")
+                .isFalse();
+        gate.release(3);
+        queue.prepare(order(1, true), UNTIL_FINISHED_MILLIS);
+        assertThat(queue.prepare(later, 0).queued()).isTrue();
+        assertThat(made).containsExactly(order(1, true));
+
+        nowMillis.addAndGet(PatchQueue.QUIET_MILLIS);
+        assertThat(queue.prepare(later, UNTIL_FINISHED_MILLIS).finished()).isTrue();
+        assertThat(made).endsWith(later);
     }
 }

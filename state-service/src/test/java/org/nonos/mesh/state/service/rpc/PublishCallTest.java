@@ -22,7 +22,12 @@ class PublishCallTest {
         CompletableFuture<PublishedCapsule> answer = new CompletableFuture<>();
         try (Publishing node = new Publishing(folder)) {
             PublishCall call = new PublishCall(
-                    node.publisher, new StateMetrics(new SimpleMeterRegistry()), new StreamObserver<>() {
+                    node.publisher,
+                    (_, _) -> {
+                        throw DeltaUpload.unusableBase();
+                    },
+                    new StateMetrics(new SimpleMeterRegistry()),
+                    new StreamObserver<>() {
                         @Override
                         public void onNext(PublishedCapsule capsule) {
                             answer.complete(capsule);

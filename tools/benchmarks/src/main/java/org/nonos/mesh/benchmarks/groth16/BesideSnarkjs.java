@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.benchmarks.Report;
+import org.nonos.mesh.benchmarks.Samples;
 import org.nonos.mesh.proof.Claim;
 import org.nonos.mesh.proof.Statement;
 import org.nonos.mesh.proof.bls.Scalar;
@@ -25,7 +26,7 @@ import org.nonos.mesh.proof.groth16.SnarkjsFiles;
 import org.nonos.mesh.proof.groth16.SnarkjsKey;
 
 /**
- * Proofs at the production depth, ours and then those of snarkjs with the same circuit and key: CPU time, the best of
+ * Proofs at the production depth, ours and then those of snarkjs with the same circuit and key: CPU time, the median of
  * several rounds. What snarkjs proves has to hold here too.
  */
 public final class BesideSnarkjs {
@@ -46,15 +47,15 @@ public final class BesideSnarkjs {
         System.err.println("measuring ours …");
         Statement statement = prover.statement(0);
         List<Claim> claims = prover.claims(BATCH);
-        double prove = bestMillis(1, () -> prover.prove(statement));
-        double verify = bestMillis(VERIFICATIONS, () -> prover.verify(claims.subList(0, 1)));
-        double each = bestMillis(1, () -> prover.verify(claims)) / BATCH;
+        double prove = medianMillis(1, () -> prover.prove(statement));
+        double verify = medianMillis(VERIFICATIONS, () -> prover.verify(claims.subList(0, 1)));
+        double each = medianMillis(1, () -> prover.verify(claims)) / BATCH;
         System.err.println("measuring snarkjs …");
         Map<String, Double> theirs = theirs(prover);
         return new Report(
                         String.format(
                                 Locale.ROOT,
-                                "A member's proof at depth %d, %,d rows, CPU time, best of %d rounds; load average at the end %.1f",
+                                "A member's proof at depth %d, %,d rows, CPU time, median of %d rounds; load average at the end %.1f",
                                 MembershipTree.MAX_DEPTH,
                                 prover.circuit().system().rows(),
                                 ROUNDS,
@@ -83,16 +84,18 @@ public final class BesideSnarkjs {
         return String.format(Locale.ROOT, millis < 10 ? "%.2f ms" : "%.0f ms", millis);
     }
 
-    static double bestMillis(int times, Runnable work) {
-        long best = Long.MAX_VALUE;
+    /** Runs the work once to warm it up, as the script for snarkjs does. */
+    static double medianMillis(int times, Runnable work) {
+        Samples rounds = new Samples();
+        work.run();
         for (int round = 0; round < ROUNDS; round++) {
             long before = cpuNanos();
             for (int i = 0; i < times; i++) {
                 work.run();
             }
-            best = Math.min(best, (cpuNanos() - before) / times);
+            rounds.add((cpuNanos() - before) / 1e6 / times);
         }
-        return best / 1e6;
+        return rounds.median();
     }
 
     private static long cpuNanos() {

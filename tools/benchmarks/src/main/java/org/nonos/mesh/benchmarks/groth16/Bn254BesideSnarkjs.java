@@ -11,6 +11,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.nonos.mesh.benchmarks.Report;
+import org.nonos.mesh.benchmarks.Samples;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.proof.attached.AttachedProofVerifier;
 import org.nonos.mesh.proof.attached.TrapdoorKey;
@@ -37,7 +38,7 @@ public final class Bn254BesideSnarkjs {
         double batched = ours(() -> verifier.verifyEach(proofs).stream());
         double theirs = theirs(proofs);
         return new Report(
-                        "Groth16 over BN254, CPU time for each of " + PROOFS + " proofs, best round after warming up",
+                        "Groth16 over BN254, CPU time for each of " + PROOFS + " proofs, median round after warming up",
                         "",
                         "ours, one thread",
                         "snarkjs 0.7.6",
@@ -49,8 +50,8 @@ public final class Bn254BesideSnarkjs {
 
     private static double ours(Supplier<Stream<Decoded<AttachedProof>>> verdicts) {
         Runnable round = () -> require(verdicts.get().allMatch(Decoded::isOk));
-        double whileWarmingUp = BesideSnarkjs.bestMillis(1, round);
-        return Math.min(whileWarmingUp, BesideSnarkjs.bestMillis(1, round)) / PROOFS;
+        IntStream.range(1, BesideSnarkjs.ROUNDS).forEach(_ -> round.run());
+        return BesideSnarkjs.medianMillis(1, round) / PROOFS;
     }
 
     private static double theirs(List<AttachedProof> proofs) throws IOException, InterruptedException {
@@ -69,14 +70,16 @@ public final class Bn254BesideSnarkjs {
                             .map(AttachedProof::equation)
                             .toList());
             require(answers.stream().allMatch(Snarkjs.Answer::valid));
-            return answers.stream()
+            Samples measured = new Samples();
+            answers.stream()
                     .gather(Gatherers.windowFixed(PROOFS))
+                    .skip(BesideSnarkjs.ROUNDS)
                     .mapToDouble(round -> round.stream()
                                     .mapToDouble(Snarkjs.Answer::cpuMillis)
                                     .sum()
                             / PROOFS)
-                    .min()
-                    .orElseThrow();
+                    .forEach(measured::add);
+            return measured.median();
         } finally {
             BesideSnarkjs.delete(folder);
         }

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.runtime.AdjacentSites;
 import org.nonos.mesh.gateway.service.runtime.CapsuleSites;
-import org.nonos.mesh.gateway.service.runtime.PreviousSites;
 import org.nonos.mesh.gateway.service.site.SiteServer;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.gateway.service.zone.FollowedLabels;
@@ -29,7 +29,7 @@ public class BrowserConfiguration {
             LocalChannels channels,
             ObjectProvider<SocksServer> socks,
             ObjectProvider<FollowedLabels> follows,
-            ObjectProvider<PreviousSites> previous) {
+            ObjectProvider<AdjacentSites> previous) {
         IntFunction<SiteRouter> routers = socksPort -> {
             ZoneSites zones = new ZoneSites(roles, channels.clock());
             SiteNames names = new SiteNames(zones, follows.getIfAvailable(() -> (_, _) -> Optional.empty()));
@@ -40,7 +40,7 @@ public class BrowserConfiguration {
                     aliases,
                     zones,
                     capsules::view,
-                    previous.getIfAvailable(() -> PreviousSites.NONE),
+                    previous.getIfAvailable(() -> AdjacentSites.NONE),
                     new ServiceProxy(socksPort));
         };
         return new LocalWebServer(server, routers, () -> socks.getObject().port());

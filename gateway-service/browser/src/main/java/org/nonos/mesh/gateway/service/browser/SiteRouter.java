@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
-import org.nonos.mesh.gateway.service.runtime.PreviousSites;
+import org.nonos.mesh.gateway.service.runtime.AdjacentSites;
 import org.nonos.mesh.gateway.service.site.Exchange;
 import org.nonos.mesh.gateway.service.site.Site;
 import org.nonos.mesh.gateway.service.site.SitePolicy;
@@ -22,7 +22,7 @@ record SiteRouter(
         AliasTable aliases,
         ZoneSites zones,
         Capsules capsules,
-        PreviousSites previous,
+        AdjacentSites previous,
         ServiceProxy services) {
 
     static final String LOCALHOST = ".localhost";

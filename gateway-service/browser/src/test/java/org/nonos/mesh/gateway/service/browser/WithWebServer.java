@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
-import org.nonos.mesh.gateway.service.runtime.PreviousSites;
+import org.nonos.mesh.gateway.service.runtime.AdjacentSites;
 import org.nonos.mesh.gateway.service.site.Site;
 import org.nonos.mesh.gateway.service.site.SiteServer;
 import org.nonos.mesh.gateway.service.zone.FollowedLabels;
@@ -91,7 +91,7 @@ abstract class WithWebServer {
         AliasTable aliases = new AliasTable(node.storage.records(), new byte[32], mesh::nowMillis);
         server = new LocalWebServer(
                 new SiteServer(new SimpleMeterRegistry().counter("requests")),
-                port -> new SiteRouter(names, aliases, zones, OneFile::new, PreviousSites.NONE, new ServiceProxy(port)),
+                port -> new SiteRouter(names, aliases, zones, OneFile::new, AdjacentSites.NONE, new ServiceProxy(port)),
                 () -> SOCKS_PORT);
     }
 

@@ -28,6 +28,7 @@ final class KeyFileWatch implements AutoCloseable {
         this.file = file;
         this.keys = keys;
         this.changed = changed;
+        file.remember(keys);
     }
 
     void start() {
@@ -51,6 +52,7 @@ final class KeyFileWatch implements AutoCloseable {
         if (!read.equals(keys)) {
             changed.accept(read);
             keys = read;
+            file.remember(read);
             LOG.info("the realm keys have changed; their fingerprints are now {}", read);
         }
     }

@@ -31,7 +31,7 @@ public class RealmConfiguration {
             MeterRegistry registry) {
         Optional<KeyFileWatch> watch = Optional.ofNullable(mesh.realmKeyFile())
                 .map(path -> new KeyFileWatch(
-                        new RealmKeyFile(path),
+                        new RealmKeyFile(path, mesh),
                         gatewayLinks.gate().keys(),
                         keys -> replace(keys, gatewayLinks, gatewayAttachments)));
         RosterService roster =

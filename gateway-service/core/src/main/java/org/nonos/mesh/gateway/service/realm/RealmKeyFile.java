@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.OperatorError;
@@ -21,11 +22,43 @@ import org.nonos.mesh.protocol.wire.Decoded;
 /** Reads the key file by its path each time, so it follows the links that Kubernetes swaps. Its mode is the operator's affair. */
 public final class RealmKeyFile {
 
+    /** This file in the gateway's folder lists the fingerprints of the keys that the node has last used. */
+    private static final String USED_FILE = "realm-key-ids";
+
     private final Path path;
+    private final Optional<Path> used;
     private Optional<Decoded<RealmKeys>> previous = Optional.empty();
 
     RealmKeyFile(Path path) {
+        this(path, Optional.empty());
+    }
+
+    RealmKeyFile(Path path, MeshProperties mesh) {
+        this(path, Optional.of(mesh.folder(Layer.GATEWAY).resolve(USED_FILE)));
+    }
+
+    private RealmKeyFile(Path path, Optional<Path> used) {
         this.path = path.toAbsolutePath();
+        this.used = used;
+    }
+
+    /** Records the keys in use, so that a line which joins one of them with another is refused, also at the next start. */
+    void remember(RealmKeys keys) {
+        try {
+            if (used.isPresent() && !lastUsed().equals(keys.fingerprints())) {
+                Files.write(used.get(), keys.fingerprints());
+            }
+        } catch (IOException _) {
+            // A full disk must not keep a key from being replaced.
+        }
+    }
+
+    private List<String> lastUsed() {
+        try {
+            return used.isPresent() ? Files.readAllLines(used.get()) : List.of();
+        } catch (IOException _) {
+            return List.of();
+        }
     }
 
     /**
@@ -44,7 +77,7 @@ public final class RealmKeyFile {
                     "realm-key-unusable",
                     RealmKeys.SETTING + " seems to be the key itself; write the key into a file, and name that file");
         }
-        return switch (new RealmKeyFile(named).read()) {
+        return switch (new RealmKeyFile(named, mesh).read()) {
             case Decoded.Ok<RealmKeys>(RealmKeys keys) -> keys;
             case Decoded.Refused<RealmKeys>(String _, String detail) ->
                 throw new OperatorError(
@@ -106,7 +139,12 @@ public final class RealmKeyFile {
             return Decoded.refused("no-file", "is a folder, pipe or device, and not a file");
         }
         try (InputStream in = Files.newInputStream(path)) {
-            return RealmKeys.parse(in.readNBytes(RealmKeys.MAX_FILE_BYTES + 1));
+            return RealmKeys.parse(in.readNBytes(RealmKeys.MAX_FILE_BYTES + 1))
+                    .then(keys -> keys.joins(lastUsed())
+                            ? Decoded.refused(
+                                    "joined-keys",
+                                    "has two keys in one line of 128 digits, between which a line break is missing")
+                            : Decoded.ok(keys));
         } catch (NoSuchFileException e) {
             return Decoded.refused("missing", "does not exist");
         } catch (AccessDeniedException e) {

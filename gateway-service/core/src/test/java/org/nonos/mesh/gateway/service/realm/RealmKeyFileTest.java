@@ -120,4 +120,19 @@ class RealmKeyFileTest {
                 .hasMessageContaining(cause)
                 .hasMessageNotContaining(TestKeys.file(1).strip());
     }
+
+    @Test
+    void aKeyThatIsJoinedToTheOneInUseIsRefusedAlsoAtTheNextStart() throws IOException {
+        Files.createDirectory(folder.resolve("gateway"));
+        try (KeyFileWatch running =
+                new KeyFileWatch(new RealmKeyFile(file, settings(file)), TestKeys.keys(1), applied::add)) {
+            Files.writeString(file, TestKeys.file(2).strip() + TestKeys.file(1));
+            running.poll();
+            running.poll();
+
+            assertThat(running.problem().orElseThrow()).contains("two keys in one line");
+        }
+        assertThat(applied).isEmpty();
+        assertStartFails(file, "two keys in one line");
+    }
 }

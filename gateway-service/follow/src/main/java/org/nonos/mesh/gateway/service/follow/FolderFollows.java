@@ -21,7 +21,6 @@ import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.gateway.follow.CapsuleHost;
 import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowClaims;
-import org.nonos.mesh.gateway.follow.FollowStatus;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.zone.FollowedLabels;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -143,9 +142,7 @@ public final class FolderFollows {
     }
 
     private Stream<String> listedJobs() {
-        return Stream.concat(
-                byJob.keySet().stream(),
-                table.statuses().stream().flatMap(it -> it.folder().stream()).map(FollowStatus.Folder::jobId));
+        return Stream.concat(byJob.keySet().stream(), table.claimingJobs());
     }
 
     /** Releases the copies of folders that are no longer listed. This call blocks. */

@@ -1,10 +1,11 @@
 package org.nonos.mesh.gateway.service.follow;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import java.io.File;
 import java.util.Set;
-import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowTable;
+import org.nonos.mesh.gateway.follow.ReportBoard;
 import org.nonos.mesh.gateway.follow.TypedLabel;
 import org.nonos.mesh.gateway.follow.ZoneLabels;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
@@ -22,7 +23,7 @@ import org.nonos.mesh.gateway.signal.SignalSender;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
-import org.nonos.mesh.gateway.zone.node.ReportService;
+import org.nonos.mesh.gateway.zone.node.ReleaseService;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.MeteredDefaults;
@@ -31,7 +32,9 @@ import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.local.gossip.GossipItem;
+import org.nonos.mesh.protocol.backup.BackupRules;
 import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.zone.ZoneHead;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -57,7 +60,9 @@ public class FollowConfiguration {
             NodeCapsules capsules,
             ZoneDisk disk,
             FollowProperties properties,
+            MeshProperties mesh,
             Environment environment) {
+        File restored = mesh.folder(Layer.GATEWAY).resolve(BackupRules.RESTORED).toFile();
         try {
             FollowTable table = new FollowTable(
                     context,
@@ -67,7 +72,12 @@ public class FollowConfiguration {
                     new FollowTable.Settings(
                             properties.specs(),
                             MeteredDefaults.isMetered(environment),
-                            environment.containsProperty(FOR_ONE_COMMAND)));
+                            environment.containsProperty(FOR_ONE_COMMAND),
+                            restored.exists()));
+            if (restored.delete() && !table.statuses().isEmpty()) {
+                capsules.log(
+                        "this node was restored from a backup, so its follows keep their versions until you run mesh capsule confirm");
+            }
             roles.resolver().fallBackTo(table::linkOf);
             return table;
         } catch (ZoneFailure e) {
@@ -78,14 +88,7 @@ public class FollowConfiguration {
     @Bean
     FolderTable gatewayFolderTable(FollowTable follows, NodeRoles roles) {
         return new FolderTable(
-                follows,
-                subject -> new TypedLabel(roles, subject),
-                subject -> (_, report, nextInMillis) -> roles.reportSender()
-                        .submit(
-                                FollowJson.folderName(subject.jobId()),
-                                new ReportService(roles).labelOf(subject.target()),
-                                report,
-                                nextInMillis));
+                follows, subject -> new TypedLabel(roles, subject), subject -> ReportBoard.of(roles, subject));
     }
 
     @Bean
@@ -135,10 +138,11 @@ public class FollowConfiguration {
     }
 
     @Bean
-    MoveAnnouncer gatewayMoveAnnouncer(NodeRoles roles, SignalSender sender, ZoneDisk disk) {
+    MoveAnnouncer gatewayMoveAnnouncer(NodeRoles roles, SignalSender sender, ZoneDisk disk, ReleaseService releases) {
         MoveAnnouncer announcer =
                 new MoveAnnouncer(roles, sender, disk.storage().records());
         roles.ownerUpkeep().announceWith(announcer::announce);
+        releases.announceUnpatchedWith(announcer::announceUnpatched);
         return announcer;
     }
 

@@ -57,6 +57,13 @@ record FollowFindings(Supplier<List<FollowJson>> follows, LongSupplier wallClock
                 "Start the publisher's node, which then renews the zone. Running followers keep their version either way.");
         raise(
                 findings,
+                "GATEWAY-APPROVAL-REFUSED",
+                all.stream()
+                        .filter(it -> it.approvalProblem() != null && it.problem() == null)
+                        .map(it -> it.name() + ": " + it.approvalProblem()),
+                "The running version stays, but a new server cannot start, and former maintainers still count here. Have the publisher renew the approvals under the required policy or a successor of it.");
+        raise(
+                findings,
                 "GATEWAY-APPROVAL-EXPIRING",
                 all.stream().flatMap(this::approvalExpiry),
                 "Have the maintainers approve the release again, beginning with mesh approval request. If they have, somebody is withholding their approvals. Running followers keep their version.");

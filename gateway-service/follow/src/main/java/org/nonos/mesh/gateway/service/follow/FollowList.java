@@ -67,7 +67,7 @@ public final class FollowList implements FollowedLabels {
                 .action(follow.action())
                 .declared(follow.declared())
                 .listed(follow.spec().terms().listed())
-                .state(JsonEnums.text(dormant ? RolloutStatus.Phase.RESOLVING : status.phase()))
+                .state(JsonEnums.text(dormant ? RolloutStatus.Phase.RESOLVING : follow.phase()))
                 .wanted(version(state.wanted()))
                 .running(version(status.running()))
                 .previous(version(state.previous()))
@@ -96,6 +96,8 @@ public final class FollowList implements FollowedLabels {
                         state.seen().expiresAtMillis(),
                         status.clocks().wallMillis()))
                 .switches(status.switches())
+                .waitsFor(follow.waitsFor().orElse(null))
+                .approvalProblem(follow.approvalProblem().orElse(null))
                 .direct(follow.spec().direct())
                 .listen(follow.spec().listen().map(ListenAddress::text).orElse(null))
                 .folder(follow.spec().folder().orElse(null))

@@ -152,6 +152,11 @@ final class NodeCapsules implements CapsuleHost {
     }
 
     @Override
+    public byte[] digestsOf(Bytes32 capsule) {
+        return call(() -> folders.contentOf(capsule).digests());
+    }
+
+    @Override
     public void offer(Bytes32 capsule) {
         run(() -> startFetch(capsule, Optional.empty(), true, false));
     }

@@ -8,7 +8,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Says how long open pages survive the switch of a followed site.
  *
- * @param previousAssets the previous version's hashed assets are served for this long after a switch; 0s turns that off
+ * @param previousAssets the previous version's hashed assets are served for this long after a switch; 0s turns that off, and also the assets of later versions
  */
 @ConfigurationProperties("mesh.gateway")
 public record PreviousSiteProperties(@DefaultValue("24h") Duration previousAssets) implements FeatureSettings {

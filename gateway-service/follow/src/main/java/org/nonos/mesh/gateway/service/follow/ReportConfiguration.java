@@ -1,12 +1,17 @@
 package org.nonos.mesh.gateway.service.follow;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowReporter;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
+import org.nonos.mesh.gateway.signal.FreshReports;
+import org.nonos.mesh.gateway.signal.SignalSender;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReleaseService;
 import org.nonos.mesh.gateway.zone.node.ReportService;
+import org.nonos.mesh.gateway.zone.node.RolloutOutcomes;
 import org.nonos.mesh.platform.HostName;
 import org.springframework.context.annotation.Bean;
 
@@ -16,6 +21,21 @@ public class ReportConfiguration {
     @Bean
     ReportService gatewayReports(NodeRoles roles) {
         return new ReportService(roles);
+    }
+
+    @Bean
+    FreshReports gatewayFreshReports(SignalSender sender) {
+        return new FreshReports(sender);
+    }
+
+    @Bean
+    RolloutMetrics gatewayRolloutMetrics(
+            RolloutOutcomes outcomes,
+            ReleaseService releases,
+            FollowTable follows,
+            MeterRegistry registry,
+            ZoneContext context) {
+        return new RolloutMetrics(outcomes, releases, follows::isDormant, registry, context.wallClock());
     }
 
     @Bean

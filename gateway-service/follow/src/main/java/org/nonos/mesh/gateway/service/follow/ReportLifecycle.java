@@ -32,6 +32,11 @@ final class ReportLifecycle implements SmartLifecycle, ApplicationListener<Conte
                 () -> reporter.tick(follows.statuses()),
                 () -> reporter.end(follows.statuses(), folders.lastReports()),
                 Schedulers.boundedElastic());
+        follows.onSettled(() -> {
+            if (isRunning()) {
+                scheduler.schedule(new PeriodicTask(tick));
+            }
+        });
     }
 
     ReportLifecycle(BooleanSupplier dormant, Runnable tick, Runnable end, Scheduler scheduler) {

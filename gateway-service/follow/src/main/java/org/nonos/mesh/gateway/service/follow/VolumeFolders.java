@@ -53,7 +53,7 @@ final class VolumeFolders {
         change(path, folder -> folder.show(capsule, () -> contentOf(capsule)));
     }
 
-    private CapsuleContent contentOf(Bytes32 capsule) {
+    CapsuleContent contentOf(Bytes32 capsule) {
         CapsuleView view = capsules.state().capsule(CapsuleClient.about(capsule));
         return new CapsuleContent(
                 view.getName(),

@@ -98,14 +98,14 @@ public final class AdminGuard implements WebFilter, Ordered {
             PublishTokens.Valid publisher, ServerWebExchange exchange, WebFilterChain chain) {
         String label = publisher.token().label();
         exchange.getResponse().getHeaders().set(ACCESS_HEADER, "publish");
-        if (!PublishScope.admit(exchange.getRequest(), label)) {
+        if (!PublishScope.admit(exchange.getRequest(), publisher.token())) {
             return refuse(
                     exchange,
                     new CallFailure(
                             CallFailure.Kind.FORBIDDEN,
                             ErrorCodes.PUBLISH_ONLY_TOKEN,
                             "This token can only publish with --as " + label
-                                    + " and read that label's status. Anything else needs the token in the file admin-token."));
+                                    + ", undo its own release, and read that label's status. Anything else needs the token in the file admin-token."));
         }
         return Mono.firstWithSignal(
                 publisher.whenRevoked().then(Mono.error(AdminGuard::unauthorised)), chain.filter(exchange));

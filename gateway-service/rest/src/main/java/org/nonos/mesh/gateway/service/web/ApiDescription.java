@@ -41,7 +41,8 @@ public final class ApiDescription implements GlobalOperationCustomizer, GlobalOp
                 .flatMap(List::stream)
                 .forEach(parameter -> refuseNull(parameter.getSchema()));
         List<Class<?>> taken = List.of(method.getMethod().getParameterTypes());
-        if (taken.contains(ServerHttpRequest.class)) {
+        // An endpoint with a JSON body may take the request only to learn who is calling.
+        if (taken.contains(ServerHttpRequest.class) && operation.getRequestBody() == null) {
             operation.requestBody(new RequestBody()
                     .required(true)
                     .content(endpoint.form().isRecord() ? form(endpoint.form()) : bytes()));

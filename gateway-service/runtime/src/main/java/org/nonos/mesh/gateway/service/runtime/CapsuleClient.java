@@ -41,6 +41,7 @@ import reactor.core.publisher.Mono;
 
 /** The state layer, as the runtime needs it. Calls block, and fail with a gRPC status or a {@link CallFailure}. */
 public final class CapsuleClient {
+    private static final Duration MIN_LOOK = Duration.ofMillis(10);
     private static final Duration LOOK = Duration.ofMillis(100);
     private static final Duration MAX_STALL = Duration.ofMinutes(5);
 
@@ -97,7 +98,8 @@ public final class CapsuleClient {
      */
     public void awaitFetch(TransferView started, BooleanSupplier wanted) {
         TransferView transfer = started;
-        long progressAtNanos = System.nanoTime();
+        long beganAtNanos = System.nanoTime();
+        long progressAtNanos = beganAtNanos;
         while (transfer.getState().equals("running")) {
             if (!wanted.getAsBoolean() || Thread.currentThread().isInterrupted()) {
                 throw CallFailure.conflict(ErrorCodes.CAPSULE_NOT_HELD, "The capsule is no longer wanted.");
@@ -105,7 +107,9 @@ public final class CapsuleClient {
             if (System.nanoTime() - progressAtNanos >= MAX_STALL.toNanos()) {
                 throw stalled(transfer);
             }
-            LockSupport.parkNanos(LOOK.toNanos());
+            // A patch arrives within milliseconds, so the pauses begin short.
+            LockSupport.parkNanos(
+                    Math.clamp((System.nanoTime() - beganAtNanos) / 20, MIN_LOOK.toNanos(), LOOK.toNanos()));
             TransferView before = transfer;
             transfer = transfer(transfer.getTransferId());
             if (transfer.getDoneBytes() != before.getDoneBytes()

@@ -19,6 +19,7 @@ import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.site.Exchange;
 import org.nonos.mesh.gateway.service.site.Site;
+import org.nonos.mesh.gateway.service.site.SiteMeters;
 import org.nonos.mesh.gateway.service.site.SitePolicy;
 import org.nonos.mesh.gateway.service.site.SitePort;
 import org.nonos.mesh.gateway.service.site.SiteServer;
@@ -28,7 +29,6 @@ import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Mono;
 import reactor.netty.DisposableServer;
 import reactor.netty.http.server.HttpServerRequest;
-import reactor.netty.http.server.HttpServerResponse;
 
 /** Serves the sites and web capsules that this node hosts.  */
 record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxes, LongSupplier clock) {
@@ -51,11 +51,15 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
      * is current, and stays with that capsule to its end.
      */
     DisposableServer host(Supplier<Served> current, CapsuleLog log) {
-        return host(current, _ -> Optional.empty(), log);
+        return host(current, _ -> Optional.empty(), Optional.empty(), log);
     }
 
     /** @param previous returns the version that a capsule has replaced, whose hashed assets are then served too */
-    DisposableServer host(Supplier<Served> current, Function<Bytes32, Optional<Site>> previous, CapsuleLog log) {
+    DisposableServer host(
+            Supplier<Served> current,
+            Function<Bytes32, Optional<Site>> previous,
+            Optional<SiteMeters> meters,
+            CapsuleLog log) {
         Semaphore runs = new Semaphore(MAX_RUNS);
         return server.listen(
                 exchange -> {
@@ -76,24 +80,33 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
                         run(served.id(), exchange, runs, log);
                     }
                 },
-                failure -> explain(failure, log));
+                failure -> explain(failure, log),
+                meters);
     }
 
     /** Serves an ordinary port. Its answers tell no time of modification, so that all replicas of a site give the same validators. */
     SitePort open(
             InetSocketAddress address,
+            String follow,
             Supplier<Bytes32> current,
-            Function<Bytes32, Optional<Site>> previous,
+            Supplier<AdjacentSites> adjacent,
+            SiteMeters meters,
             CapsuleLog log) {
         Semaphore runs = new Semaphore(MAX_RUNS);
         return server.open(
                 address,
+                meters,
                 current,
                 exchange -> {
                     Bytes32 id = current.get();
                     Optional<CapsuleSite> site = sites.find(id);
                     if (site.isPresent()) {
-                        new StaticFiles(site.get(), () -> previous.apply(id), server.caching(id, exchange)).serve();
+                        new StaticFiles(
+                                        site.get(),
+                                        () -> adjacent.get().before(follow, id),
+                                        adjacent.get().after(follow, id),
+                                        server.caching(id, exchange))
+                                .serve();
                     } else {
                         run(id, exchange, runs, log);
                     }
@@ -131,11 +144,11 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
             SandboxMessage.Opened opened =
                     sandboxes.describeAllowed(id).blockOptional().orElseThrow();
             byte[] body = body(exchange.request());
-            Invocation invocation =
-                    Permissions.grant(opened, Cgi.invocation(exchange.request(), body.length), clock.getAsLong());
+            Invocation invocation = Permissions.grant(
+                    opened, Cgi.invocation(exchange.request(), body.length, exchange.isOnPort()), clock.getAsLong());
             sandboxes
                     .ask(id, new SandboxMessage.Run(invocation, body, Engine.QUICKEST), RUN_TIMEOUT)
-                    .flatMap(answer -> send(answer, exchange.response(), log))
+                    .flatMap(answer -> send(answer, exchange, log))
                     .block(exchange.writeTimeout());
         } finally {
             runs.release();
@@ -161,14 +174,15 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
                 .toByteArray();
     }
 
-    private static Mono<Void> send(SandboxMessage answer, HttpServerResponse response, CapsuleLog log) {
+    private static Mono<Void> send(SandboxMessage answer, Exchange exchange, CapsuleLog log) {
         if (answer instanceof SandboxMessage.Ended ended) {
             log.add(ended.errors());
         }
         if (!(answer instanceof SandboxMessage.Ended ended && ended.trap().isEmpty())) {
             throw failed(SandboxPool.failure(answer));
         }
-        return response.sendByteArray(Mono.just(Cgi.answer(ended.output(), response)
+        return exchange.response()
+                .sendByteArray(Mono.just(Cgi.answer(ended.output(), exchange.response(), exchange.isOnPort())
                         .orElseThrow(() -> failed("its output must begin with headers and an empty line"))))
                 .then();
     }

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.runtime;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
+import org.nonos.mesh.gateway.service.site.SiteMeters;
 import org.nonos.mesh.gateway.service.site.SitePort;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.rendezvous.ExposedService;
@@ -54,7 +56,8 @@ public final class FollowedSites implements AutoCloseable {
         Serving(String name, Deployment first, CapsuleLog log) {
             this.log = log;
             current = first;
-            listener = server.host(this::served, capsule -> previous.get().before(name, capsule), log);
+            listener = server.host(
+                    this::served, capsule -> adjacent.get().before(name, capsule), Optional.of(metersOf(name)), log);
             service = new ExposedService(first.serviceId(), first.atNode(), PORT, listener.port(), List.of());
         }
 
@@ -80,13 +83,17 @@ public final class FollowedSites implements AutoCloseable {
 
     private final CapsuleServer server;
     private final ExposeHandler exposed;
-    private final Supplier<PreviousSites> previous;
+    private final Supplier<AdjacentSites> adjacent;
+    private final MeterRegistry registry;
+    private final Map<String, SiteMeters> meters = new HashMap<>();
     private final Map<String, Serving> byName = new ConcurrentHashMap<>();
     private final Map<String, Port> ports = new HashMap<>();
 
-    /** @param previous is supplied late, because the follows that provide it depend on this object */
-    FollowedSites(CapsuleServer server, ExposeHandler exposed, Supplier<PreviousSites> previous) {
-        this.previous = previous;
+    /** @param adjacent is supplied late, because the follows that provide it depend on this object */
+    FollowedSites(
+            CapsuleServer server, ExposeHandler exposed, Supplier<AdjacentSites> adjacent, MeterRegistry registry) {
+        this.adjacent = adjacent;
+        this.registry = registry;
         this.server = server;
         this.exposed = exposed;
     }
@@ -164,13 +171,14 @@ public final class FollowedSites implements AutoCloseable {
     }
 
     private void openPort(String name, InetSocketAddress address, AtomicReference<Bytes32> capsule, CapsuleLog log) {
-        SitePort socket = server.open(
-                address,
-                () -> Objects.requireNonNull(capsule.get()),
-                id -> previous.get().before(name, id),
-                log);
+        SitePort socket =
+                server.open(address, name, () -> Objects.requireNonNull(capsule.get()), adjacent, metersOf(name), log);
         closePort(name);
         ports.put(name, new Port(socket, capsule));
+    }
+
+    private SiteMeters metersOf(String name) {
+        return meters.computeIfAbsent(name, _ -> new SiteMeters(registry, name));
     }
 
     private void closePort(String name) {
@@ -188,6 +196,7 @@ public final class FollowedSites implements AutoCloseable {
     public synchronized void withdraw(String name) {
         closePort(name);
         withdrawFromMesh(name);
+        Optional.ofNullable(meters.remove(name)).ifPresent(SiteMeters::close);
     }
 
     private void withdrawFromMesh(String name) {

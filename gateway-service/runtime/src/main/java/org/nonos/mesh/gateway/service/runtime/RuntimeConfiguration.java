@@ -130,9 +130,12 @@ public class RuntimeConfiguration {
 
     @Bean
     FollowedSites gatewayFollowedSites(
-            CapsuleServer server, ExposeHandler exposed, ObjectProvider<PreviousSites> previous) {
+            CapsuleServer server,
+            ExposeHandler exposed,
+            ObjectProvider<AdjacentSites> adjacent,
+            MeterRegistry registry) {
         return new FollowedSites(
-                server, exposed, Suppliers.memoize(() -> previous.getIfAvailable(() -> PreviousSites.NONE)));
+                server, exposed, Suppliers.memoize(() -> adjacent.getIfAvailable(() -> AdjacentSites.NONE)), registry);
     }
 
     @Bean

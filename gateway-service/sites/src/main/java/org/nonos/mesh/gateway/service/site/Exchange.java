@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.springframework.http.ETag;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Flux;
@@ -23,13 +24,15 @@ import reactor.netty.http.server.HttpServerResponse;
  * A request and its response, for a virtual thread that may block.
  *
  * @param writeTimeout applies to each piece of the body
- * @param cache is given the headers and the body of a successful answer that has only one piece
+ * @param portFiles is present on an ordinary port
+ * @param cache is given the tag and the headers of a file whose body {@link PortFiles} holds
  */
 public record Exchange(
         HttpServerRequest request,
         HttpServerResponse response,
         Duration writeTimeout,
-        BiConsumer<HttpHeaders, byte[]> cache) {
+        Optional<PortFiles> portFiles,
+        BiConsumer<ETag, HttpHeaders> cache) {
 
     /** All of a body that is in memory at a time. */
     private static final int PIECE_BYTES = 64 * 1024;
@@ -41,13 +44,22 @@ public record Exchange(
     private static final Pattern UP_TO_PATH = Pattern.compile("^(?:(?i)https?://[^/?]*)?/?");
     private static final Pattern HOST = Pattern.compile("([a-z0-9_.-]{1,253}?|\\[::1])\\.?(?::(\\d{1,5}))?");
 
-    Exchange(HttpServerRequest request, HttpServerResponse response, Duration writeTimeout) {
-        this(request, response, writeTimeout, (_, _) -> {});
+    Exchange(
+            HttpServerRequest request,
+            HttpServerResponse response,
+            Duration writeTimeout,
+            Optional<PortFiles> portFiles) {
+        this(request, response, writeTimeout, portFiles, (_, _) -> {});
+    }
+
+    /** Returns whether the visitor has come to an ordinary port, and so is not anonymous. */
+    public boolean isOnPort() {
+        return portFiles.isPresent();
     }
 
     /** Returns this exchange for an answer that depends on more than the site's version and the path. */
     Exchange uncached() {
-        return new Exchange(request, response, writeTimeout);
+        return new Exchange(request, response, writeTimeout, portFiles);
     }
 
     /** All lines of a request header, joined; empty if there is none. */
@@ -96,6 +108,10 @@ public record Exchange(
     }
 
     public void sendEmpty(HttpStatus status) {
+        if (status != HttpStatus.NOT_MODIFIED) {
+            // Reactor Netty would leave the length out for HEAD.
+            response.header(HttpHeaders.CONTENT_LENGTH, "0");
+        }
         response.status(status.value()).send().block(writeTimeout);
     }
 
@@ -116,9 +132,7 @@ public record Exchange(
         response.status(status.value());
         headers.forEach(response.responseHeaders()::set);
         if (first.length == length) {
-            if (status == HttpStatus.OK && !isHead()) {
-                cache.accept(headers, first);
-            }
+
             response.sendByteArray(Mono.just(first)).then().block(writeTimeout);
             return;
         }

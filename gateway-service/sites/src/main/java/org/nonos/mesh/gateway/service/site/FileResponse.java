@@ -3,6 +3,8 @@ package org.nonos.mesh.gateway.service.site;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.ByteSource;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -22,6 +24,9 @@ final class FileResponse {
     /** A larger file is a download, which needs its length for progress and a strong tag to resume. */
     private static final int MAX_COMPRESSED_BYTES = 32 << 20;
 
+    private static final int TAG_CHARS = 32;
+    private static final String IMMUTABLE = "max-age=31536000, immutable";
+
     private final Site site;
     private final Site.Entry file;
     private final Exchange exchange;
@@ -37,29 +42,73 @@ final class FileResponse {
     }
 
     void send() throws IOException {
-        boolean compressed = negotiateCompression();
-        String tag = Hashes.domain("site-etag", (site.version() + "/" + file.path()).getBytes(UTF_8))
-                .hex()
-                .substring(0, 32);
-        Validators validators = new Validators(new ETag(tag, compressed), site.modified());
-        headers.setETag(validators.tag().formattedTag());
+        boolean wantsGzip = negotiateCompression();
+        String name = site.version() + "/" + file.path();
+        Optional<PortFiles> port = exchange.portFiles();
+        String tag = (port.isPresent() && file.bytes() <= PortFiles.MAX_HASHED_BYTES
+                        ? port.get().digest(name, whole())
+                        : Hashes.domain("site-etag", name.getBytes(UTF_8)).hex())
+                .substring(0, TAG_CHARS);
+        if (port.isEmpty()) {
+            if (!sendPartOrNothing(new ETag(tag, wantsGzip))) {
+                if (wantsGzip && !exchange.isHead()) {
+                    exchange.response().compression(true);
+                }
+                sendWhole(HttpStatus.OK);
+            }
+            return;
+        }
+        if (HashedAssets.isImmutable(file.path())) {
+            headers.setCacheControl(IMMUTABLE);
+        }
+        Optional<ByteBuf> body = port.get().load(tag, wantsGzip, whole());
+        try {
+            sendOnPort(new ETag(tag, wantsGzip && body.isPresent()), body);
+        } finally {
+            body.ifPresent(ByteBuf::release);
+        }
+    }
+
+    /** A weak tag marks a compressed body. A body that is not in memory is sent as it is stored, so its length is always known. */
+    private void sendOnPort(ETag tag, Optional<ByteBuf> body) throws IOException {
+        if (body.isEmpty()) {
+            if (!sendPartOrNothing(tag)) {
+                sendWhole(HttpStatus.OK);
+            }
+            return;
+        }
+        HttpHeaders repeated = new HttpHeaders();
+        repeated.addAll(headers);
+        repeated.setETag(tag.formattedTag());
+        repeated.set(HttpHeaders.ACCEPT_RANGES, "bytes");
+        repeated.set(HttpHeaders.CONTENT_TYPE, contentType());
+        repeated.setContentLength(body.get().readableBytes());
+        if (tag.weak()) {
+            repeated.set(HttpHeaders.CONTENT_ENCODING, "gzip");
+        }
+        exchange.cache().accept(tag, repeated);
+        if (!sendPartOrNothing(tag)) {
+            exchange.send(HttpStatus.OK, repeated, new ByteBufInputStream(body.get()));
+        }
+    }
+
+    /** Answers a request whose preconditions or ranges apply, and returns false if the visitor needs the whole file. */
+    private boolean sendPartOrNothing(ETag tag) throws IOException {
+        Validators validators = new Validators(tag, site.modified());
+        headers.setETag(tag.formattedTag());
         validators.modified().ifPresent(headers::setLastModified);
         HttpStatus status = validators.evaluate(exchange);
         if (status != HttpStatus.OK) {
             sendEmpty(status);
-            return;
+            return true;
         }
         headers.set(HttpHeaders.ACCEPT_RANGES, "bytes");
         Optional<List<FileRange>> ranges = FileRange.requested(exchange.header(HttpHeaders.RANGE), file.bytes())
                 .filter(_ -> !exchange.isHead() && validators.allowsRange(exchange));
         if (ranges.isPresent()) {
             sendRanges(ranges.get());
-            return;
         }
-        if (compressed && !exchange.isHead()) {
-            exchange.response().compression(true);
-        }
-        sendWhole(HttpStatus.OK);
+        return ranges.isPresent();
     }
 
     /** Ranges and {@code If-Match} refer to the stored bytes, so requests with them get those. */
@@ -76,7 +125,7 @@ final class FileResponse {
     }
 
     void sendWhole(HttpStatus status) throws IOException {
-        sendBody(status, contentType(), part(0, file.bytes()));
+        sendBody(status, contentType(), whole());
     }
 
     private void sendRanges(List<FileRange> ranges) throws IOException {
@@ -110,6 +159,10 @@ final class FileResponse {
     }
 
     private void sendEmpty(HttpStatus status) {
+        if (status.isError()) {
+            // A cache must not keep a refusal for as long as it may keep the file.
+            headers.setCacheControl("no-cache");
+        }
         headers.forEach(exchange.response().responseHeaders()::set);
         exchange.sendEmpty(status);
     }
@@ -124,6 +177,10 @@ final class FileResponse {
 
     private String contentType() throws IOException {
         return MediaTypes.withCharset(mediaType, part(0, Math.min(file.bytes(), MediaTypes.SNIFFED_BYTES)));
+    }
+
+    private ByteSource whole() {
+        return part(0, file.bytes());
     }
 
     private ByteSource part(long offset, long length) {

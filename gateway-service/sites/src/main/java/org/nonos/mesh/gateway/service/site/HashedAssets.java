@@ -39,6 +39,16 @@ final class HashedAssets {
     private static final Pattern CHOSEN_NAME =
             Pattern.compile("([A-Z][a-z]{2,}[_-]?)+\\d*|[a-z]*[g-z][a-z]*[_-]?\\d+|[A-Z]{0,4}[_-]?\\d+|\\d+x\\d+");
 
+    private static final Pattern RANDOM_HEX = Pattern.compile("(?=.*[a-f])(?=.*\\d)[0-9a-f]+");
+
+    /** Such a hash has capitals, and no word. Capitals alone need a digit between them, unlike {@code POLYFILL} and {@code ES2015IE}. */
+    private static final Pattern RANDOM_SHORT =
+            Pattern.compile("(?!.*([a-z]{4}|\\d{4}))(?=.*[A-Z])(?=.*([a-z]|\\d[A-Z])).{8}");
+
+    /** Programmers put these words into names such as {@code OAuth2UI}, whereas hardly any hash contains one. */
+    private static final Pattern TECHNICAL_WORD = Pattern.compile(
+            "(?i)api|app|auth|bold|css|gpu|html|http|icon|json|lib|mono|pdf|sans|sdk|serif|sha\\d|sql|svg|utf|util|web|xml|25519");
+
     private static final Pattern UUID = Pattern.compile("(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
     private HashedAssets() {}
@@ -54,6 +64,25 @@ final class HashedAssets {
         String stem = name.substring(0, dot);
         return GENERATED_FOLDER.matcher(path).find()
                 || (CODE.contains(extension) ? hashes(stem).findAny().isPresent() : isBundledMedia(path, stem));
+    }
+
+    /**
+     * Returns whether browsers may keep the file for a year. A wrong guess would hide a change from them, and a missed hash costs only a
+     * conditional request, so the name must have a hash that no person would choose.
+     */
+    static boolean isImmutable(String path) {
+        if (!includes(path)) {
+            return false;
+        }
+        String stem = path.substring(path.lastIndexOf('/') + 1, path.lastIndexOf('.'));
+        // Nuxt names its present build in a JSON file that has no hash.
+        return (GENERATED_FOLDER.matcher(path).find() && !path.endsWith(".json"))
+                || (!UUID.matcher(stem).find()
+                        && hashes(stem)
+                                .filter(TECHNICAL_WORD.asPredicate().negate())
+                                .anyMatch(it -> RANDOM_HEX.matcher(it).matches()
+                                        || (RANDOM_SHORT.matcher(it).matches()
+                                                && !CHOSEN_NAME.matcher(it).matches())));
     }
 
     private static boolean isBundledMedia(String path, String stem) {

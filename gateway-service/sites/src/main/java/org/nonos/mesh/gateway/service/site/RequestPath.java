@@ -15,9 +15,10 @@ import org.springframework.web.util.UriUtils;
  *
  * @param path as {@link Site} takes it
  * @param slash whether it ended in a slash
+ * @param lastSegment is what followed the last slash, as it was sent
  * @param query with its question mark, or empty
  */
-record RequestPath(String path, boolean slash, String query) {
+record RequestPath(String path, boolean slash, String lastSegment, String query) {
 
     private static final Pattern BAD_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})|%00");
 
@@ -39,14 +40,19 @@ record RequestPath(String path, boolean slash, String query) {
                 return Optional.empty();
             }
         }
-        return Optional.of(new RequestPath(String.join("/", parts), slash, target.substring(raw.length())));
+        return Optional.of(new RequestPath(
+                String.join("/", parts),
+                slash,
+                raw.substring(raw.lastIndexOf('/') + 1),
+                target.substring(raw.length())));
     }
 
     String child(String name) {
         return path.isEmpty() ? name : path + "/" + name;
     }
 
+    /** Returns a relative reference, because a proxy may serve the site below a path of its own. */
     String withSlash() {
-        return "/" + UriUtils.encodePath(path, UTF_8) + "/" + query;
+        return "./" + UriUtils.encodePathSegment(UriUtils.decode(lastSegment, ISO_8859_1), ISO_8859_1) + "/" + query;
     }
 }

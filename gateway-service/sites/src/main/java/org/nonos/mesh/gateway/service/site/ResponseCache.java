@@ -16,27 +16,24 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.ReadOnlyHttpHeaders;
 import io.netty.util.AsciiString;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.springframework.http.ETag;
 import reactor.netty.http.server.HttpServerRequest;
 
 /**
- * Repeats the answers that {@link StaticFiles} has given for small files, without leaving the event loop. A version's files never change,
+ * Repeats the answers that {@link StaticFiles} has given for the files that {@link PortFiles} holds, without leaving the event loop. A version's files never change,
  * but the operator can deny the version. One request a second therefore takes the full path, which confirms the version.
  */
 final class ResponseCache {
 
-    private static final long MAX_BYTES = 16 << 20;
+    private static final long MAX_BYTES = 8 << 20;
     private static final int OVERHEAD_BYTES = 1_024;
     private static final int MAX_VERSIONS = 128;
     private static final long RENEW_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -52,17 +49,19 @@ final class ResponseCache {
         }
     }
 
-    private record Answer(String tag, HttpHeaders headers, HttpHeaders unmodified, ByteBuffer body) {}
+    /** The two arrays hold names and values in turn. */
+    private record Answer(ETag tag, String formattedTag, CharSequence[] headers, CharSequence[] unmodified) {}
 
     private record Lease(long sinceNanos, AtomicBoolean renewing) {}
+
+    final PortFiles files = new PortFiles();
 
     private final LongSupplier nanos;
     private final Cache<Bytes32, Lease> leases =
             CacheBuilder.newBuilder().maximumSize(MAX_VERSIONS).build();
     private final Cache<Key, Answer> answers = CacheBuilder.newBuilder()
             .maximumWeight(MAX_BYTES)
-            .weigher((Key key, Answer answer) ->
-                    OVERHEAD_BYTES + key.path().length() + answer.body().capacity())
+            .weigher((Key key, Answer _) -> OVERHEAD_BYTES + key.path().length())
             .build();
 
     ResponseCache(LongSupplier nanos) {
@@ -76,17 +75,21 @@ final class ResponseCache {
                 ? answers.getIfPresent(Key.of(version, request.uri(), asked))
                 : null;
         String held = asked.get(HttpHeaderNames.IF_NONE_MATCH);
-        if (answer == null || (held != null && !held.equals(answer.tag())) || !isConfirmed(version)) {
+        if (answer == null || (held != null && !held.equals(answer.formattedTag())) || !isConfirmed(version)) {
             return Optional.empty();
         }
-        return Optional.of(
-                held == null
-                        ? response(HttpResponseStatus.OK, answer.headers(), Unpooled.wrappedBuffer(answer.body()))
-                        : response(HttpResponseStatus.NOT_MODIFIED, answer.unmodified(), Unpooled.EMPTY_BUFFER));
+        return held == null
+                ? files.find(answer.tag().tag(), answer.tag().weak())
+                        .map(it -> response(HttpResponseStatus.OK, answer.headers(), it))
+                : Optional.of(response(HttpResponseStatus.NOT_MODIFIED, answer.unmodified(), Unpooled.EMPTY_BUFFER));
     }
 
-    private static FullHttpResponse response(HttpResponseStatus status, HttpHeaders headers, ByteBuf body) {
-        return new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, body, headers, EmptyHttpHeaders.INSTANCE);
+    private static FullHttpResponse response(HttpResponseStatus status, CharSequence[] headers, ByteBuf body) {
+        CharSequence[] dated = Arrays.copyOf(headers, headers.length + 2);
+        dated[headers.length] = HttpHeaderNames.DATE;
+        dated[headers.length + 1] = HttpDate.now();
+        return new DefaultFullHttpResponse(
+                HttpVersion.HTTP_1_1, status, body, new ReadOnlyHttpHeaders(false, dated), EmptyHttpHeaders.INSTANCE);
     }
 
     /** Returns whether the request is well formed and has no body. */
@@ -121,47 +124,28 @@ final class ResponseCache {
                         exchange.request(),
                         exchange.response(),
                         exchange.writeTimeout(),
-                        (headers, body) -> answers.put(
+                        exchange.portFiles(),
+                        (tag, headers) -> answers.put(
                                 Key.of(version, request.uri(), request.requestHeaders()),
-                                answerOf(headers.toSingleValueMap(), body)))
+                                answerOf(tag, headers.toSingleValueMap())))
                 : exchange;
     }
 
-    /** {@link FileResponse} gives a weak tag to exactly the answers that are compressed. */
-    private static Answer answerOf(Map<String, String> sent, byte[] file) {
+    private static Answer answerOf(ETag tag, Map<String, String> sent) {
         HttpHeaders headers = new DefaultHttpHeaders();
         SitePolicy.ordinary(headers);
         sent.forEach(headers::set);
-        HttpHeaders unmodified = frozen(headers.remove(HttpHeaderNames.CONTENT_LENGTH));
-        String tag = headers.get(HttpHeaderNames.ETAG, "");
-        byte[] body = file;
-        if (tag.startsWith("W/")) {
-            body = gzip(file);
-            headers.set(HttpHeaderNames.CONTENT_ENCODING, "gzip");
-        }
-        return new Answer(
-                tag,
-                frozen(headers.setInt(HttpHeaderNames.CONTENT_LENGTH, body.length)),
-                unmodified,
-                ByteBuffer.wrap(body));
+        CharSequence[] whole = flattened(headers);
+        headers.remove(HttpHeaderNames.CONTENT_LENGTH)
+                .remove(HttpHeaderNames.CONTENT_TYPE)
+                .remove(HttpHeaderNames.CONTENT_ENCODING);
+        return new Answer(tag, tag.formattedTag(), whole, flattened(headers));
     }
 
-    private static HttpHeaders frozen(HttpHeaders headers) {
-        return new ReadOnlyHttpHeaders(
-                false,
-                headers.entries().stream()
-                        .flatMap(it -> Stream.of(it.getKey(), it.getValue()))
-                        .map(AsciiString::of)
-                        .toArray(CharSequence[]::new));
-    }
-
-    private static byte[] gzip(byte[] file) {
-        ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
-            out.write(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return packed.toByteArray();
+    private static CharSequence[] flattened(HttpHeaders headers) {
+        return headers.entries().stream()
+                .flatMap(it -> Stream.of(it.getKey(), it.getValue()))
+                .map(AsciiString::of)
+                .toArray(CharSequence[]::new);
     }
 }

@@ -5,6 +5,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
@@ -55,6 +56,8 @@ public final class SitePort implements AutoCloseable {
     SitePort(
             InetSocketAddress address,
             Counter requests,
+            SiteMeters meters,
+            PortFiles files,
             Function<HttpRequest, Optional<FullHttpResponse>> cached,
             SiteServer.Handler handler,
             Function<CallFailure, String> explanation) {
@@ -68,11 +71,17 @@ public final class SitePort implements AutoCloseable {
             this.listener = SiteServer.bounded()
                     .bindAddress(() -> address)
                     .runOn(LOOPS)
-                    .idleTimeout(IDLE_TIMEOUT)
                     .doOnChannelInit((_, channel, _) -> {
                         if (connections.size() < MAX_CONNECTIONS) {
                             connections.add(channel);
+                            meters.watch(channel);
                             channel.pipeline()
+                                    .addBefore(
+                                            NettyPipeline.HttpTrafficHandler,
+                                            null,
+                                            new IdleStateHandler(
+                                                    true, 0, 0, IDLE_TIMEOUT.toSeconds() / 2, TimeUnit.SECONDS))
+                                    .addBefore(NettyPipeline.HttpTrafficHandler, null, new PortProtocol())
                                     .addBefore(NettyPipeline.HttpTrafficHandler, null, new CachedAnswers(counted));
                         } else {
                             channel.close();
@@ -85,7 +94,10 @@ public final class SitePort implements AutoCloseable {
                             response.keepAlive(false);
                         }
                         return SiteServer.dispatch(
-                                running, handler, explanation, new Exchange(request, response, WRITE_TIMEOUT));
+                                running,
+                                handler,
+                                explanation,
+                                new Exchange(request, response, WRITE_TIMEOUT, Optional.of(files)));
                     })
                     .bindNow();
         } catch (ChannelBindException _) {

@@ -59,18 +59,29 @@ public final class SiteServer {
      * @param explanation what the visitor is told of a failure
      */
     public DisposableServer listen(Handler handler, Function<CallFailure, String> explanation) {
+        return listen(handler, explanation, Optional.empty());
+    }
+
+    /** Does the same, and counts the requests in the meters of one site. */
+    public DisposableServer listen(
+            Handler handler, Function<CallFailure, String> explanation, Optional<SiteMeters> meters) {
         Semaphore running = new Semaphore(MAX_REQUESTS);
         Handler isolated = exchange -> {
             SitePolicy.isolate(exchange);
             handler.handle(exchange);
         };
         return bounded()
+                .idleTimeout(IDLE_TIMEOUT)
+                .doOnChannelInit((_, channel, _) -> meters.ifPresent(it -> it.watch(channel)))
                 .host("127.0.0.1")
                 .port(0)
                 .handle((request, response) -> {
                     requests.increment();
                     return dispatch(
-                            running, isolated, explanation, new Exchange(request, response, Exchange.WRITE_TIMEOUT));
+                            running,
+                            isolated,
+                            explanation,
+                            new Exchange(request, response, Exchange.WRITE_TIMEOUT, Optional.empty()));
                 })
                 .bindNow();
     }
@@ -83,10 +94,18 @@ public final class SiteServer {
      */
     public SitePort open(
             InetSocketAddress address,
+            SiteMeters meters,
             Supplier<Bytes32> version,
             Handler handler,
             Function<CallFailure, String> explanation) {
-        return new SitePort(address, requests, request -> cache.answer(version.get(), request), handler, explanation);
+        return new SitePort(
+                address,
+                requests,
+                meters,
+                cache.files,
+                request -> cache.answer(version.get(), request),
+                handler,
+                explanation);
     }
 
     /** Confirms that a version may be served, and returns an exchange whose answer the ordinary ports may repeat. */
@@ -96,7 +115,6 @@ public final class SiteServer {
 
     static HttpServer bounded() {
         return HttpServer.create()
-                .idleTimeout(IDLE_TIMEOUT)
                 .requestTimeout(IDLE_TIMEOUT)
                 .httpRequestDecoder(
                         decoder -> decoder.maxInitialLineLength(MAX_HEAD_BYTES).maxHeaderSize(MAX_HEAD_BYTES))

@@ -5,6 +5,7 @@ import java.text.Normalizer;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -15,13 +16,21 @@ import org.springframework.http.HttpStatus;
  * Chooses what answers a request to a site, as static hosts do.
  *
  * @param previous supplies the version that open pages may still refer to; it is asked only for a hashed asset that the site lacks
+ * @param later supplies, one with each call, the versions that other replicas may run already, and may wait for them
  */
-public record StaticFiles(Site site, Supplier<Optional<Site>> previous, Exchange exchange) {
+public record StaticFiles(
+        Site site, Supplier<Optional<Site>> previous, Supplier<Optional<Site>> later, Exchange exchange) {
 
     /** A single-page app opts in by having this file, which answers for all paths that do not exist. */
     private static final String FALLBACK = "200.html";
 
     private static final String NOT_FOUND = "404.html";
+    private static final Set<String> KNOWN_METHODS =
+            Set.of("POST", "PUT", "DELETE", "CONNECT", "OPTIONS", "TRACE", "PATCH");
+
+    public StaticFiles(Site site, Supplier<Optional<Site>> previous, Exchange exchange) {
+        this(site, previous, Optional::empty, exchange);
+    }
 
     public StaticFiles(Site site, Exchange exchange) {
         this(site, Optional::empty, exchange);
@@ -30,7 +39,10 @@ public record StaticFiles(Site site, Supplier<Optional<Site>> previous, Exchange
     public void serve() throws IOException {
         if (!exchange.isGetOrHead()) {
             exchange.response().header(HttpHeaders.ALLOW, "GET, HEAD");
-            exchange.sendEmpty(HttpStatus.METHOD_NOT_ALLOWED);
+            exchange.sendEmpty(
+                    KNOWN_METHODS.contains(exchange.request().method().name())
+                            ? HttpStatus.METHOD_NOT_ALLOWED
+                            : HttpStatus.NOT_IMPLEMENTED);
             return;
         }
         RequestPath asked = RequestPath.of(exchange.target())
@@ -62,12 +74,17 @@ public record StaticFiles(Site site, Supplier<Optional<Site>> previous, Exchange
             exchange.redirect(HttpStatus.MOVED_PERMANENTLY, asked.withSlash());
             return true;
         }
-        return HashedAssets.includes(asked.path()) && servePrevious(asked.path());
+        return HashedAssets.includes(asked.path()) && serveFromOtherVersion(asked.path());
     }
 
-    private boolean servePrevious(String path) throws IOException {
-        Optional<StaticFiles> older = previous.get().map(it -> new StaticFiles(it, exchange.uncached()));
-        return older.isPresent() && older.get().send(older.get().file(path));
+    private boolean serveFromOtherVersion(String path) throws IOException {
+        for (Optional<Site> other = previous.get().or(later); other.isPresent(); other = later.get()) {
+            StaticFiles files = new StaticFiles(other.get(), exchange.uncached());
+            if (files.send(files.file(path))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void serveMissing(RequestPath asked) throws IOException {

@@ -64,4 +64,39 @@ class HashedAssetsTest {
     void pagesDocumentsAndNamesThatPeopleChoseAreNot(String path) {
         assertThat(HashedAssets.includes(path)).isFalse();
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "assets/cart-B7x_k2Qa.js",
+                "static/js/453.3f2a9c1b.chunk.js",
+                "chunk-5FQJXK2M.js",
+                "_nuxt/Bq3xT0aZ.js",
+                "logo.3f2a9c1b.png"
+            })
+    void aFileWithACertainHashIsImmutable(String path) {
+        assertThat(HashedAssets.isImmutable(path)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "app.Settings.js",
+                "lib-appUtils.js",
+                "ui.MyWidget.js",
+                "ui.custom01.js",
+                "lib-POLYFILL.js",
+                "lib-ES2015IE.js",
+                "font-PTSansBd.woff",
+                "lib-HTML5API.js",
+                "worker.OAuth2UI.js",
+                "plugin-WebGL2RT.js",
+                "crypto-ed25519a.js",
+                "about.48301957.js",
+                "_nuxt/builds/latest.json",
+                "index.html"
+            })
+    void aNameThatAPersonMayHaveChosenIsNotImmutable(String path) {
+        assertThat(HashedAssets.isImmutable(path)).isFalse();
+    }
 }

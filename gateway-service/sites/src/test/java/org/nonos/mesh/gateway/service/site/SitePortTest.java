@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -46,7 +47,8 @@ class SitePortTest implements Site {
 
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicInteger handled = new AtomicInteger();
-    private final SiteServer server = new SiteServer(new SimpleMeterRegistry().counter("requests"), nanos::get);
+    private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    private final SiteServer server = new SiteServer(registry.counter("requests"), nanos::get);
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY)
@@ -59,6 +61,7 @@ class SitePortTest implements Site {
     private SitePort listen(int wanted) {
         return server.open(
                 new InetSocketAddress("127.0.0.1", wanted),
+                new SiteMeters(registry, "shop"),
                 this::id,
                 exchange -> {
                     handled.incrementAndGet();
@@ -114,6 +117,10 @@ class SitePortTest implements Site {
         return ask(path, headers).join();
     }
 
+    private static HttpHeaders undated(HttpResponse<String> answer) {
+        return HttpHeaders.of(answer.headers().map(), (name, _) -> !name.equalsIgnoreCase("Date"));
+    }
+
     @Test
     void aRepeatedAnswerEqualsTheFirstUntilTheVersionChanges() {
         HttpResponse<String> first = get("/a.js");
@@ -121,7 +128,7 @@ class SitePortTest implements Site {
         String tag = first.headers().firstValue("ETag").orElseThrow();
 
         assertThat(second.body()).isEqualTo(text("a.js"));
-        assertThat(second.headers()).isEqualTo(first.headers());
+        assertThat(undated(second)).isEqualTo(undated(first));
         assertThat(second.headers().firstValue(SitePolicy.CONTENT_POLICY)).isEmpty();
         assertThat(get("/a.js", "If-None-Match", tag).statusCode()).isEqualTo(304);
         assertThat(get("/a.js").body()).isEqualTo(first.body());
@@ -172,7 +179,7 @@ class SitePortTest implements Site {
         get("/a.js");
         try (Socket socket = new Socket("127.0.0.1", number)) {
             socket.setSoTimeout(60_000);
-            socket.getOutputStream().write(("GET /a.js " + ending + "\r\n\r\n").getBytes(UTF_8));
+            socket.getOutputStream().write(("GET /a.js " + ending + "\r\nHost: a\r\n\r\n").getBytes(UTF_8));
 
             assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
                     .contains("connection: close")

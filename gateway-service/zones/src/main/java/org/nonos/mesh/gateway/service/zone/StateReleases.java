@@ -156,9 +156,11 @@ final class StateReleases implements ReleaseStore {
     }
 
     @Override
-    public PatchStore.Progress prepare(PatchName move, boolean urgent) {
+    public PatchStore.Progress prepare(PatchName move, Need need) {
         return progress(layers.patches(
-                PatchesGrpc.PatchesStub::prepare, request(move, urgent), urgent ? LayerCalls.QUICK : LayerCalls.LONG));
+                PatchesGrpc.PatchesStub::prepare,
+                request(move, need),
+                need == Need.URGENT ? LayerCalls.QUICK : LayerCalls.LONG));
     }
 
     @Override
@@ -175,7 +177,7 @@ final class StateReleases implements ReleaseStore {
     @Override
     public ReleaseCost cost(PatchName move) {
         PatchCostView cost = StateCopies.await(
-                layers.patches(PatchesGrpc.PatchesStub::cost, request(move, false), LayerCalls.QUICK));
+                layers.patches(PatchesGrpc.PatchesStub::cost, request(move, Need.ALL), LayerCalls.QUICK));
         return new ReleaseCost(cost.getUpdateBytes(), cost.getFirstDownloadBytes(), cost.getUnpatchedBytes());
     }
 
@@ -199,11 +201,13 @@ final class StateReleases implements ReleaseStore {
         return Bytes32.of(bytes.toByteArray());
     }
 
-    private static PatchRequest request(PatchName move, boolean urgent) {
+    private static PatchRequest request(PatchName move, Need need) {
         return PatchRequest.newBuilder()
                 .setBase(move.base().map(StateCopies::bytes).orElse(ByteString.EMPTY))
                 .setTarget(StateCopies.bytes(move.target()))
-                .setUrgent(urgent)
+                .setUrgent(need == Need.URGENT)
+                .setUpdateSuffices(need == Need.UPDATE || need == Need.URGENT)
+                .setBackground(need == Need.BACKGROUND)
                 .build();
     }
 

@@ -27,6 +27,7 @@ import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.gateway.zone.node.ReleaseService;
+import org.nonos.mesh.gateway.zone.node.RolloutOutcomes;
 import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.MeteredDefaults;
@@ -157,6 +158,12 @@ public class ZoneConfiguration {
             ZoneContext context, NodeRoles roles, OwnerService owner, ZoneDisk disk, LayerCalls layers) {
         return fromDisk(() ->
                 new ReleaseService(context, roles, owner, disk.keys(), new StateReleases(layers, context.self())));
+    }
+
+    @Bean
+    RolloutOutcomes gatewayRolloutOutcomes(
+            ZoneContext context, NodeRoles roles, ReleaseService releases, Environment environment) {
+        return new RolloutOutcomes(context, roles, releases, MeteredDefaults.isMetered(environment));
     }
 
     @Bean

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,7 +103,9 @@ class LabelApprovalsTest extends WithMesh {
             Bytes32 capsule = store.add("v" + number, 1);
             List<String> approvals = approve(capsule);
             long revision = owner.owned("shop").head().version().revision();
-            Bytes32 staged = releases.approvals().stage(STABLE, approvals).companion();
+            Bytes32 staged = releases.approvals()
+                    .stage(STABLE, MoveOptions.DEFAULT.withApprovals(approvals))
+                    .companion();
             release(capsule, approvals.reversed());
             releases.review();
 
@@ -115,5 +118,25 @@ class LabelApprovalsTest extends WithMesh {
                     .contains(staged);
         }
         assertThat(releases.names()).containsExactly(STABLE);
+    }
+
+    @Test
+    void aTokenSetsNoFirstPolicyAndReplacesNoneAfterItsCapsuleIsLost() {
+        Bytes32 capsule = store.add("1", 1);
+        MoveOptions token = MoveOptions.DEFAULT.by(Optional.of("token"));
+        PolicyChain real = chain;
+        assertThatThrownBy(() -> releases.approvals().stage(STABLE, token.withApprovals(approve(capsule))))
+                .hasMessageContaining("first policy");
+        release(capsule, approve(capsule));
+        store.held.removeIf(store.companions::containsKey);
+        open();
+
+        chain = PolicyChain.create(1, real.newest().members());
+        assertThatThrownBy(() -> releases.release(STABLE, capsule, token.withApprovals(approve(capsule))))
+                .hasMessageContaining("unrelated");
+
+        chain = real;
+        releases.release(STABLE, capsule, token.withApprovals(approve(capsule)));
+        assertThat(releases.approvals().current(STABLE)).isPresent();
     }
 }

@@ -33,6 +33,7 @@ final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner
     long quotaBytes = Long.MAX_VALUE;
     final Set<PatchName> patches = new HashSet<>();
     long patchBytes = 10;
+    boolean defersCompression;
 
     /** Each of these runs during one second of encoding. */
     final Queue<Runnable> whileEncoding = new ArrayDeque<>();
@@ -62,7 +63,7 @@ final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner
         return Optional.ofNullable(known.get(id))
                 .map(it -> new Capsule(
                         id,
-                        "shop.tar.gz",
+                        companions.containsKey(id) ? Companion.NAME : "shop.tar.gz",
                         it.content(),
                         BYTES,
                         hash(it.content()),
@@ -112,14 +113,17 @@ final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner
     }
 
     @Override
-    public PatchStore.Progress prepare(PatchName move, boolean urgent) {
+    public PatchStore.Progress prepare(PatchName move, Need need) {
         if (!whileEncoding.isEmpty()) {
             whileEncoding.remove().run();
             return new PatchStore.Progress(false, false, 0, BYTES, "");
         }
         Optional<String> shortage = shortage(2 * patchBytes);
         if (shortage.isEmpty()) {
-            patches.addAll(List.of(move, new PatchName(Optional.empty(), move.target())));
+            patches.add(move);
+            if (!defersCompression || need == Need.ALL) {
+                patches.add(new PatchName(Optional.empty(), move.target()));
+            }
         }
         return PatchStore.Progress.ended(shortage.orElse(""));
     }
@@ -131,7 +135,8 @@ final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner
 
     @Override
     public ReleaseCost cost(PatchName move) {
-        return new ReleaseCost(patches.contains(move) ? patchBytes : BYTES, BYTES, BYTES);
+        long firstBytes = patches.contains(new PatchName(Optional.empty(), move.target())) ? BYTES - 20 : BYTES;
+        return new ReleaseCost(patches.contains(move) ? patchBytes : firstBytes, firstBytes, BYTES);
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.zone.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,7 @@ import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
 import org.nonos.mesh.gateway.zone.release.HistoryTable;
 import org.nonos.mesh.gateway.zone.release.LabelHistory;
 import org.nonos.mesh.gateway.zone.release.MoveOptions;
+import org.nonos.mesh.gateway.zone.release.PatchStore;
 import org.nonos.mesh.gateway.zone.release.ReleaseGuards;
 import org.nonos.mesh.gateway.zone.release.ReleaseStore;
 import org.nonos.mesh.gateway.zone.release.Revision;
@@ -297,12 +299,12 @@ class ReleasesTest extends WithMesh {
     @Test
     void badReleasesDoNotDisplaceTheOneThatTheServersRun() {
         Bytes32 good = publish(STABLE, "good", retain(2));
-        releases.completed(STABLE, good);
+        releases.record(STABLE, good, Revision.Outcome.COMPLETE);
         restart();
         List<Bytes32> later = List.of(publish("bad"), publish("worse"), publish("repair"));
         assertThat(store.held).containsExactlyInAnyOrder(good, later.get(1), later.get(2));
 
-        releases.completed(STABLE, later.get(2));
+        releases.record(STABLE, later.get(2), Revision.Outcome.COMPLETE);
         releases.review();
         assertThat(store.held).hasSameElementsAs(later.subList(1, 3));
     }
@@ -376,6 +378,30 @@ class ReleasesTest extends WithMesh {
     }
 
     @Test
+    void theCompressedCopyFollowsTheMoveAndEntersTheHistory() {
+        Bytes32 a = publish("a");
+        store.defersCompression = true;
+        Bytes32 b = upload(STABLE, "b", 10);
+        assertThat(releases.release(STABLE, b, USUAL).entry().revision().cost().lacksCompressedCopy())
+                .isTrue();
+        releases.review();
+        assertThat(store.patches).containsExactlyInAnyOrder(patch(a, b), compressed(b));
+        assertThat(releases.current(STABLE).orElseThrow().cost().firstDownloadBytes())
+                .isLessThan(MemoryCapsules.BYTES);
+    }
+
+    @Test
+    void onlyAMoveWithoutAnUpdateIsAnnouncedAsUnpatched() {
+        List<Bytes32> announced = new ArrayList<>();
+        releases.announceUnpatchedWith((_, revision) -> announced.add(revision.capsule()));
+        publish("a");
+        publish("b");
+        assertThat(announced).isEmpty();
+        Bytes32 c = publish(STABLE, "c", USUAL.withPatches(false, () -> false));
+        assertThat(announced).containsExactly(c);
+    }
+
+    @Test
     void anUndoSupersedesAPromotionThatIsStillEncoding() {
         Bytes32 good = publish("a");
         publish("b");
@@ -402,7 +428,9 @@ class ReleasesTest extends WithMesh {
         Bytes32 a = publish("a");
         assertFails(Reason.CONFLICT, () -> set(store.add("b", 10).hex(), USUAL.withPatches(true, () -> true)));
         releases.review();
-        assertFails(Reason.SHRUNK, () -> releases.preparePatches(STABLE, upload(STABLE, "c", 1), USUAL));
+        assertFails(
+                Reason.SHRUNK,
+                () -> releases.preparePatches(STABLE, upload(STABLE, "c", 1), USUAL, PatchStore.Need.ALL));
         assertNames(a);
         assertThat(store.patches).containsExactly(compressed(a));
     }
@@ -434,5 +462,96 @@ class ReleasesTest extends WithMesh {
         assertThat(store.patches).hasSize(2);
         assertThat(makeRoom(STABLE, MemoryCapsules.BYTES, USUAL)).isEmpty();
         assertThat(store.held).hasSize(2);
+    }
+
+    private Bytes32 publishWithOutcome(String content, Revision.Outcome outcome) {
+        Bytes32 capsule = publish(content);
+        releases.record(STABLE, capsule, outcome);
+        return capsule;
+    }
+
+    @Test
+    void theLastGoodReleaseIsFoundBehindTwoBadOnesAndAPlainUndoWarns() {
+        Bytes32 good = publishWithOutcome("good", Revision.Outcome.COMPLETE);
+        publishWithOutcome("bad", Revision.Outcome.FAILED);
+        publishWithOutcome("worse", Revision.Outcome.FAILED);
+        restart();
+
+        assertThat(releases.undo(STABLE, Optional.empty(), Optional.empty(), USUAL)
+                        .failedUnder())
+                .contains(STABLE);
+        assertThat(releases.undoToLastGood(STABLE, USUAL).failedUnder()).isEmpty();
+        assertNames(good);
+        assertThat(releases.undoToLastGood(STABLE, USUAL).changed()).isFalse();
+    }
+
+    @Test
+    void onlyACompleteReleaseIsPromotedIfThatIsAskedFor() {
+        Bytes32 capsule = publishWithOutcome("a", Revision.Outcome.PENDING);
+        assertFails(ZoneFailure.Reason.CONFLICT, () -> releases.promote(STABLE, CANARY, true, USUAL));
+
+        releases.record(STABLE, capsule, Revision.Outcome.FAILED);
+        assertFails(ZoneFailure.Reason.CONFLICT, () -> releases.promote(STABLE, CANARY, true, USUAL));
+        assertThat(releases.promote(STABLE, CANARY, USUAL).failedUnder()).contains(STABLE);
+
+        releases.record(STABLE, capsule, Revision.Outcome.COMPLETE);
+        assertThat(releases.promote(STABLE, CANARY, true, USUAL).failedUnder()).isEmpty();
+    }
+
+    @Test
+    void aTokenCanRaiseTheRetentionButNotLowerIt() {
+        List<Bytes32> all = List.of(publish(STABLE, "a", retain(10)), publish("b"), publish("c"));
+        Optional<String> token = Optional.of("token");
+
+        assertThat(releases.release(STABLE, all.getLast(), retain(1).by(token)).retain())
+                .isEqualTo(10);
+        assertThat(store.held).hasSameElementsAs(all);
+        assertThat(releases.release(STABLE, all.getLast(), retain(20).by(token)).retain())
+                .isEqualTo(20);
+    }
+
+    @Test
+    void aTokenUndoesOnlyItsOwnRelease() {
+        MoveOptions own = USUAL.by(Optional.of("own"));
+        publish("a");
+        Bytes32 operators = publish("b");
+        assertFails(ZoneFailure.Reason.CONFLICT, () -> releases.undo(STABLE, Optional.empty(), Optional.empty(), own));
+        publish(STABLE, "c", own);
+        restart();
+
+        assertFails(ZoneFailure.Reason.CONFLICT, () -> releases.undo(STABLE, Optional.of(1L), Optional.empty(), own));
+        assertFails(
+                ZoneFailure.Reason.CONFLICT,
+                () -> releases.undo(STABLE, Optional.empty(), Optional.empty(), USUAL.by(Optional.of("other"))));
+        releases.undo(STABLE, Optional.empty(), Optional.empty(), own);
+        assertNames(operators);
+        assertFails(ZoneFailure.Reason.CONFLICT, () -> releases.undo(STABLE, Optional.empty(), Optional.empty(), own));
+    }
+
+    @Test
+    void aRepeatedPublishOfAFailedReleaseIsANewOneThatDisplacesNoOther() {
+        Bytes32 earlier = publish(STABLE, "a", retain(2));
+        Bytes32 failed = publishWithOutcome("b", Revision.Outcome.FAILED);
+
+        Bytes32 again = publish("b");
+
+        assertThat(again).isNotEqualTo(failed);
+        assertThat(store.held).containsExactlyInAnyOrder(earlier, again);
+    }
+
+    @Test
+    void aReleaseThatFailsAfterItHasCompletedIsLeftButStaysAWayBack() {
+        Bytes32 first = publishWithOutcome("a", Revision.Outcome.COMPLETE);
+        releases.record(STABLE, first, Revision.Outcome.UNHEALTHY);
+        publishWithOutcome("never complete", Revision.Outcome.UNHEALTHY);
+        Bytes32 third = publishWithOutcome("c", Revision.Outcome.COMPLETE);
+        releases.record(STABLE, third, Revision.Outcome.UNHEALTHY);
+        assertThat(publish("c"))
+                .as("a repeated publish, which would restart nothing")
+                .isEqualTo(third);
+
+        releases.undoToLastGood(STABLE, USUAL);
+
+        assertNames(first);
     }
 }

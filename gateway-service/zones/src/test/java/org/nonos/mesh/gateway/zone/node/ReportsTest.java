@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.message.RequestCodec;
@@ -23,6 +25,7 @@ import org.nonos.mesh.gateway.zone.report.RolloutSummary.Outcome;
 import org.nonos.mesh.gateway.zone.report.RolloutSummary.Standing;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.zone.FollowerDetails;
 import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.FollowerReport.State;
 import org.nonos.mesh.zone.Label;
@@ -90,7 +93,7 @@ class ReportsTest extends WithMesh {
                 .seal(
                         report(name, State.CURRENT, GOOD),
                         reader.context.signer(),
-                        name,
+                        name + "@" + reader.installation,
                         mesh.nowMillis(),
                         mesh.nowMillis() + Intervals.HOUR,
                         mesh.random);
@@ -98,6 +101,21 @@ class ReportsTest extends WithMesh {
 
     private SealedReport sealed(String name) {
         return sealed(label.link().address(), "stable", name);
+    }
+
+    @Test
+    void aWaitingReaderWakesWithTheNextReport() {
+        current("a");
+        status();
+        long beganMillis = mesh.nowMillis();
+        service().awaitNews(label);
+        assertThat(mesh.nowMillis() - beganMillis).as("without news").isGreaterThanOrEqualTo(2_000);
+
+        long sentMillis = mesh.nowMillis() + 300;
+        reader.context.executor().afterMillis(300, () -> current("b"));
+        service().awaitNews(label);
+        assertThat(mesh.nowMillis()).isBetween(sentMillis, sentMillis + 100);
+        assertThat(standings()).hasSize(2);
     }
 
     @Test
@@ -288,5 +306,95 @@ class ReportsTest extends WithMesh {
         mesh.time.passMillis(SealedReport.RETENTION_MILLIS + 1);
         store.tick();
         assertThat(store.put(sealed(second, "b", "x"))).isEqualTo(done);
+    }
+
+    private void sendFrom(
+            VirtualNode node, String name, State state, FollowerDetails details, OptionalLong nextInMillis) {
+        assertThat(node.roles
+                        .reportSender()
+                        .submit(name, label, report(name, state, GOOD).with(details), nextInMillis))
+                .isEmpty();
+    }
+
+    @Test
+    void withAListOfNodesAStrangerNeitherCompletesNorFailsARollout() {
+        service().accept(label, List.of(reader.id.onionAddress().text()), List.of());
+
+        sendFrom(mirror, "stranger", State.CURRENT, FollowerDetails.NONE, OptionalLong.empty());
+        assertThat(status().outcome(1)).isEqualTo(Outcome.PENDING);
+        assertThat(status().members().missing()).containsExactly(reader.id);
+
+        sendFrom(mirror, "stranger", State.FAILED, FollowerDetails.NONE, OptionalLong.empty());
+        current("own");
+        owner.restart();
+        assertThat(status().outcome(1)).isEqualTo(Outcome.COMPLETE);
+        assertFails(ZoneFailure.Reason.CONFLICT, () -> service().accept(label, List.of(), List.of("own")));
+
+        service().accept(label, List.of("stranger"), List.of());
+        assertThat(status().outcome(1)).isEqualTo(Outcome.FAILED);
+    }
+
+    @Test
+    void threeFoldersOfOneNodeAreOneMachine() {
+        List.of("a", "b", "c").forEach(this::current);
+
+        assertThat(status().outcome(new RolloutSummary.Expected(3, 1))).isEqualTo(Outcome.COMPLETE);
+        assertThat(status().outcome(new RolloutSummary.Expected(1, 2))).isEqualTo(Outcome.PENDING);
+    }
+
+    @Test
+    void aCloneIsNamedAndDoesNotReplaceItsOriginal() {
+        send("a", State.FAILED, GOOD);
+        reader.installation++;
+        reader.restart();
+        current("a");
+        mesh.advance(Intervals.MINUTE);
+
+        assertThat(standings()).containsExactly(Standing.FAILED, Standing.CURRENT);
+        assertThat(status().cloned()).containsExactly(reader.id);
+    }
+
+    @Test
+    void aFollowOfTheLastReleaseLeavesItsOldSlotWhenItIsUpgraded() {
+        reader.installation = 0;
+        reader.restart();
+        current("a");
+        reader.installation = 1;
+        reader.restart();
+        current("a");
+        mesh.advance(Intervals.SECOND);
+
+        assertThat(standings()).containsExactly(Standing.CURRENT);
+    }
+
+    @Test
+    void aReplicaThatStopsHoldsNothingUp() {
+        FollowerDetails replica = new FollowerDetails(true, true, 0, 0, 0, List.of(), Optional.empty());
+        current("a");
+        sendFrom(mirror, "b", State.UPDATING, replica, OptionalLong.empty());
+        assertThat(status().outcome(1)).isEqualTo(Outcome.PENDING);
+
+        sendFrom(mirror, "b", State.UPDATING, replica, OptionalLong.of(0));
+
+        assertThat(status().outcome(1)).isEqualTo(Outcome.COMPLETE);
+        assertThat(status().outcome(2)).isEqualTo(Outcome.PENDING);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"old, false, PENDING", "old, true, PENDING", "new, true, FAILED", "new, false, COMPLETE"})
+    void aRenewalCompletesOnlyWhenTheServerHasAcceptedIt(String seen, boolean refused, Outcome outcome) {
+        mesh.encodes = false;
+        owner.setLabel("shop", "stable--approvals", Hashes.domain("new").hex());
+        FollowerDetails.Approvals approvals =
+                new FollowerDetails.Approvals(FollowerDetails.brief(Hashes.domain(seen)), refused, 1, 1);
+
+        sendFrom(
+                reader,
+                "a",
+                State.CURRENT,
+                new FollowerDetails(false, false, 0, 0, 0, List.of(), Optional.of(approvals)),
+                OptionalLong.empty());
+
+        assertThat(status().outcome(1)).isEqualTo(outcome);
     }
 }

@@ -70,6 +70,10 @@ public final class VirtualNode implements HiddenServices {
     public ZoneContext context;
     public ZoneStorage storage;
     public volatile boolean online;
+
+    /** A test changes this number before a restart to make the node a copy of itself. */
+    public long installation = 1;
+
     public volatile int partition;
     volatile UnaryOperator<ZoneReply> tamper = UnaryOperator.identity();
 
@@ -149,7 +153,8 @@ public final class VirtualNode implements HiddenServices {
                 mortal(RowTable.Source.class, disk.records()),
                 mortal(PackStore.class, disk.ownPacks()),
                 mortal(PackStore.class, disk.mirroredPacks()),
-                disk.cache());
+                disk.cache(),
+                installation);
     }
 
     private <T> T mortal(Class<T> type, Object real) {

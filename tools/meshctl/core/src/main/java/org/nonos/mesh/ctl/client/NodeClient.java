@@ -2,6 +2,7 @@ package org.nonos.mesh.ctl.client;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
@@ -241,6 +242,11 @@ public final class NodeClient implements AutoCloseable {
     private CtlFailure failure(AdminException e) {
         return switch (e) {
             case AdminException.Refused refused -> refusal(refused);
+            case AdminException.Unreachable _
+            when data == null && !(e.getCause() instanceof ConnectException) ->
+                new CtlFailure(
+                        ExitCode.UNREACHABLE,
+                        e.getMessage() + " If so, check the timeouts and size limits of any proxy in front of it");
             case AdminException.Unreachable _ ->
                 new CtlFailure(ExitCode.UNREACHABLE, e.getMessage() + " " + startHint());
             default -> new CtlFailure(ExitCode.FAILED, String.valueOf(e.getMessage()));

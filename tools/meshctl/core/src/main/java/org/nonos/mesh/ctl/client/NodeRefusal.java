@@ -10,14 +10,25 @@ public final class NodeRefusal extends CtlFailure {
     private static final long serialVersionUID = 1;
 
     private final RefusalCode code;
+    private final boolean fromProxy;
 
     NodeRefusal(AdminException.Refused refused) {
-        this(RefusalCode.of(refused.code()), refused.status(), String.valueOf(refused.getMessage()));
+        this(
+                RefusalCode.of(refused.code()),
+                refused.status(),
+                String.valueOf(refused.getMessage()),
+                refused.code().isEmpty());
     }
 
-    private NodeRefusal(RefusalCode code, int status, String sentence) {
+    private NodeRefusal(RefusalCode code, int status, String sentence, boolean fromProxy) {
         super(exitCode(code, status), sentence);
         this.code = code;
+        this.fromProxy = fromProxy;
+    }
+
+    /** Returns whether something other than a node has answered, so that the node may still have done what was asked. */
+    public boolean isFromProxy() {
+        return fromProxy;
     }
 
     /** Returns the failure that a request would have had, for an error code in the status of a follow. */
@@ -26,8 +37,8 @@ public final class NodeRefusal extends CtlFailure {
             case ErrorCodes.LAYER_BUSY, ErrorCodes.LAYER_UNAVAILABLE ->
                 new LayerUnavailable(sentence, false, Duration.ZERO);
             case ErrorCodes.UNKNOWN_NAME, ErrorCodes.NO_SUCH_CAPSULE, ErrorCodes.NOT_FOUND ->
-                new NodeRefusal(RefusalCode.of(code), 404, sentence);
-            default -> new NodeRefusal(RefusalCode.of(code), 409, sentence);
+                new NodeRefusal(RefusalCode.of(code), 404, sentence, false);
+            default -> new NodeRefusal(RefusalCode.of(code), 409, sentence, false);
         };
     }
 

@@ -81,7 +81,7 @@ record NodeTraces(Path data, String token, @Nullable URI address) {
     /** The command that starts the node of a data folder. */
     static String start(Path data) {
         if (data.equals(SystemService.JOBS_DATA)) {
-            return "sudo systemctl start sovereign-mesh";
+            return "sudo systemctl enable --now sovereign-mesh";
         }
         boolean usual = data.equals(Path.of(System.getProperty("user.home"), ".nonos-mesh"));
         return usual ? "mesh up" : "mesh up --data " + data;

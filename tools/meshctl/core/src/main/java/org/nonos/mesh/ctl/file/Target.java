@@ -79,7 +79,7 @@ public final class Target {
     }
 
     /** An open file of this process counts as one: its name leads to whatever the shell has opened. */
-    private boolean isStream() {
+    public boolean isStream() {
         return isStandardOutput()
                 || SystemPaths.isDevice(path)
                 || Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path);
@@ -148,7 +148,8 @@ public final class Target {
                 ? e
                 : new CtlFailure(
                         e.exitCode(),
-                        e.getMessage() + "; " + path + (Files.exists(path) ? " is unchanged" : " was not written"));
+                        String.valueOf(e.getMessage()).replaceFirst("\\.$", "") + "; " + path
+                                + (Files.exists(path) ? " is unchanged" : " was not written"));
     }
 
     private void replace(InputStream download, LongConsumer progress) throws IOException {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -65,6 +66,7 @@ final class FolderHost implements RolloutHost {
     private final RolledBack rolledBack;
     private final InterruptedStarts starts;
     private final SuccessorTrial trial;
+    private final Optional<ServiceWatch> watch;
     private RolloutState latest;
 
     /** @param release whether the folder follows capsules, and not a shared folder */
@@ -99,10 +101,25 @@ final class FolderHost implements RolloutHost {
                                 it, rollout.newest(), latest.seen().expiresAtMillis()))
                 : new SharedInstaller(folder, parts.source(), rollout::newest, parts.listener());
         this.trial = new SuccessorTrial(installer, parts.listener());
+        this.watch = node.map(it -> new ServiceWatch(parts, it, hooks));
     }
 
     /** Does all the work that is due, and returns the milliseconds until more will be. */
     long work() throws IOException, InterruptedException {
+        return watch.isPresent() ? watch.get().after(this::takeSteps) : takeSteps();
+    }
+
+    void tidy() {
+        try {
+            installer.tidy();
+        } catch (IOException | InstallFailure e) {
+            parts.listener()
+                    .note("the old releases beside " + folder.root() + " stay until the next update: "
+                            + PeerText.plain(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private long takeSteps() throws IOException, InterruptedException {
         try {
             long idleMillis = 0;
             while (idleMillis == 0) {
@@ -159,11 +176,11 @@ final class FolderHost implements RolloutHost {
             Optional<String> cause = rolledBack.causeOf(next);
             if (cause.isPresent()) {
                 throw new HookFailure(
-                        "the command of --exec " + cause.get() + ", so the previous release was put back"
+                        described(cause.get()) + ", so the previous release was put back"
                                 + (folder.isAcknowledged()
                                         ? " and started again"
                                         : ", but the command has failed for that release too")
-                                + "; publish a repair, or give the same mesh follow command with --retry to try this release again");
+                                + "; publish a repair; to try this release again, repeat its publish, or give the same mesh follow command with --retry");
             }
             return installer.prepare(next, wanted);
         });
@@ -187,7 +204,7 @@ final class FolderHost implements RolloutHost {
         if (status.state().backlog().waiting().isEmpty()) {
             installer.confirm(running);
         }
-        if (parts.terms().hooks().exec().isPresent()
+        if (parts.terms().hooks().startFingerprint().isPresent()
                 && !folder.isAcknowledged()
                 && call(() -> installer.admitsHook(running))) {
 
@@ -208,7 +225,7 @@ final class FolderHost implements RolloutHost {
                 if (folder.isAtomic() && !givenUp) {
                     starts.fail(running);
                 }
-                throw new HookFailure("the folder has the new version, but the command of --exec " + e.getMessage()
+                throw new HookFailure("the folder has the new version, but " + described(e.getMessage())
                         + (givenUp
                                 ? "; publish a repair, or give the same mesh follow command with --retry"
                                 : "; the next round runs it again"));
@@ -217,10 +234,17 @@ final class FolderHost implements RolloutHost {
                 rolledBack.remember(running, String.valueOf(e.getMessage()));
             }
             parts.listener()
-                    .note("the command of --exec " + e.getMessage() + "; " + folder.root()
+                    .note(described(e.getMessage()) + "; " + folder.root()
                             + " is back at the previous release, which is now started again");
             restart(running);
         }
+    }
+
+    /** A failure of the health check names its command already. */
+    private static String described(@Nullable String cause) {
+        return String.valueOf(cause).startsWith(HealthCheck.SUBJECT)
+                ? String.valueOf(cause)
+                : "the command of --exec " + cause;
     }
 
     /** Starts the release that has been put back. If that fails too, the core has the hook tried again, as after any failure. */
@@ -231,7 +255,7 @@ final class FolderHost implements RolloutHost {
         try {
             exec(restored, true);
         } catch (HookFailure e) {
-            parts.listener().note("for the previous release, the command of --exec " + e.getMessage());
+            parts.listener().note("for the previous release, " + described(e.getMessage()));
         }
     }
 

@@ -284,6 +284,18 @@ public final class FolderRollout {
                     ExitCode.TRY_LATER,
                     "only version " + read.version() + " was found, although the zone has reached " + seen.version());
         }
+        if (!release
+                && (parts.terms().hooks().health().isPresent()
+                        || parts.source().subject().rolling())) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "--health and --rolling apply only to a label that names capsules; leave them out for a shared folder");
+        }
+        if (!release && parts.source().subject().listed()) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "--listed applies only to a label that names capsules; leave it out for a shared folder");
+        }
         if (!release && newest.isEmpty() && parts.source().subject().reportAs().isPresent()) {
             parts.listener()
                     .note("--report applies only to a label that names capsules; leave it out for a shared folder");
@@ -313,6 +325,11 @@ public final class FolderRollout {
     /** Does all the work that is due, and returns the milliseconds until more will be. The status then says what has failed. */
     public long work() throws IOException, InterruptedException {
         return host.work();
+    }
+
+    /** Deletes the old releases, and names the files that the last switch has left behind. */
+    public void tidy() {
+        host.tidy();
     }
 
     /** Returns a failure of the status as the command has caught it, or as a refusal of the node if the node has found it. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.nonos.mesh.zone.follow.FollowDelay;
 
 /**
@@ -31,8 +32,22 @@ public record FolderTerms(
      * @param check must succeed in a release's folder before the switch
      * @param exec runs after the switch
      * @param retry whether a release that was rolled back gets another attempt
+     * @param health must succeed for as long as the release runs
      */
-    public record Hooks(Optional<UpdateHook> check, Optional<UpdateHook> exec, boolean retry) {}
+    public record Hooks(
+            Optional<UpdateHook> check, Optional<UpdateHook> exec, boolean retry, Optional<HealthCheck> health) {
+
+        public Hooks(Optional<UpdateHook> check, Optional<UpdateHook> exec, boolean retry) {
+            this(check, exec, retry, Optional.empty());
+        }
+
+        /** Returns a text that changes with the commands that start a release, or nothing if there are none. */
+        Optional<String> startFingerprint() {
+            return Stream.concat(exec.stream(), health.map(HealthCheck::probe).stream())
+                    .map(UpdateHook::fingerprint)
+                    .reduce(String::concat);
+        }
+    }
 
     /** Returns whether {@link #ignored} matches the file, or a folder above it. */
     boolean ignoresFile(String path) {

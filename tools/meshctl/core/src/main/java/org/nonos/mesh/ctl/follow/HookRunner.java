@@ -49,7 +49,7 @@ final class HookRunner {
     }
 
     /**
-     * Runs {@code --exec} for whatever the output path holds, and records its success.
+     * Runs {@code --exec} for whatever the output path holds, lets it settle under {@code --health}, and records the success.
      *
      * @param release is empty for a folder that was installed by hand
      * @param rollback whether the folder has just been put back
@@ -57,11 +57,34 @@ final class HookRunner {
     void exec(Optional<Release> release, boolean rollback, BooleanSupplier hasSuccessor)
             throws IOException, InterruptedException {
         run(
-                parts.terms().hooks().exec().orElseThrow(),
+                it -> start(it, rollback),
                 variables(release, folder.root().toRealPath(), rollback),
                 Optional.empty(),
                 hasSuccessor);
         folder.acknowledge();
+    }
+
+    private void start(UpdateHook.Run run, boolean rollback) throws IOException, InterruptedException {
+        FolderTerms.Hooks hooks = parts.terms().hooks();
+        if (hooks.exec().isPresent()) {
+            hooks.exec().get().run(run);
+        }
+        if (hooks.health().isPresent()) {
+            hooks.health().get().awaitSettled(run, rollback, this::nowMillis);
+        }
+    }
+
+    /** Runs {@code --health} once if it was given, and returns why it has failed. */
+    Optional<String> healthProblem(Release running) throws IOException, InterruptedException {
+        Optional<HealthCheck> health = parts.terms().hooks().health();
+        return health.isEmpty()
+                ? Optional.empty()
+                : health.get()
+                        .problem(new UpdateHook.Run(
+                                variables(Optional.of(running), folder.root().toRealPath(), false),
+                                Optional.empty(),
+                                () -> false,
+                                processFile));
     }
 
     /** Returns whether the hook's process has ended while this thread was busy with a newer release. */

@@ -34,6 +34,9 @@ interface Installer {
     /** Puts back what the output path held before the last switch, and returns false if that is not possible. */
     boolean restorePrevious() throws IOException, InterruptedException;
 
+    /** Does the work that nobody waits for. */
+    default void tidy() throws IOException {}
+
     /** Deletes whatever was prepared for another version than this one. */
     void discardUnless(Optional<Bytes32> content) throws IOException;
 

@@ -22,7 +22,7 @@ final class InterruptedStarts {
 
     InterruptedStarts(FollowedFolder folder, FolderTerms.Hooks hooks) throws IOException {
         this.file = folder.stateFile("interrupted-starts");
-        this.hook = hooks.exec().map(UpdateHook::fingerprint).orElse("");
+        this.hook = hooks.startFingerprint().orElse("");
         if (hooks.retry()) {
             clear();
         }

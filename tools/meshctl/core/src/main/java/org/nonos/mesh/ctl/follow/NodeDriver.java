@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.nonos.mesh.approval.ApprovalLedger;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.install.writer.WriterReply;
 import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.platform.file.DurableFiles;
@@ -39,6 +40,8 @@ final class NodeDriver implements FolderDriver {
     private final Map<Work.Step, RolloutFailure> ownFailures = new EnumMap<>(Work.Step.class);
 
     private Optional<Bytes32> admitted = Optional.empty();
+    private long asked;
+    private Optional<String> waitsFor = Optional.empty();
 
     /** @param stored is the status until the node has given one */
     NodeDriver(FolderRollout.Parts parts, RolloutHost host, RolloutStatus stored) throws IOException {
@@ -65,6 +68,11 @@ final class NodeDriver implements FolderDriver {
                 parts.terms().every().toMillis(),
                 status.state(),
                 storedLedger));
+    }
+
+    /** Returns how many requests for a fresh report the node has heard. */
+    long asked() {
+        return asked;
     }
 
     /** Returns why the node does not run this follow. */
@@ -156,6 +164,10 @@ final class NodeDriver implements FolderDriver {
                 .orElse(admitted.equals(Optional.of(capsule)));
     }
 
+    byte[] digestsOf(Bytes32 capsule) {
+        return send(new WriterRequest.Digests(capsule)).orThrow().digests();
+    }
+
     void fetch(Bytes32 capsule) {
         send(new WriterRequest.Fetch(capsule)).orThrow();
     }
@@ -172,6 +184,11 @@ final class NodeDriver implements FolderDriver {
             throw e;
         }
         status = reply.status();
+        asked = reply.asked();
+        if (reply.failure().isEmpty() && !reply.waitsFor().equals(waitsFor)) {
+            waitsFor = reply.waitsFor();
+            waitsFor.map(PeerText::plain).ifPresent(parts.listener()::note);
+        }
         host.store(status.state());
         try {
             storeLedger(reply.ledger());

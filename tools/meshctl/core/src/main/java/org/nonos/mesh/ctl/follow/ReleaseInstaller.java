@@ -73,11 +73,12 @@ final class ReleaseInstaller implements Installer {
 
     @Override
     public Optional<Release.Details> judge(Release release) throws IOException {
-        long approvedUntilMillis = node.admit(release, false);
         Release.Details details = release.details();
         hasTree = details.kind().isEmpty()
                 ? !files.isSingleFile()
                 : details.kind().equals(TREE);
+        // The files of a release that is refused here must still be protected from a bare archive.
+        long approvedUntilMillis = node.admit(release, false);
         if (details.equals(Release.Details.UNKNOWN)) {
             CapsuleJson capsule = source.find(release.capsule().hex());
             hasTree |= capsule.name().endsWith(FolderCapsule.ENDING);
@@ -107,7 +108,7 @@ final class ReleaseInstaller implements Installer {
         // Only a fetch compares a capsule with its proof.
         boolean reused = !guarded && content.tree() && files.stagePrevious(reads.apply(release));
         if (!reused) {
-            files.stage(reads.apply(release), content.files());
+            files.stage(reads.apply(release), content.files().withDigests(() -> node.digestsOf(release.capsule())));
         }
         // The approvals may have expired during the fetch.
         Release.Details details = detailsOf(capsule, content.tree()).approvedUntil(node.admit(release, true));
@@ -199,5 +200,10 @@ final class ReleaseInstaller implements Installer {
     @Override
     public void discardUnless(Optional<Bytes32> content) throws IOException {
         files.discardUnless(content.map(Bytes32::hex).orElse(""));
+    }
+
+    @Override
+    public void tidy() throws IOException {
+        files.tidy();
     }
 }

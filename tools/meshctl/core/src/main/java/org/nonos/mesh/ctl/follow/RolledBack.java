@@ -24,11 +24,11 @@ final class RolledBack {
 
     RolledBack(FollowedFolder folder, FolderTerms.Hooks hooks) throws IOException {
         this.file = folder.stateFile("rolled-back");
-        this.hook = hooks.exec().map(UpdateHook::fingerprint).orElse("none");
+        this.hook = hooks.startFingerprint().orElse("none");
         this.lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
         if (hooks.retry()
                 || lines.size() != 3
-                || (hooks.exec().isPresent() && !lines.get(1).equals(hook))) {
+                || (hooks.startFingerprint().isPresent() && !lines.get(1).equals(hook))) {
             forgetUnlessAmong(Stream.empty());
         }
     }

@@ -20,10 +20,16 @@ import org.nonos.mesh.protocol.wire.Hashes;
  *
  * @param timeout if it is present, the command gets this time even if a newer release is waiting
  * @param quiet whether the command's standard output is discarded, so that it does not mix with JSON
+ * @param quotes whether a failure's message includes the end of the command's output
  */
-public record ShellHook(String command, Optional<Duration> timeout, boolean quiet) implements UpdateHook {
+public record ShellHook(String command, Optional<Duration> timeout, boolean quiet, boolean quotes)
+        implements UpdateHook {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+    public ShellHook(String command, Optional<Duration> timeout, boolean quiet) {
+        this(command, timeout, quiet, false);
+    }
 
     @Override
     public void run(Run run) throws IOException, InterruptedException {
@@ -32,6 +38,9 @@ public record ShellHook(String command, Optional<Duration> timeout, boolean quie
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().putAll(run.variables());
         run.folder().ifPresent(it -> builder.directory(it.toFile()));
+        Optional<HookOutput> output = quotes ? HookOutput.beside(run.processFile()) : Optional.empty();
+        output.ifPresent(it -> it.collect(builder));
+        Runnable copy = () -> output.filter(_ -> !quiet).ifPresent(it -> it.copyTo(System.out));
         Process process = builder.start();
         Thread onExit = new Thread(() -> Processes.stopTree(process.toHandle(), STOP_TIMEOUT));
         Optional<String> problem;
@@ -39,23 +48,26 @@ public record ShellHook(String command, Optional<Duration> timeout, boolean quie
             Runtime.getRuntime().addShutdownHook(onExit);
             record(process.toHandle(), run.processFile());
             process.getOutputStream().close();
-            problem = awaitEnd(process, run.superseded());
+            problem = awaitEnd(process, run.superseded(), copy);
+            copy.run();
         } finally {
             Processes.stopTree(process.toHandle(), STOP_TIMEOUT);
             unregister(onExit);
             Files.deleteIfExists(run.processFile());
         }
         if (problem.isPresent()) {
-            throw new HookFailure(problem.get());
+            throw new HookFailure(problem.get() + output.map(HookOutput::clause).orElse(""));
         }
     }
 
-    private Optional<String> awaitEnd(Process process, BooleanSupplier superseded) throws InterruptedException {
+    private Optional<String> awaitEnd(Process process, BooleanSupplier superseded, Runnable copy)
+            throws InterruptedException {
         Polling polling = new Polling();
         while (!process.waitFor(POLL_INTERVAL)) {
+            copy.run();
             if (timeout.filter(polling::hasLasted).isPresent()) {
-                return Optional.of("was stopped after the "
-                        + Durations.format(timeout.get().toMillis()) + " that --hook-timeout allows");
+                return Optional.of("was stopped after "
+                        + Durations.format(timeout.get().toMillis()) + ", a limit that --hook-timeout changes");
             }
             if (timeout.isEmpty() && superseded.getAsBoolean() && process.isAlive()) {
                 return Optional.of("was stopped, because a newer version has arrived");

@@ -41,8 +41,7 @@ public record CapsuleTree(NodeClient client, CapsuleJson capsule, boolean reques
         try {
             Unpacking unpacking = Unpacking.plan(CapsuleArchives.held(client, capsule), requested, staging::holdsLinks);
             staging.requireSpace(unpacking.diskBytes());
-            UnpackNotes.print(unpacking.writeInto(
-                    staging.createContent(), staging.rules(), false, progress.apply(unpacking.bytes())));
+            UnpackNotes.print(staging.unpack(unpacking, progress.apply(unpacking.bytes())));
             whole = true;
         } catch (ZipException e) {
             throw UnpackNotes.failure(e);

@@ -255,7 +255,7 @@ public final class ReadSession implements AutoCloseable {
         if (mirror != null) {
             noteRoute("reading directly: the mirror " + PeerText.plain(mirror) + " sees who reads this");
         } else if (Boolean.TRUE.equals(direct)) {
-            noteRoute("note: there is no mirror to read directly, so circuits are used");
+            noteRoute("note: there is no mirror to read directly, so the zone itself is read over circuits");
         }
         return answer;
     }

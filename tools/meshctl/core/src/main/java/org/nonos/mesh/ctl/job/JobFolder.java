@@ -9,11 +9,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.zone.JobJson;
 import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileLocks;
@@ -21,6 +23,7 @@ import org.nonos.mesh.platform.file.FileLocks;
 /** The kept jobs of a data folder: {@code jobs/ID.json}, and {@code ID.ok} with the version and the time of the last success. While a follow fails, {@code ID.problem} says why. */
 public record JobFolder(Path data) {
     private static final int MAX_JOBS = 64;
+    private static final String RESTORED = "The job was restored from a backup, so its folder keeps its version.";
 
     Path folder() {
         return data.resolve("jobs");
@@ -49,6 +52,52 @@ public record JobFolder(Path data) {
     /** Replaces a job, unless its user has forgotten it or kept another in its place meanwhile. Returns whether it did. */
     public boolean replace(Job before, Job after) throws IOException {
         return write(after, () -> read(before.id()).equals(Optional.of(before)));
+    }
+
+    /** Ends the follows of labels until they are confirmed, because their options may be weaker than those given after the backup. */
+    public void holdRestored() throws IOException {
+        for (String id : ids()) {
+            Optional<Job> follow = readActive(id).filter(it -> it.kind().equals("follow") && mayFollowReleases(it));
+            if (follow.isPresent()) {
+                String required = follow.get().arguments().stream()
+                        .filter(it -> it.startsWith("--require="))
+                        .collect(Collectors.joining(" "));
+                replace(
+                        follow.get(),
+                        follow.get()
+                                .end(RESTORED
+                                        + (required.isEmpty()
+                                                ? " It names no requirement."
+                                                : " It has " + required + ".")
+                                        + " If that still holds, run mesh capsule confirm folder-" + id
+                                        + ". Otherwise give its command again with --keep."));
+            }
+        }
+    }
+
+    private static boolean mayFollowReleases(Job job) {
+        try {
+            ReadTarget target = ReadTarget.parse(job.input());
+            return target.hasLabels()
+                    || target.name().filter(it -> it.contains(".")).isPresent();
+        } catch (CtlFailure _) {
+            return false;
+        }
+    }
+
+    /** Returns whether {@link #holdRestored} has ended this job. */
+    public static boolean isHeld(Job job) {
+        return job.ended().startsWith(RESTORED);
+    }
+
+    /** Lets a job that {@link #holdRestored} has ended go on, and returns it. */
+    public Job confirm(String id) throws IOException {
+        Job job = read(id).filter(it -> !it.hasEnded() || isHeld(it))
+                .orElseThrow(() -> new CtlFailure(
+                        ExitCode.NOT_FOUND,
+                        "no job " + id + " waits for a confirmation; mesh service jobs lists the jobs"));
+        replace(job, job.end(""));
+        return job;
     }
 
     /** Stores and returns a kept watch as {@link Watch#upgraded} leaves it. */

@@ -134,7 +134,7 @@ public final class CopyWait {
             return "Another node offers the release, but a test download from it has not succeeded.";
         }
         return status.announced()
-                ? "No node is fetching the release. mesh follow and hidden sites offer no copies, and a seed that refuses a release says why in its log."
+                ? "No node is fetching the release. Hidden sites, and mesh follow without --listed, offer no copies, and a seed that refuses a release says why in its log."
                 : "The followers have not been told of the release, because no other node has answered; mesh doctor checks the connections.";
     }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -17,7 +18,6 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.file.Archive;
-import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.zone.follow.ArchiveNames;
 
 /** A folder as one capsule: an {@link Archive}, known by the ending of the capsule's name. It is packed as it is read. */
@@ -37,7 +37,9 @@ public final class FolderCapsule extends BlockInputStream {
     private final PackedLinks links;
     private final Iterator<String> names;
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
-    private final ZipArchiveOutputStream zip = new ZipArchiveOutputStream(written);
+    private final ReleaseCache cache;
+    private final Optional<DeltaOutput> delta;
+    private final ZipArchiveOutputStream zip;
     private final byte[] block = new byte[BLOCK_BYTES];
     private InputStream packed = InputStream.nullInputStream();
     private @Nullable InputStream entry;
@@ -45,10 +47,14 @@ public final class FolderCapsule extends BlockInputStream {
 
     /** Packs a folder whose links all become plain copies. */
     public FolderCapsule(ScannedFolder folder) {
-        this(folder, PackedLinks.none());
+        this(folder, PackedLinks.none(), ReleaseCache.none(), false);
     }
 
-    FolderCapsule(ScannedFolder folder, PackedLinks links) {
+    /** @param asDelta whether the stream leaves out the files that the cache knows; see {@link DeltaOutput} */
+    FolderCapsule(ScannedFolder folder, PackedLinks links, ReleaseCache cache, boolean asDelta) {
+        this.cache = cache;
+        this.delta = Optional.of(new DeltaOutput(written)).filter(_ -> asDelta);
+        this.zip = new ZipArchiveOutputStream(delta.isPresent() ? delta.get() : written);
         this.folder = folder;
         this.links = links;
         Stream<String> sorted = Stream.of(
@@ -118,18 +124,52 @@ public final class FolderCapsule extends BlockInputStream {
         ScannedFile file = folder.files().get(name);
         ZipArchiveEntry header = file == null
                 ? Archive.entry(name.endsWith("/") ? name : name + "/", 0, true)
-                : Archive.entry(
-                        name,
-                        file.version().bytes(),
-                        UnixModes.isExecutable(file.version().path()));
+                : Archive.entry(name, file.version().bytes(), (file.version().mode() & 0111) != 0);
         header.setCrc(file == null ? 0 : file.crc());
         if (links.guard().contains(name) && zip.getBytesWritten() == 0) {
             // The writer would give equal entries one position, so the first gets the text flag, which folders ignore.
             header.setInternalAttributes(1);
         }
         links.targetAt(name).ifPresent(target -> Archive.mark(header, target));
+        Optional<ReleaseCache.Place> place = delta.flatMap(_ -> cache.placeOf(name));
+        if (file != null && place.isPresent()) {
+            file.version().requireUnchanged();
+            header.setCompressedSize(file.version().bytes());
+            zip.addRawArchiveEntry(header, standInFor(name, file, place.get()));
+            return;
+        }
         zip.putArchiveEntry(header);
+        if (file != null) {
+            cache.packed(name, new ReleaseCache.Place(zip.getBytesWritten(), file.crc()));
+            if (delta.isPresent()) {
+                delta.get().send(file.version().bytes());
+            }
+        }
         entry = file == null ? InputStream.nullInputStream() : file.open();
+    }
+
+    /** Returns a stream that is as long as the file. Its first read comes after the file's header has been written, and begins the copy. */
+    private InputStream standInFor(String name, ScannedFile file, ReleaseCache.Place place) {
+        return new BlockInputStream() {
+            private long left = -1;
+
+            @Override
+            int readBlock(byte[] bytes, int offset, int length) throws IOException {
+                if (left < 0) {
+                    left = file.version().bytes();
+                    cache.packed(name, new ReleaseCache.Place(zip.getBytesWritten(), file.crc()));
+                    delta.orElseThrow().copy(place.offset(), left);
+                }
+                int count = (int) Math.min(length, left);
+                left -= count;
+                return count == 0 ? -1 : count;
+            }
+        };
+    }
+
+    /** Returns how many bytes of the capsule have been packed, including those that a delta leaves out. */
+    long packedBytes() {
+        return zip.getBytesWritten();
     }
 
     @Override

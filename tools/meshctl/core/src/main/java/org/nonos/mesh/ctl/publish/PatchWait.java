@@ -17,18 +17,18 @@ public record PatchWait(NodeClient client, boolean showsBars) {
     private static final long POLL_MILLIS = 1_000;
 
     /** Has the patches of an upload made in short requests, which no proxy cuts off. Returns the reason if one is missing. */
-    public Optional<String> prepare(LabelName name, NewReleaseJson release) {
+    public Optional<String> prepare(LabelName name, NewReleaseJson release, boolean all) {
         try (ProgressBar bar = ProgressBar.logging(showsBars, "patching")) {
             while (true) {
-                PatchProgressJson progress = client.send(RolloutApi.preparePatches(name.text(), release));
+                PatchProgressJson progress = client.send(RolloutApi.preparePatches(name.text(), release, !all));
                 if (progress.finished()) {
                     return Optional.ofNullable(progress.problem());
                 }
                 show(bar, progress);
             }
         } catch (CtlFailure e) {
-            // An older node lacks this call. Any other cause also fails the move, whose message names the published
-            // capsule.
+            // An older node lacks this call or its parameter.
+            // Any other cause also fails the move, whose message names the published capsule.
             return Optional.empty();
         }
     }

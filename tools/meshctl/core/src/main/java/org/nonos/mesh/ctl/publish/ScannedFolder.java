@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl.publish;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,20 @@ public record ScannedFolder(
      */
     public static ScannedFolder scan(FolderSelection selection, KnownSecrets known, LongConsumer progress) {
         return scan(selection, selection.files, known, progress);
+    }
+
+    /** Does the same, but does not read the files that the cache knows. They were searched before they were published. */
+    static ScannedFolder scanChanged(
+            FolderSelection selection, ReleaseCache cache, KnownSecrets known, LongConsumer progress) {
+        SortedMap<String, FileVersion> changed = new TreeMap<>();
+        Map<String, ScannedFile> unchanged = new HashMap<>();
+        selection.files.forEach((name, version) -> cache.placeOf(name)
+                .ifPresentOrElse(
+                        place -> unchanged.put(name, new ScannedFile(version, place.crc(), Optional.empty(), false)),
+                        () -> changed.put(name, version)));
+        ScannedFolder folder = scan(selection, changed, known, progress);
+        folder.files().putAll(unchanged);
+        return folder;
     }
 
     /** Of only some of the selected files. */

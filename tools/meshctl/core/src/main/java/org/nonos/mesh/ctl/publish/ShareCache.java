@@ -1,18 +1,25 @@
 package org.nonos.mesh.ctl.publish;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.platform.file.PrivateFiles;
+import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
@@ -57,8 +64,32 @@ record ShareCache(Optional<Bytes32> base, List<Bytes32> entries) {
             Files.write(file, bytes.array());
         } catch (IOException e) {
             System.err.println(
-                    "warning: the next share will read all files again; cannot write " + FileTrouble.sentence(e));
+                    "warning: the next run will read all files again; cannot write " + FileTrouble.sentence(e));
         }
+    }
+
+    /** Hashes a file's name with the attributes that any write to the file changes. */
+    static Bytes32 hash(MessageDigest digest, String name, FileVersion file, int options) {
+        return hash(
+                digest,
+                name,
+                new ByteWriter()
+                        .u32(file.mode())
+                        .u8(options)
+                        .i64(file.bytes())
+                        .i64(nanos(file.changed()))
+                        .i64(nanos(file.modified()))
+                        .bytes(String.valueOf(file.fileKey()).getBytes(UTF_8)));
+    }
+
+    static Bytes32 hash(MessageDigest digest, String name, ByteWriter attributes) {
+        digest.update(name.getBytes(UTF_8));
+        digest.update((byte) 0);
+        return Bytes32.of(digest.digest(attributes.toArray()));
+    }
+
+    private static long nanos(Instant time) {
+        return FileTime.from(time).to(TimeUnit.NANOSECONDS);
     }
 
     private static int crc(byte[] bytes, int length) {

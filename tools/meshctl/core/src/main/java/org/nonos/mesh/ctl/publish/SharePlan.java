@@ -1,8 +1,5 @@
 package org.nonos.mesh.ctl.publish;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -80,14 +76,17 @@ final class SharePlan {
             } else if (file == null) {
                 addFolder(name, Objects.requireNonNull(folders.get(name)));
             } else if (!keepIfKnown(
-                    name, policy.cache().isEmpty() || file.isAmbiguousAt(now) ? UNKNOWN : hash(name, file))) {
+                    name,
+                    policy.cache().isEmpty() || file.isAmbiguousAt(now)
+                            ? UNKNOWN
+                            : ShareCache.hash(digest, name, file, options))) {
                 sentFiles.put(name, file);
             }
         }
     }
 
     private void addFolder(String name, int mode) {
-        if (!keepIfKnown(name, hash(name, new ByteWriter().u32(mode)))) {
+        if (!keepIfKnown(name, ShareCache.hash(digest, name, new ByteWriter().u32(mode)))) {
             sentFolders.put(name, mode);
         }
     }
@@ -100,28 +99,6 @@ final class SharePlan {
             expectedNumber = number + 1;
         }
         return number != null;
-    }
-
-    private Bytes32 hash(String name, FileVersion file) {
-        return hash(
-                name,
-                new ByteWriter()
-                        .u32(file.mode())
-                        .u8(options)
-                        .i64(file.bytes())
-                        .i64(nanos(file.changed()))
-                        .i64(nanos(file.modified()))
-                        .bytes(String.valueOf(file.fileKey()).getBytes(UTF_8)));
-    }
-
-    private static long nanos(Instant time) {
-        return FileTime.from(time).to(TimeUnit.NANOSECONDS);
-    }
-
-    private Bytes32 hash(String name, ByteWriter attributes) {
-        digest.update(name.getBytes(UTF_8));
-        digest.update((byte) 0);
-        return Bytes32.of(digest.digest(attributes.toArray()));
     }
 
     /** @param omitted files that were to be sent, and were left out for their content */

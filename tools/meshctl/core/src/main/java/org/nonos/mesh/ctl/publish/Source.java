@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -27,6 +28,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
  * Bytes to be published: a file's, a folder's, or what comes from a pipe or device until it ends. Content with a node's secret,
@@ -46,6 +48,7 @@ public final class Source implements AutoCloseable {
     private final Path path;
     private final @Nullable ScannedFolder folder;
     private final PackedLinks links;
+    private Optional<Bytes32> base = Optional.empty();
     private volatile @Nullable CtlFailure failure;
 
     /**
@@ -106,22 +109,35 @@ public final class Source implements AutoCloseable {
 
     /** @throws CtlFailure when a check fails; see {@link FolderSelection#of} */
     public static Source ofFolder(Path path, PackingRules rules, Checks checks) throws IOException {
+        return ofFolder(path, rules, checks, ReleaseCache.none());
+    }
+
+    /** Does the same, but the body may leave out the files that the cache knows, in which case the source has a {@link #base}. */
+    public static Source ofFolder(Path path, PackingRules rules, Checks checks, ReleaseCache cache) throws IOException {
         FolderSelection selection = FolderSelection.of(path, rules, false);
         selection.warnOfUnmatchedExcludes(System.err);
         selection.warnOfNames();
         checks.room()
                 .accept(FolderCapsule.length(
                         selection.folders, selection.files, FileVersion::bytes, PackedLinks.none()));
-        ScannedFolder folder = ScannedFolder.scan(selection, checks.known(), checks.progress());
+        cache.compare(selection.files, rules);
+        ScannedFolder folder = ScannedFolder.scanChanged(selection, cache, checks.known(), checks.progress());
         PackedLinks links = PackedLinks.of(path.toRealPath(), selection, folder);
         links.warn();
         long length = lengthOf(folder, links);
-        return new Source(
-                path,
-                new FolderCapsule(folder, links),
-                length < FolderCapsule.ZIP64_BYTES ? length : -1,
-                folder,
-                links);
+        boolean exact = length < FolderCapsule.ZIP64_BYTES;
+        boolean asDelta = exact
+                && folder.files().keySet().stream()
+                        .anyMatch(it -> cache.placeOf(it).isPresent());
+        Source source =
+                new Source(path, new FolderCapsule(folder, links, cache, asDelta), exact ? length : -1, folder, links);
+        source.base = cache.base().filter(_ -> asDelta);
+        return source;
+    }
+
+    /** Returns the capsule from which the node must copy what the body leaves out. */
+    public Optional<Bytes32> base() {
+        return base;
     }
 
     private static long lengthOf(ScannedFolder folder, PackedLinks links) {
@@ -204,8 +220,8 @@ public final class Source implements AutoCloseable {
             NodeClient client, Function<HttpRequest.BodyPublisher, Call<T>> call, LongConsumer progress) {
         try {
             HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.ofInputStream(() -> body(progress));
-            return client.exchange(
-                    call.apply(length < 0 ? body : HttpRequest.BodyPublishers.fromPublisher(body, length)));
+            return client.exchange(call.apply(
+                    length < 0 || base.isPresent() ? body : HttpRequest.BodyPublishers.fromPublisher(body, length)));
         } catch (CtlFailure e) {
             throw Objects.requireNonNullElse(failure, e); // the client only knows that the connection broke off
         }
@@ -222,7 +238,8 @@ public final class Source implements AutoCloseable {
                     try {
                         int got = in.read(bytes, offset, wanted);
                         done += Math.max(0, got);
-                        progress.accept(done);
+                        progress.accept(
+                                base.isPresent() && in instanceof FolderCapsule packed ? packed.packedBytes() : done);
                         return got;
                     } catch (IOException e) {
                         failure = FileTrouble.reading(path, e);

@@ -5,6 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
@@ -21,6 +24,18 @@ public record RealmKeySetting(FolderSettings own, Map<String, String> environmen
         } catch (CtlFailure unreadable) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the names, without their folders, that a key file of this folder's node may have. */
+    public static Set<String> fileNames(Path data) {
+        FolderSettings own = FolderSettings.of(data);
+        return Stream.of(
+                        Optional.of("realm-key"),
+                        own.lastKeyFile().map(Path::toString),
+                        own.textOf(RealmKeys.SETTING, Map.of()))
+                .flatMap(Optional::stream)
+                .map(it -> it.replaceFirst(".*[/\\\\]", ""))
+                .collect(Collectors.toSet());
     }
 
     /** A file that does not exist is returned too, so that a node refuses to start instead of being open. */

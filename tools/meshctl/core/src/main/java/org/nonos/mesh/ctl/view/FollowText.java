@@ -55,7 +55,8 @@ public final class FollowText {
                 out.println(name + ": The label expires at " + ZoneText.time(follow.expiresAtMillis())
                         + " unless the publisher's node comes online to renew it.");
             }
-            Stream.concat(Stream.ofNullable(follow.problem()), Stream.ofNullable(follow.lookupProblem()))
+            Stream.of(follow.problem(), follow.lookupProblem(), follow.waitsFor(), follow.approvalProblem())
+                    .filter(Objects::nonNull)
                     .distinct()
                     .forEach(problem -> out.println(name + ": " + PeerText.plain(problem)));
         }

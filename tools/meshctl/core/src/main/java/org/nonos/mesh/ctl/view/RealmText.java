@@ -2,6 +2,7 @@ package org.nonos.mesh.ctl.view;
 
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Optional;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.node.RealmJson;
 import org.nonos.mesh.admin.node.RealmMemberJson;
@@ -49,6 +50,19 @@ public final class RealmText {
     public static void refuseIfLockedOut(LinkJson link) {
         if (LinkEnd.ofCode(link.reason()).isAboutRealmKey()) {
             throw new CtlFailure(ExitCode.DENIED, link.sentence() + " " + link.remedy());
+        }
+    }
+
+    /** Returns the cause and the remedy if a realm key keeps the node out of its mesh. */
+    public static Optional<String> lockedOut(NodeClient client) {
+        try {
+            return client.send(NodeApi.status()).layers().stream()
+                    .flatMap(it -> it.findings().stream())
+                    .filter(it -> it.code().equals("GATEWAY-REALM-KEY-MISMATCH"))
+                    .map(it -> it.sentence() + " " + it.remedy())
+                    .findFirst();
+        } catch (CtlFailure _) {
+            return Optional.empty();
         }
     }
 

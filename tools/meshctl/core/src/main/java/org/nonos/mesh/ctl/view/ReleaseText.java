@@ -16,7 +16,16 @@ public final class ReleaseText {
 
     public static void print(ReleaseHistoryJson history, PrintStream out) {
         Table table = new Table(
-                "REVISION", "DATE", "VERSION", "CAPSULE", "SIZE", "UPDATE", "FIRST DOWNLOAD", "HERE", "CAUSE");
+                "REVISION",
+                "DATE",
+                "VERSION",
+                "CAPSULE",
+                "SIZE",
+                "UPDATE",
+                "FIRST DOWNLOAD",
+                "HERE",
+                "OUTCOME",
+                "CAUSE");
         history.revisions()
                 .forEach(it -> table.row(
                         it.revision() + (it.current() ? " (current)" : ""),
@@ -27,6 +36,7 @@ public final class ReleaseText {
                         size(it.cost() == null ? 0 : it.cost().updateBytes()),
                         size(it.cost() == null ? 0 : it.cost().firstDownloadBytes()),
                         it.held() ? "yes" : "no",
+                        it.outcome() == null ? "-" : PeerText.plain(it.outcome()),
                         cause(it)));
         table.print(out, "");
         out.println(history.name() + " " + retention(history.retain()));
@@ -59,6 +69,29 @@ public final class ReleaseText {
                 + ", as revision " + revision.revision();
     }
 
+    public static Optional<String> failedBefore(LabelMoveJson move) {
+        return Optional.ofNullable(move.failedUnder())
+                .map(it -> "warning: this release has failed on a server of " + it + "; mesh rollout undo --last-good "
+                        + move.name() + " goes to the newest one that has completed");
+    }
+
+    /** Describes a command that has given new approvals to the release that the label names already. */
+    public static Optional<String> renewed(LabelMoveJson move) {
+        return Optional.of("the label now carries these approvals; mesh rollout status --wait " + move.name()
+                        + " ends when its servers have accepted them")
+                .filter(_ -> !move.changed());
+    }
+
+    /** Says that the node has not applied a publish token's {@code --retain}. */
+    public static Optional<String> retainIgnored(LabelMoveJson move, @Nullable Integer asked) {
+        return Optional.ofNullable(asked)
+                .filter(it -> it != move.retain())
+                .map(
+                        _ -> "warning: " + move.name() + " "
+                                + retention(move.retain()).replaceFirst(";.*", "")
+                                + ", because a publish token cannot lower that, or keep fewer than two; give --retain once on the node's own machine");
+    }
+
     /** A mistyped label would otherwise look like an update. A new zone has a notice of its own. */
     public static Optional<String> newLabel(LabelMoveJson move) {
         return move.changed() && move.revision().revision() == 1 && !move.zoneCreated()
@@ -85,10 +118,13 @@ public final class ReleaseText {
 
     private static String cost(ReleaseCostJson cost) {
         String first = size(cost.firstDownloadBytes());
+        // After a small update, the node compresses the release only when the label has moved.
+        boolean mayShrink =
+                cost.updateBytes() < cost.firstDownloadBytes() && cost.firstDownloadBytes() == cost.unpatchedBytes();
         return cost.updateBytes() == 0
                 ? "a first download costs " + first + ", with padding"
-                : "the update costs each follower " + size(cost.updateBytes()) + " and a first download " + first
-                        + ", with padding";
+                : "the update costs each follower " + size(cost.updateBytes()) + " and a first download "
+                        + (mayShrink ? "at most " : "") + first + ", with padding";
     }
 
     public static Optional<String> patchProblem(@Nullable String problem) {

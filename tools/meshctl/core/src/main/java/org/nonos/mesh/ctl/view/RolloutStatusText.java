@@ -1,6 +1,9 @@
 package org.nonos.mesh.ctl.view;
 
 import java.io.PrintStream;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.nonos.mesh.admin.follow.FollowedVersionJson;
 import org.nonos.mesh.admin.follow.RolloutServerJson;
 import org.nonos.mesh.admin.follow.RolloutStatusJson;
@@ -38,6 +41,19 @@ public final class RolloutStatusText {
                 out.println(name(server) + about + ": " + PeerText.plain(server.reason()));
             }
         }
+        printApprovals(status.servers(), out);
+        status.missing().forEach(it -> out.println("The accepted node " + names.of(it) + " has not reported."));
+        status.servers().stream()
+                .filter(RolloutServerJson::cloned)
+                .collect(Collectors.groupingBy(
+                        RolloutServerJson::node,
+                        TreeMap::new,
+                        Collectors.mapping(RolloutServerJson::id, Collectors.joining(", "))))
+                .forEach(
+                        (node, ids) -> out.println(
+                                "The data folder of node " + names.of(node)
+                                        + " has been cloned or restored, so the servers " + ids
+                                        + " share one identity. Give a clone an empty data folder, and remove a replaced server with mesh rollout forget."));
         if (status.servers().stream().anyMatch(it -> it.knownState() == RolloutServerJson.State.SILENT)) {
             out.println(
                     "If a silent server is retired, remove it with mesh rollout forget " + status.name() + " SERVER.");
@@ -47,6 +63,29 @@ public final class RolloutStatusText {
                     + Plurals.count(status.storesAsked(), "node that keeps", "nodes that keep")
                     + " the reports answered.");
         }
+    }
+
+    /** A server without a policy is worth naming only beside others that have one. */
+    private static void printApprovals(List<RolloutServerJson> servers, PrintStream out) {
+        if (servers.stream().anyMatch(it -> it.policy() != null)) {
+            servers.stream()
+                    .filter(it -> it.running() != null)
+                    .collect(Collectors.groupingBy(
+                            RolloutStatusText::approvals,
+                            TreeMap::new,
+                            Collectors.mapping(RolloutStatusText::name, Collectors.joining(", "))))
+                    .forEach((approvals, which) -> out.println(approvals + ": " + which));
+        }
+    }
+
+    private static String approvals(RolloutServerJson server) {
+        if (server.policy() == null) {
+            return "Require no approvals";
+        }
+        return "Require approved:" + PeerText.plain(server.policy()) + "…"
+                + (server.approvalExpiresAtMillis() == 0
+                        ? ""
+                        : ", with approvals until " + ZoneText.time(server.approvalExpiresAtMillis()));
     }
 
     public static String name(RolloutServerJson server) {

@@ -78,4 +78,19 @@ class ShellHookTest {
         run("sleep 1; touch migrated", Optional.of(Duration.ofMinutes(5)), () -> true);
         assertThat(work.resolve("migrated")).exists();
     }
+
+    @Test
+    void aFailureQuotesABoundedEndOfTheOutputAndADaemonSurvivesIt() throws IOException {
+        ShellHook hook = new ShellHook(
+                START_CHILD + "seq 100000; printf '\\033[31mCannot find module\\a\\n' >&2; exit 3",
+                Optional.empty(),
+                true,
+                true);
+
+        assertThatThrownBy(() ->
+                        hook.run(new UpdateHook.Run(Map.of(), Optional.of(work), () -> false, work.resolve("process"))))
+                .hasMessageEndingWith("100000 | Cannot find module)")
+                .satisfies(it -> assertThat(it.getMessage()).hasSizeLessThan(400));
+        assertThat(child().orElseThrow().destroy()).isTrue();
+    }
 }

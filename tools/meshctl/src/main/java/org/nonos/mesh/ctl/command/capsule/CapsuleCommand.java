@@ -9,6 +9,7 @@ import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.capsule.FetchOptions;
 import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Parameters;
             CheckCommand.class,
             ServiceCommands.Start.class,
             ServiceCommands.Stop.class,
+            ConfirmCommand.class,
             ServiceCommands.Ps.class,
             ServiceCommands.Logs.class
         })
@@ -163,19 +165,16 @@ public final class CapsuleCommand {
                 if (target != null) {
                     target.requireSpace(knownLength(client, id));
                 }
-                Answer<TransferJson> done = new CapsuleFetch(client, id, System.err, required)
-                        .run(
-                                new FetchOptions(legs, profile, false, fare.fare, fare.atMost, direct.isGiven()),
-                                waitSeconds,
-                                new ProgressBar(System.err, terminal, "fetching "),
-                                () -> System.err.println(
-                                        "note: capsule fetch announces this node's copy to the mesh; mesh get does not"));
-
-                if (target != null) {
+                Answer<TransferJson> done = fetch(client, id, terminal);
+                if (target != null && !trySave(client, id, target, terminal)) {
+                    System.err.println(
+                            "note: this node's copy is damaged, so the node fetches the damaged parts again");
+                    done = fetch(client, id, terminal);
                     save(client, id, target, terminal);
                 }
+                boolean wasHeld = CapsuleFetch.isHeld(done);
                 node.show(out, done, answer -> {
-                    out.println(CapsuleFetch.isHeld(done) ? "this node holds the capsule already" : summary(answer));
+                    out.println(wasHeld ? "this node holds the capsule already" : summary(answer));
                     if (answer.direct()) {
                         out.println(answer.anonymity());
                     }
@@ -183,6 +182,31 @@ public final class CapsuleCommand {
                 });
             }
             return ExitCode.OK;
+        }
+
+        private Answer<TransferJson> fetch(NodeClient client, String id, boolean terminal) {
+            return new CapsuleFetch(client, id, System.err, required)
+                    .run(
+                            new FetchOptions(legs, profile, false, fare.fare, fare.atMost, direct.isGiven()),
+                            waitSeconds,
+                            new ProgressBar(System.err, terminal, "fetching "),
+                            () -> System.err.println(
+                                    "note: capsule fetch announces this node's copy to the mesh; mesh get does not"));
+        }
+
+        /** Returns false if reading has shown the node that its copy is damaged, and the output can be written again. */
+        private static boolean trySave(NodeClient client, String id, Target target, boolean terminal) {
+            try {
+                save(client, id, target, terminal);
+                return true;
+            } catch (CtlFailure failure) {
+                if (target.isStream()
+                        || failure.exitCode() == ExitCode.UNREACHABLE
+                        || client.send(CapsuleApi.show(id)).held()) {
+                    throw failure;
+                }
+                return false;
+            }
         }
 
         /** Returns 0 if the node cannot describe the capsule yet. The fetch then waits for it, or explains the failure. */

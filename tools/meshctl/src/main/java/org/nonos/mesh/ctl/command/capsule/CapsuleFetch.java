@@ -20,6 +20,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.view.ProgressBar;
+import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.ctl.view.TransferProgress;
 import tools.jackson.databind.JsonNode;
@@ -179,8 +180,13 @@ public final class CapsuleFetch {
                 if (refusal.exitCode() == ExitCode.FAILED) {
                     return held(refusal);
                 }
-                if (refusal.exitCode() != ExitCode.NOT_FOUND || polling.hasLasted(Duration.ofSeconds(waitSeconds))) {
+                if (refusal.exitCode() != ExitCode.NOT_FOUND) {
                     throw refusal;
+                }
+                if (polling.hasLasted(Duration.ofSeconds(waitSeconds))) {
+                    throw RealmText.lockedOut(client)
+                            .map(it -> new CtlFailure(refusal.exitCode(), "this node hears of no capsule. " + it))
+                            .orElse(refusal);
                 }
             }
             if (!told) {

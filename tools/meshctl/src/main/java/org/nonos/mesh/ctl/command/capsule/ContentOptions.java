@@ -10,6 +10,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.publish.PackingRules;
 import org.nonos.mesh.ctl.publish.Preview;
+import org.nonos.mesh.ctl.publish.ReleaseCache;
 import org.nonos.mesh.ctl.publish.Source;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Terminal;
@@ -74,7 +75,8 @@ public final class ContentOptions {
         }
         check(file);
         try (ProgressBar bar = ProgressBar.logging(Terminal.isInteractive(), "checking")) {
-            Source source = open(file, new Source.Checks(KnownSecrets.NONE, bar::expect, bar), release);
+            Source source =
+                    open(file, new Source.Checks(KnownSecrets.NONE, bar::expect, bar), release, ReleaseCache.none());
             bar.clear();
             Preview.printOmitted(source.omitted(), System.err);
             return source;
@@ -84,11 +86,12 @@ public final class ContentOptions {
     }
 
     /** @param release whether a label is about to name the capsule */
-    Source open(Path file, Source.Checks checks, boolean release) throws IOException {
+    Source open(Path file, Source.Checks checks, boolean release, ReleaseCache cache) throws IOException {
         if (!Files.isDirectory(file)) {
             return Source.ofFile(file, checks);
         }
-        Source source = Source.ofFolder(file, new PackingRules(excludes, includes, includeSecrets, keepLinks), checks);
+        Source source =
+                Source.ofFolder(file, new PackingRules(excludes, includes, includeSecrets, keepLinks), checks, cache);
         if (release) {
             source.requireComplete();
         }

@@ -24,8 +24,9 @@ final class CopyWaitOptions {
 
     @Option(
             names = "--wait",
-            description = "With --as, move the label only when another node has the whole release and serves it. A node"
-                    + " that runs mesh seed LABEL.ZONE --follow, or a listed site, fetches the release for that.")
+            description =
+                    "With --as, move the label only when another node has the whole release and serves it. A node"
+                            + " that runs mesh seed LABEL.ZONE --follow or mesh follow --listed, or a listed site, fetches the release for that.")
     boolean waits;
 
     @Option(

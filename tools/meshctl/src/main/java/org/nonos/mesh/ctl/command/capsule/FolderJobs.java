@@ -101,7 +101,7 @@ final class FolderJobs {
         return Map.copyOf(paths);
     }
 
-    private static boolean followsLabel(Job job, String name) {
+    static boolean followsLabel(Job job, String name) {
         try {
             return ReadTarget.parse(job.input())
                     .name()

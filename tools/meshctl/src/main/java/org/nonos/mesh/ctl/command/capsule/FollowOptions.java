@@ -131,7 +131,8 @@ public final class FollowOptions {
                         reports(),
                         report.name,
                         fetchesDirectly(),
-                        null));
+                        null,
+                        isReplica()));
     }
 
     Answer<FollowJson> start(
@@ -168,7 +169,8 @@ public final class FollowOptions {
                         reports(),
                         report.name,
                         fetchesDirectly(),
-                        listen));
+                        listen,
+                        isReplica()));
     }
 
     /** A node of release 0.4.0 refuses the field, so it is sent only when it is true. */
@@ -178,6 +180,10 @@ public final class FollowOptions {
 
     private @Nullable Boolean reports() {
         return report.isGiven() ? Boolean.TRUE : null;
+    }
+
+    private @Nullable Boolean isReplica() {
+        return report.replica ? Boolean.TRUE : null;
     }
 
     private @Nullable Boolean fetchesDirectly() {

@@ -1,9 +1,11 @@
 package org.nonos.mesh.ctl.command.capsule;
 
+import java.net.http.HttpRequest;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongConsumer;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.rollout.ApprovalJson;
 import org.nonos.mesh.admin.rollout.ApprovalsJson;
 import org.nonos.mesh.admin.rollout.LabelMoveJson;
@@ -11,15 +13,20 @@ import org.nonos.mesh.admin.rollout.NewReleaseJson;
 import org.nonos.mesh.admin.rollout.PlannedReleaseJson;
 import org.nonos.mesh.admin.rollout.PublishTicketJson;
 import org.nonos.mesh.admin.rollout.RolloutApi;
+import org.nonos.mesh.admin.rollout.UploadedJson;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.NodeRefusal;
+import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.publish.PatchWait;
 import org.nonos.mesh.ctl.publish.Source;
 import org.nonos.mesh.proof.attached.AttachedProof;
+import org.nonos.mesh.protocol.text.Durations;
 import org.nonos.mesh.zone.follow.LabelName;
 
 /** Publishes with the calls below {@code /rollouts/LABEL.ZONE}, which a token for that label may make. */
@@ -60,24 +67,54 @@ record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, Pub
 
     @Override
     public Answer<?> upload(CapsuleHeader header, Source source, LongConsumer progress) {
-        return source.upload(
-                client,
-                body -> RolloutApi.upload(
-                        name.text(),
-                        body,
-                        header.name(),
-                        header.version(),
-                        header.dataShards(),
-                        header.proof().map(AttachedProof::encode).orElse(null),
-                        begun.ticket()),
-                progress);
+        try {
+            return source.upload(client, body -> uploadOf(header, source, body), progress);
+        } catch (NodeRefusal e) {
+            if (source.base().isPresent()
+                    && (NodeRefusal.hasCode(e, RefusalCode.STALE_BASE)
+                            || NodeRefusal.hasCode(e, RefusalCode.UNKNOWN_PARAMETER))) {
+                throw new BaseRefused(e);
+            }
+            throw e;
+        }
+    }
+
+    private Call<UploadedJson> uploadOf(CapsuleHeader header, Source source, HttpRequest.BodyPublisher body) {
+        Call<UploadedJson> whole = RolloutApi.upload(
+                name.text(),
+                body,
+                header.name(),
+                header.version(),
+                header.dataShards(),
+                header.proof().map(AttachedProof::encode).orElse(null),
+                begun.ticket());
+        return source.base()
+                .map(it -> RolloutApi.withBase(whole, it.hex(), source.length()))
+                .orElse(whole);
+    }
+
+    /** The node cannot complete an upload from the earlier capsule. */
+    static final class BaseRefused extends CtlFailure {
+        private static final long serialVersionUID = 1L;
+
+        BaseRefused(NodeRefusal refusal) {
+            super(refusal.exitCode(), String.valueOf(refusal.getMessage()));
+        }
     }
 
     @Override
-    public Optional<String> makePatches(String capsuleId, boolean showsBars) {
+    public Optional<String> makePatches(String capsuleId, boolean all, boolean showsBars) {
         return options.patches.off
                 ? Optional.empty()
-                : new PatchWait(client, showsBars).prepare(name, release(capsuleId, false));
+                : new PatchWait(client, showsBars).prepare(name, release(capsuleId, false), all);
+    }
+
+    /** Waits until the node's next proof cycle has begun. */
+    void awaitNextCycle() {
+        long millis = client.send(RolloutApi.begin(name.text())).nextCycleInMillis();
+        System.err.println("this release has just failed; to have the servers try it again, it is published anew in "
+                + Durations.formatRounded(millis));
+        Polling.every(millis + 1).pause();
     }
 
     private NewReleaseJson release(String capsuleId, boolean noPatches) {

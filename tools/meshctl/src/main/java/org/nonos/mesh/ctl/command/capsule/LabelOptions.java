@@ -37,6 +37,12 @@ final class LabelOptions {
             description = "Move the label even if a later publish or an undo has moved it since this command began.")
     boolean allowOlder;
 
+    @Option(
+            names = "--rescan",
+            description =
+                    "With --as, read and upload every file, even if its size, times and inode have not changed since the last publish.")
+    boolean rescan;
+
     /** Returns the label, and refuses the other options if there is none. */
     Optional<LabelName> name() {
         if ((retain.count() != null || shrink.allowed || allowOlder || patches.off) && as == null) {

@@ -5,6 +5,8 @@ import org.nonos.mesh.admin.rollout.LabelMoveJson;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.view.LoneNode;
 import org.nonos.mesh.ctl.view.ReleaseText;
 import org.nonos.mesh.ctl.view.ZoneText;
 import org.nonos.mesh.zone.follow.LabelName;
@@ -39,7 +41,7 @@ record LabelOutcome(
     }
 
     /** Says how others follow the label, and fails if they cannot see it yet. */
-    void report() {
+    void report(NodeClient client) {
         String zoneName = name.zone().text();
         System.err.println(name.text()
                 + (move.map(LabelMoveJson::changed).orElse(true)
@@ -51,13 +53,16 @@ record LabelOutcome(
         if (zoneCreated) {
             System.err.println(ZoneText.created(zoneName));
         }
+        move.flatMap(ReleaseText::failedBefore).ifPresent(System.err::println);
         move.flatMap(ReleaseText::cost).ifPresent(System.err::println);
         patchProblem.flatMap(ReleaseText::patchProblem).ifPresent(System.err::println);
         move.flatMap(ReleaseText::newLabel).ifPresent(System.err::println);
         move.flatMap(ReleaseText::pruned).ifPresent(System.err::println);
         zone.flatMap(ZoneText::lifetimeWithoutOwner).ifPresent(System.err::println);
         zone.ifPresent(it -> ZoneText.printWarnings(it, System.err));
-        if (undelivered || incomplete) {
+        // A publish token may read neither the zone nor the node's status.
+        if (incomplete
+                || (undelivered && !(zone.isPresent() && LoneNode.warnIfAlone(client, lastsUntilMillis, System.err)))) {
             throw new CtlFailure(
                     ExitCode.TRY_LATER,
                     "the capsule and the label are stored here, but "

@@ -61,7 +61,7 @@ record LegacyLabel(NodeClient client, LabelName name, LabelOptions options, Opti
     }
 
     @Override
-    public Optional<String> makePatches(String capsuleId, boolean showsBars) {
+    public Optional<String> makePatches(String capsuleId, boolean all, boolean showsBars) {
         return Optional.empty();
     }
 

@@ -21,18 +21,24 @@ import org.nonos.mesh.ctl.approval.ReleaseCopy;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.command.proof.ProofOptions;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.publish.Preview;
+import org.nonos.mesh.ctl.publish.ReadPolicy;
+import org.nonos.mesh.ctl.publish.ReleaseCache;
 import org.nonos.mesh.ctl.publish.Source;
 import org.nonos.mesh.ctl.run.RealmKeySetting;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.RealmText;
+import org.nonos.mesh.ctl.view.ReleaseText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.protocol.text.Plurals;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.follow.LabelName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -90,6 +96,13 @@ public final class PublishCommand implements Callable<Integer> {
         Optional<AttachedProof> attached = attachedProof();
         wait.check(labelName.isPresent());
         if (approvals.isPresent()) {
+            Label approved = approvals.get().statement().label();
+            if (labelName.filter(it -> !it.label().equals(approved)).isPresent() && dryRun) {
+                throw new CtlFailure(
+                        ExitCode.UNPROVEN,
+                        "the approvals are for the label " + approved.text() + ", and not for "
+                                + labelName.orElseThrow().text() + "; request approvals for this label");
+            }
             requireApproved(approvals.get());
         }
         if (dryRun) {
@@ -167,10 +180,10 @@ public final class PublishCommand implements Callable<Integer> {
         try (NodeClient client = node.connect()) {
             PublishedLabel label = PublishedLabel.begin(client, labelName, release);
             Optional<ApprovalJson> approval = label.stageApprovals();
-            Answer<UploadedJson> uploaded = uploadFor(client, label, usualName, attached);
+            Answer<UploadedJson> uploaded = uploadAnew(client, label, usualName, attached);
             CapsuleJson capsule = uploaded.value().capsule();
             // The patches come first, so that the seeds for which --wait waits can use them.
-            Optional<String> patchProblem = label.makePatches(capsule.capsuleId(), node.showsBars());
+            Optional<String> patchProblem = label.makePatches(capsule.capsuleId(), wait.waits, node.showsBars());
             approval.ifPresent(it -> wait.awaitApprovals(client, labelName, it, node.showsBars()));
             List<String> copies = wait.await(client, labelName, capsule, node.showsBars());
             LabelOutcome outcome = pointAt(label, capsule.capsuleId(), patchProblem);
@@ -178,15 +191,61 @@ public final class PublishCommand implements Callable<Integer> {
             approval.ifPresent(it -> json.putPOJO("approval", it));
             node.show(System.out, json, () -> print(uploaded.value()));
             approval.map(ApprovalText::summary).ifPresent(System.err::println);
-            outcome.report();
+            outcome.move()
+                    .filter(_ -> approval.isPresent())
+                    .flatMap(ReleaseText::renewed)
+                    .ifPresent(System.err::println);
+            outcome.move()
+                    .flatMap(it -> ReleaseText.retainIgnored(it, release.retain.count()))
+                    .ifPresent(System.err::println);
+            outcome.report(client);
         }
     }
 
+    /** Servers try a refused release again only under a new id, and the same content gets one only in a later proof cycle. */
+    private Answer<UploadedJson> uploadAnew(
+            NodeClient client, PublishedLabel label, String usualName, Optional<AttachedProof> attached)
+            throws IOException {
+        Answer<UploadedJson> uploaded = uploadFor(client, label, usualName, attached);
+        if (!(label instanceof GuardedLabel guarded)
+                || !uploaded.value()
+                        .capsule()
+                        .capsuleId()
+                        .equals(guarded.begun().failedCapsuleId())
+                || Source.isDescriptor(file)
+                || !(isFolder() || Files.isRegularFile(file))) {
+            return uploaded;
+        }
+        guarded.awaitNextCycle();
+        return uploadFor(client, label, usualName, attached);
+    }
+
+    /** Sends only the changed files if it can. A node that is too old for that, or has lost the earlier capsule, gets the whole folder. */
     private Answer<UploadedJson> uploadFor(
             NodeClient client, PublishedLabel label, String usualName, Optional<AttachedProof> attached)
             throws IOException {
+        if (!(label instanceof GuardedLabel guarded) || !Files.isDirectory(node.data)) {
+            return uploadWith(ReleaseCache.none(), client, label, usualName, attached);
+        }
+        Path cacheFile = ReadPolicy.cacheOf(node.data, guarded.name().text());
+        try {
+            return uploadWith(ReleaseCache.open(cacheFile, release.rescan), client, label, usualName, attached);
+        } catch (GuardedLabel.BaseRefused _) {
+            System.err.println(
+                    "note: the node cannot copy the unchanged files from the last release, so all files are sent");
+            return uploadWith(ReleaseCache.open(cacheFile, true), client, label, usualName, attached);
+        }
+    }
+
+    private Answer<UploadedJson> uploadWith(
+            ReleaseCache cache,
+            NodeClient client,
+            PublishedLabel label,
+            String usualName,
+            Optional<AttachedProof> attached)
+            throws IOException {
         AtomicLong expectedBytes = new AtomicLong(-1);
-        try (Source source = open(expectedBytes::set)) {
+        try (Source source = open(expectedBytes::set, cache)) {
             warn(source);
             label.check(
                     source.length() < 0 ? expectedBytes.get() : source.length(),
@@ -194,10 +253,14 @@ public final class PublishCommand implements Callable<Integer> {
             String chosen = release.approval.isGiven()
                     ? usualName
                     : header.choose(client, file, source, usualName, label.capsuleName());
-            return upload(
+            Answer<UploadedJson> uploaded = upload(
                     source,
                     label instanceof GuardedLabel guarded && guarded.begun().closed(),
                     bar -> label.upload(headerOf(chosen, attached), source, bar));
+            Bytes32.parseHex(uploaded.value().capsule().capsuleId())
+                    .asOptional()
+                    .ifPresent(cache::save);
+            return uploaded;
         }
     }
 
@@ -205,9 +268,13 @@ public final class PublishCommand implements Callable<Integer> {
         try {
             return label.pointAt(capsuleId, patchProblem);
         } catch (CtlFailure e) {
+            boolean unanswered =
+                    e.exitCode() == ExitCode.UNREACHABLE || (e instanceof NodeRefusal refusal && refusal.isFromProxy());
+            String outcome = unanswered
+                    ? "the node has not said whether the label has moved, so publish again: "
+                    : "setting the label failed: ";
             throw new CtlFailure(
-                    e.exitCode(),
-                    "the capsule " + capsuleId + " is published, but setting the label failed: " + e.getMessage());
+                    e.exitCode(), "the capsule " + capsuleId + " is published, but " + outcome + e.getMessage());
         }
     }
 
@@ -232,10 +299,14 @@ public final class PublishCommand implements Callable<Integer> {
     }
 
     private Source open(LongConsumer room) {
+        return open(room, ReleaseCache.none());
+    }
+
+    private Source open(LongConsumer room, ReleaseCache cache) {
         ProgressBar bar = bar("checking  ");
         Source.Checks checks = new Source.Checks(node.secrets(), room.andThen(bar::expect), bar);
         try {
-            return content.open(file, checks, release.as != null && !dryRun);
+            return content.open(file, checks, release.as != null && !dryRun, cache);
         } catch (IOException e) {
             throw new CtlFailure(ExitCode.NOT_FOUND, "cannot read " + FileTrouble.sentence(e));
         } finally {

@@ -51,8 +51,12 @@ sealed interface PublishedLabel permits GuardedLabel, LegacyLabel {
     /** Returns an answer that has the fields of {@code UploadedJson}. */
     Answer<?> upload(CapsuleHeader header, Source source, LongConsumer progress);
 
-    /** Has the node make the release's patches, and returns the reason if one is missing. */
-    Optional<String> makePatches(String capsuleId, boolean showsBars);
+    /**
+     * Has the node make the release's patches, and returns the reason if one is missing.
+     *
+     * @param all is false if the compressed copy for first downloads may follow after the move
+     */
+    Optional<String> makePatches(String capsuleId, boolean all, boolean showsBars);
 
     /** @param patchProblem comes from {@link #makePatches}, and keeps the node from repeating work that has just failed */
     LabelOutcome pointAt(String capsuleId, Optional<String> patchProblem);

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.follow.NewReportJson;
 import org.nonos.mesh.admin.follow.ReportApi;
@@ -39,7 +40,16 @@ public final class ReportOption {
     @Nullable
     String name;
 
-    boolean isGiven() {
+    @Option(
+            names = "--replica",
+            description =
+                    "With --report, say that this server may be removed at any time. The status then leaves it out once it is silent.")
+    public boolean replica;
+
+    public boolean isGiven() {
+        if (replica && !report) {
+            throw new CtlFailure(ExitCode.USAGE, "--replica applies only with --report");
+        }
         if (name != null && !report) {
             throw new CtlFailure(ExitCode.USAGE, "--report-as applies only with --report");
         }
@@ -75,7 +85,12 @@ public final class ReportOption {
         if (!report) {
             return List.of();
         }
-        return name == null ? List.of("--report") : List.of("--report", "--report-as=" + name);
+        return Stream.of(
+                        Optional.of("--report"),
+                        Optional.ofNullable(name).map("--report-as="::concat),
+                        Optional.of("--replica").filter(_ -> replica))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /** Returns the name under which a folder reports, if it does. */

@@ -3,18 +3,21 @@ package org.nonos.mesh.ctl.command.node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.nonos.mesh.ctl.backup.Backup;
+import org.nonos.mesh.ctl.backup.PackagedSettings;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.file.Backup;
 import org.nonos.mesh.ctl.run.FolderSettings;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.run.RealmKeySetting;
+import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
-import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.login.SystemService;
 import org.nonos.mesh.protocol.realm.RealmKeys;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +41,7 @@ public final class BackupCommands {
 
         int write(boolean identityOnly) throws IOException {
             ProgressBar bar = new ProgressBar(System.err, Terminal.isInteractive(), "writing");
-            Backup.write(
+            List<String> unknown = Backup.write(
                     data,
                     file,
                     identityOnly,
@@ -46,6 +49,14 @@ public final class BackupCommands {
                     bar);
             bar.clear();
             System.out.println("wrote " + file + ", " + Sizes.bytes(Files.size(file)));
+            if (!unknown.isEmpty() && !identityOnly) {
+                System.err.println("note: the backup leaves out what is not the node's own: "
+                        + PeerText.plain(String.join(", ", unknown)));
+            }
+            if (isPackagesNode() && Files.exists(SystemService.JOBS_DATA) && !identityOnly) {
+                System.err.println(
+                        "note: the backup leaves out the follows of sudo mesh follow --keep; on a new machine, give their commands again");
+            }
             boolean opens =
                     Files.exists(data.resolve("gateway/passphrase")) || Files.exists(data.resolve("passphrase"));
             System.out.println(
@@ -59,16 +70,20 @@ public final class BackupCommands {
             ProgressBar bar = new ProgressBar(System.err, Terminal.isInteractive(), "restoring");
             bar.expect(Files.size(file));
             NodeFolder.make(data);
-            Backup.restore(file, data, bar);
+            List<Path> setAside = Backup.restore(file, data, bar);
             bar.clear();
             System.out.println("restored into " + data
                     + "; make sure that the original node is stopped before you start this one");
             System.out.println(
-                    "settings and follows are as they were at the backup; repeat any later change, such as a new --require");
-            Optional<Path> keys = RealmKeySetting.find(data);
-            if (keys.isPresent()) {
-                askForCurrentKeys(keys.get());
+                    "settings and follows are as they were at the backup, so each follow keeps its version; repeat any later change, such as a new --require, and then run mesh capsule confirm FOLLOW");
+            System.out.println(
+                    "if the node reports to a publisher, she must remove its old entry with mesh rollout forget");
+            if (isPackagesNode()) {
+                linkPackagedSettings();
             }
+            Optional<Path> keys = RealmKeySetting.find(data);
+            keys.ifPresent(this::askForCurrentKeys);
+            setAside.forEach(Places::explainOldKeys);
             if (Files.isDirectory(data.resolve("gateway/zone-keys/tickets"))) {
                 System.out.println(
                         "run mesh zone recover -o DIR to get back the named shares that you created or updated"
@@ -77,18 +92,32 @@ public final class BackupCommands {
             return ExitCode.OK;
         }
 
-        /** The backup's key may have been replaced since, and would then let the removed machines read this node's releases. */
-        private void askForCurrentKeys(Path keys) throws IOException {
+        private boolean isPackagesNode() {
+            return data.toAbsolutePath().normalize().equals(SystemService.NODE_DATA)
+                    && Files.exists(SystemService.SETTINGS.resolve("mesh.properties"));
+        }
+
+        private void linkPackagedSettings() throws IOException {
+            PackagedSettings.link(data, SystemService.SETTINGS)
+                    .ifPresent(aside -> System.out.println("the node reads " + SystemService.SETTINGS
+                            + "/mesh.properties, which differs from the backup's settings; copy what you need from "
+                            + aside));
+            System.out.println(
+                    "root's follows were not in the backup, so they keep their present requirements and go on updating");
+        }
+
+        private void askForCurrentKeys(Path keys) {
             System.out.println("the node is in a closed mesh, and reads its keys only from " + keys
                     + "; put the current keys there, or change " + RealmKeys.SETTING + " in "
-                    + data.resolve("mesh.properties"));
-            if (Files.exists(keys) && keys.toRealPath().startsWith(data.toRealPath())) {
-                Path aside = keys.resolveSibling(keys.getFileName() + ".from-backup");
-                DurableFiles.rename(keys, aside);
-                System.out.println(
-                        "the node cannot start until then, because an old key would let removed machines in again; if the key has not been replaced since the backup, rename "
-                                + aside + " to " + keys.getFileName());
-            }
+                    + data.resolve("mesh.properties")
+                    + (Files.exists(keys) ? "" : "; the node cannot start until then"));
+        }
+
+        private static void explainOldKeys(Path aside) {
+            System.out.println(
+                    "the backup's key file is set aside, because an old key would let removed machines in again; if the key has not been replaced since the backup, rename "
+                            + aside + " to "
+                            + String.valueOf(aside.getFileName()).replace(Backup.SET_ASIDE, ""));
         }
     }
 

@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl.command.node;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,8 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.run.NodeProcess;
+import org.nonos.mesh.ctl.run.NodeSetup;
+import org.nonos.mesh.platform.login.SystemService;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,11 +35,16 @@ public final class ConfigCommand {
                             description = "The node's data folder (default: ${DEFAULT-VALUE}).")
                     Path data)
             throws IOException, InterruptedException {
+        boolean system = NodeSetup.ofService(data).isSystem() && Files.notExists(data.resolve("mesh.properties"));
+        Path folder = system ? SystemService.NODE_DATA : data.toAbsolutePath();
         List<String> command = new ArrayList<>(NodeProcess.command());
-        command.addAll(List.of("check-settings", "--mesh.data-dir=" + data.toAbsolutePath()));
-        int status = new ProcessBuilder(command).inheritIO().start().waitFor();
+        command.addAll(List.of("check-settings", "--mesh.data-dir=" + folder));
+        ProcessBuilder check = system
+                ? new ProcessBuilder(SystemService.asNode(command)).directory(folder.toFile())
+                : new ProcessBuilder(command);
+        int status = check.inheritIO().start().waitFor();
         if (status == ExitCode.OK) {
-            System.out.println("the settings are good");
+            System.out.println(system ? "the settings of the system service are good" : "the settings are good");
         }
         return status;
     }

@@ -49,7 +49,9 @@ final class JobList {
 
     private static String notRunning(NodeOptions node) {
         return "It does not run; "
-                + (node.hasSystemJobs() ? "sudo systemctl start " + SystemService.JOBS_UNIT : "mesh service install")
+                + (node.hasSystemJobs()
+                        ? "sudo systemctl enable --now " + SystemService.JOBS_UNIT
+                        : "mesh service install")
                 + " starts it.";
     }
 

@@ -213,7 +213,7 @@ public final class ReceiptCommand {
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(paramLabel = "RECEIPT", description = "The capsule's id, which has 64 hexadecimal digits.")
+        @Parameters(paramLabel = "RECEIPT", description = "The receipt's id, which has 64 hexadecimal digits.")
         String receiptId = "";
 
         @Option(

@@ -9,6 +9,7 @@ import org.nonos.mesh.ctl.option.ReleaseOptions;
 import org.nonos.mesh.zone.follow.LabelName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -24,6 +25,11 @@ final class PromoteCommand implements Callable<Integer> {
 
     @Parameters(index = "1", paramLabel = "TO", description = "The label to move, as in stable.shop.")
     String to = "";
+
+    @Option(
+            names = "--if-complete",
+            description = "Refuse a release whose rollout under the first label has not completed.")
+    boolean ifComplete;
 
     @Mixin
     ReleaseOptions.Retain retain = new ReleaseOptions.Retain();
@@ -49,7 +55,8 @@ final class PromoteCommand implements Callable<Integer> {
                 shrink.allowed,
                 missing.allowed,
                 patches.noPatches(),
-                approval.texts());
-        return RolloutCommand.move(node, name, RolloutApi.promote(name.text(), promotion));
+                approval.texts(),
+                ifComplete ? Boolean.TRUE : null);
+        return RolloutCommand.move(node, name, approval, RolloutApi.promote(name.text(), promotion));
     }
 }

@@ -7,6 +7,8 @@ import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.NodeRefusal;
+import org.nonos.mesh.ctl.option.ApprovalOption;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.publish.PatchWait;
 import org.nonos.mesh.ctl.view.ReleaseText;
@@ -26,6 +28,7 @@ import picocli.CommandLine.Command;
             UndoCommand.class,
             PromoteCommand.class,
             TokenCommand.class,
+            RolloutAcceptCommand.class,
             RolloutForgetCommand.class
         })
 public final class RolloutCommand {
@@ -40,25 +43,46 @@ public final class RolloutCommand {
     }
 
     /** Moves a label, and succeeds only if followers can see the move. */
-    static int move(NodeOptions node, LabelName name, Call<LabelMoveJson> call) {
+    static int move(NodeOptions node, LabelName name, ApprovalOption approval, Call<LabelMoveJson> call) {
+        if (node.own().remote()) {
+            return move(node, name, approval, call, false);
+        }
         return node.withNode(running -> {
             running.awaitPeers();
-            try (NodeClient client = node.connect()) {
-                Answer<LabelMoveJson> answer = new PatchWait(client, node.showsBars()).during(call);
-                LabelMoveJson move = answer.value();
-                node.show(System.out, answer, it -> System.out.println(ReleaseText.moved(it)));
-                ReleaseText.cost(move).ifPresent(System.err::println);
-                ReleaseText.patchProblem(move.patchProblem()).ifPresent(System.err::println);
-                ReleaseText.newLabel(move).ifPresent(System.err::println);
-                ReleaseText.pruned(move).ifPresent(System.err::println);
-                if (move.zoneCreated()) {
-                    System.err.println(ZoneText.created(name.zone().text()));
-                }
-                ZoneText.printWarnings(client.send(ZoneApi.show(name.zone().text())), System.err);
-                requireDelivered(move, running.isOnDemand());
-                return ExitCode.OK;
-            }
+            return move(node, name, approval, call, running.isOnDemand());
         });
+    }
+
+    private static int move(
+            NodeOptions node, LabelName name, ApprovalOption approval, Call<LabelMoveJson> call, boolean onDemand) {
+        try (NodeClient client = node.connect()) {
+            Answer<LabelMoveJson> answer = new PatchWait(client, node.showsBars()).during(call);
+            LabelMoveJson move = answer.value();
+            node.show(System.out, answer, it -> System.out.println(ReleaseText.moved(it)));
+            ReleaseText.failedBefore(move).ifPresent(System.err::println);
+            ReleaseText.renewed(move).filter(_ -> approval.isGiven()).ifPresent(System.err::println);
+            ReleaseText.cost(move).ifPresent(System.err::println);
+            ReleaseText.patchProblem(move.patchProblem()).ifPresent(System.err::println);
+            ReleaseText.newLabel(move).ifPresent(System.err::println);
+            ReleaseText.pruned(move).ifPresent(System.err::println);
+            if (move.zoneCreated()) {
+                System.err.println(ZoneText.created(name.zone().text()));
+            }
+            printZoneWarnings(client, name);
+            requireDelivered(move, onDemand);
+            return ExitCode.OK;
+        }
+    }
+
+    private static void printZoneWarnings(NodeClient client, LabelName name) {
+        try {
+            ZoneText.printWarnings(client.send(ZoneApi.show(name.zone().text())), System.err);
+        } catch (NodeRefusal e) {
+            // A publish token may not read the zone.
+            if (e.exitCode() != ExitCode.DENIED) {
+                throw e;
+            }
+        }
     }
 
     private static void requireDelivered(LabelMoveJson move, boolean onDemand) {

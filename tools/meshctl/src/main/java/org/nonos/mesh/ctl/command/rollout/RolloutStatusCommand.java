@@ -2,6 +2,7 @@ package org.nonos.mesh.ctl.command.rollout;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
@@ -10,13 +11,17 @@ import org.nonos.mesh.admin.follow.RolloutStatusJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.ctl.view.RolloutStatusText;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.protocol.text.ShortId;
+import org.nonos.mesh.protocol.text.TypedId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,7 +47,8 @@ public final class RolloutStatusCommand implements Callable<Integer> {
 
     @Option(
             names = {"-w", "--wait"},
-            description = "Wait until all servers run the release, or one refuses it.")
+            description =
+                    "Wait until all servers run the release and have confirmed that with a fresh report, or until one refuses it.")
     boolean waits;
 
     @Option(
@@ -59,12 +65,38 @@ public final class RolloutStatusCommand implements Callable<Integer> {
             description = "Succeed only if at least this many servers report (default: 1).")
     int expect = 1;
 
+    @Option(
+            names = "--machines",
+            paramLabel = "N",
+            description =
+                    "Succeed only if at least this many different nodes report. A node with several follows, or with clones, counts once.")
+    int machines = 1;
+
+    @Option(
+            names = "--capsule",
+            paramLabel = "ID",
+            description =
+                    "Succeed only for this release, and not for another that the label may name by now. Its short id is enough.")
+    @Nullable
+    String capsule;
+
+    /** This text tells the node which calls belong to one wait. */
+    private @Nullable String waitId;
+
     @Override
     public Integer call() {
         String name = RolloutCommand.name(typed).text();
-        if (expect < 1) {
+        if (capsule != null
+                && ShortId.of(capsule).isEmpty()
+                && !TypedId.parse(capsule).isOk()) {
             throw new CtlFailure(
-                    ExitCode.USAGE, "--expect must be at least 1, because a rollout without reports never succeeds");
+                    ExitCode.USAGE, "--capsule needs the release's id, or at least its first 8 hexadecimal digits");
+        }
+        waitId = waits ? UUID.randomUUID().toString() : null;
+        if (expect < 1 || machines < 1) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "--expect and --machines must be at least 1, because a rollout without reports never succeeds");
         }
         if (timeout != null && !waits) {
             throw new CtlFailure(ExitCode.USAGE, "--timeout applies only with --wait");
@@ -79,8 +111,9 @@ public final class RolloutStatusCommand implements Callable<Integer> {
     }
 
     private int run(String name) {
-        Answer<RolloutStatusJson> answer = waits ? await(name) : ask(name);
+        Answer<RolloutStatusJson> answer = waits ? await(name) : ask(name, false);
         RolloutStatusJson status = answer.value();
+        requireAwaited(status);
         node.show(System.out, answer, it -> {
             try (NodeClient client = node.connect()) {
                 RolloutStatusText.print(it, new NodeNames(client), System.out);
@@ -100,9 +133,8 @@ public final class RolloutStatusCommand implements Callable<Integer> {
             return new CtlFailure(
                     ExitCode.FAILED,
                     "the rollout has failed. " + status.summary()
-                            + " If the cause is in the release, publish a repair, or find a good release with mesh rollout history "
-                            + status.name()
-                            + " and go back with mesh rollout undo.");
+                            + " If the cause is in the release, publish a repair, or go back with mesh rollout undo --last-good "
+                            + status.name() + ". To have a refused release tried again, repeat its publish.");
         }
         boolean late = waits && status.knownState() == RolloutStatusJson.State.PENDING;
         return new CtlFailure(
@@ -115,17 +147,25 @@ public final class RolloutStatusCommand implements Callable<Integer> {
     private Answer<RolloutStatusJson> await(String name) {
         Duration limit = Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT);
         Polling polling = new Polling(MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
-        Answer<RolloutStatusJson> answer = polling.repeat(limit, ReadSession::mayPass, () -> ask(name));
+        Answer<RolloutStatusJson> answer = polling.repeat(limit, ReadSession::mayPass, () -> ask(name, false));
+        requireAwaited(answer.value());
         String shown = "";
+
         while (answer.value().knownState() == RolloutStatusJson.State.PENDING && !polling.hasLasted(limit)) {
             RolloutStatusJson before = answer.value();
             if (!before.summary().equals(shown)) {
+
                 shown = before.summary();
                 System.err.println("waiting: " + shown);
             }
-            polling.pause();
+            if (waitId == null) {
+                // This node is too old to hold a request until a report arrives.
+                polling.pause();
+            }
             answer = polling.repeat(
-                    limit, e -> ReadSession.mayPass(e) || e.exitCode() == ExitCode.UNREACHABLE, () -> ask(name));
+                    limit,
+                    e -> ReadSession.mayPass(e) || e.exitCode() == ExitCode.UNREACHABLE,
+                    () -> ask(name, waitId != null));
             if (!answer.value().capsuleId().equals(before.capsuleId())) {
                 throw superseded(before, answer.value());
             }
@@ -142,9 +182,33 @@ public final class RolloutStatusCommand implements Callable<Integer> {
                         + " shows the move. Run this command again to wait for the new release.");
     }
 
-    private Answer<RolloutStatusJson> ask(String name) {
+    private Answer<RolloutStatusJson> ask(String name, boolean hold) {
         try (NodeClient client = node.connect()) {
-            return client.exchange(ReportApi.status(name, expect));
+            return client.exchange(ReportApi.status(name, expect, machines, waitId, hold));
+        } catch (NodeRefusal e) {
+            if (waitId == null || !NodeRefusal.hasCode(e, RefusalCode.UNKNOWN_PARAMETER)) {
+                throw e;
+            }
+            System.err.println(
+                    "warning: the node is too old to ask for fresh reports, so a server that was killed may still count");
+            waitId = null;
+            return ask(name, false);
+        }
+    }
+
+    private void requireAwaited(RolloutStatusJson status) {
+        if (capsule != null
+                && !TypedId.parse(capsule)
+                        .asOptional()
+                        .map(it -> it.hex().equals(status.capsuleId()))
+                        .orElseGet(() -> ShortId.of(String.valueOf(capsule))
+                                .orElseThrow()
+                                .matches(status.capsuleId()))) {
+            throw new CtlFailure(
+                    ExitCode.CANNOT_TELL,
+                    status.name() + " names " + Sizes.brief(status.capsuleId())
+                            + ", and not the release of --capsule, so that release has been undone or replaced, or was never published here. On the publisher's node, mesh rollout history "
+                            + status.name() + " shows the moves.");
         }
     }
 }

@@ -38,6 +38,11 @@ final class UndoCommand implements Callable<Integer> {
     @Nullable
     String capsule;
 
+    @Option(
+            names = "--last-good",
+            description = "Go to the newest release whose rollout has completed. Repeating this changes nothing.")
+    boolean lastGood;
+
     @Mixin
     ReleaseOptions.Missing missing = new ReleaseOptions.Missing();
 
@@ -49,15 +54,22 @@ final class UndoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (revision != null && capsule != null) {
-            throw new CtlFailure(ExitCode.USAGE, "choose either --to-revision or --to");
+        if ((revision != null && capsule != null) || (lastGood && (revision != null || capsule != null))) {
+            throw new CtlFailure(ExitCode.USAGE, "choose one of --to-revision, --to and --last-good");
         }
         LabelName name = RolloutCommand.name(label);
         return RolloutCommand.move(
                 node,
                 name,
+                approval,
                 RolloutApi.undo(
                         name.text(),
-                        new UndoJson(revision, capsule, missing.allowed, patches.noPatches(), approval.texts())));
+                        new UndoJson(
+                                revision,
+                                capsule,
+                                missing.allowed,
+                                patches.noPatches(),
+                                approval.texts(),
+                                lastGood ? Boolean.TRUE : null)));
     }
 }

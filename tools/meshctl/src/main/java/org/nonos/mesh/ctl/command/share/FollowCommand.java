@@ -54,7 +54,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = "Keeps a folder at the newest version of a name or link, until Ctrl-C.",
         footerHeading =
-                "%nThese options apply only to releases, and not to shared folders:%n  --atomic, --check, --retry, --unpack   install and try a release%n  --require, --drop-require, --ignore    demand a proof or approvals%n  --report, --report-as                  tell the publisher%n%nmesh capsule ps lists the follows, and mesh capsule stop ends a kept one.%n%nExamples:%n",
+                "%nThese options apply only to releases, and not to shared folders:%n  --atomic, --check, --retry, --unpack   install and try a release%n  --require, --drop-require, --ignore    demand a proof or approvals%n  --health, --settle, --rolling          watch the service, and take turns%n  --report and its options               tell the publisher%n  --listed                               serve releases to other servers%n%nmesh capsule ps lists the follows, and mesh capsule stop ends a kept one.%n%nExamples:%n",
         footer = {
             "  mesh follow alice -o photos --every 1h",
             "  mesh follow stable.shop -o /opt/shop --atomic --exec 'systemctl restart shop'"
@@ -143,6 +143,26 @@ public final class FollowCommand implements Callable<Integer> {
         }
         job.check(node);
         reporting.check(node.own(), target);
+        if ((updates.rolling || updates.reportsOutput) && !reporting.isGiven()) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    (updates.rolling ? "--rolling" : "--report-output")
+                            + " works through the reports, so add --report");
+        }
+        if (updates.listed && once) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "--listed serves releases while the follow lasts, so it does not go with --once");
+        }
+        if (updates.rolling && once) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "--rolling waits for the other servers, so it does not go with --once");
+        }
+        if (updates.listed && !job.supervised && typedOutput == null) {
+            System.err.println("note: with --listed, every node of the mesh can see which releases this node has"
+                    + (Boolean.TRUE.equals(direct.chosen)
+                            ? ". With --direct, each source also sees its IP address, and the network sees who talks to whom"
+                            : ""));
+        }
         FolderTerms terms = updates.terms(Objects.requireNonNullElse(every, Duration.ZERO), node.json);
         requirement = terms.required();
         consent = dial.consent(job.supervised);
@@ -332,7 +352,10 @@ public final class FollowCommand implements Callable<Integer> {
                 Optional.ofNullable(direct.chosen),
                 live,
                 lasting,
-                reporting.reportAs(asJob(target)));
+                reporting.reportAs(asJob(target)),
+                reporting.replica,
+                updates.rolling,
+                updates.listed);
     }
 
     private void lastReportFailed(String cause) {

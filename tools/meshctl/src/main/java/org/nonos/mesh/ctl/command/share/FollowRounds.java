@@ -37,12 +37,16 @@ final class FollowRounds {
 
     private static final long RECONNECT_MILLIS = 3_000;
 
+    /** A waiting publisher asks for a fresh report just after a switch, and deleting an old release must not delay the answer. */
+    private static final Duration TIDYING_PAUSE = Duration.ofSeconds(1);
+
     private final FollowedFolder folder;
     private final ReadSession session;
     private final FolderRollout rollout;
     private final FollowOutput output;
     private Optional<RolloutFailure> handled = Optional.empty();
     private Optional<ReadJson> lastRead = Optional.empty();
+    private Optional<Polling> untidySince = Optional.empty();
     private String lookupWarning = "";
     private String lossWarning = "";
     private String workWarning = "";
@@ -71,12 +75,16 @@ final class FollowRounds {
         while (true) {
             output.noteWaiting(rollout.status());
             long idleMillis = rollout.work();
+            rollout.tidy();
             RolloutStatus status = rollout.status();
             if (rollout.loss().isPresent()) {
                 throw rollout.loss().get();
             }
             if (status.lastFailure().isPresent()) {
                 throw rollout.causeOf(status.lastFailure().get());
+            }
+            if (!waits && status.next().isPresent()) {
+                output.note("the new release is ready, and the kept job switches to it when this server has the turn");
             }
             if (!waits || status.switches() > 0 || status.phase() != RolloutStatus.Phase.WAITING) {
                 return confirmed;
@@ -204,7 +212,21 @@ final class FollowRounds {
                     .map(Release::capsule);
             workWarning = handle(rollout.causeOf(handled.get()), capsule, workWarning);
         }
-        return idleMillis;
+        if (changed) {
+            untidySince = Optional.of(new Polling());
+        }
+        return Math.min(idleMillis, tidyIfDue());
+    }
+
+    /** Returns the milliseconds until it should be called again. */
+    private long tidyIfDue() {
+        if (untidySince.filter(it -> it.hasLasted(TIDYING_PAUSE)).isPresent()) {
+            untidySince = Optional.empty();
+            rollout.tidy();
+        }
+        return untidySince
+                .map(it -> Math.max(1, TIDYING_PAUSE.toMillis() - it.elapsedMillis()))
+                .orElse(Long.MAX_VALUE);
     }
 
     private void report(RolloutStatus status, JobReport report) {

@@ -106,7 +106,8 @@ final class KeepOption {
 
     /** A server that loses one of these options by mistake goes on installing releases that nothing checks, starts or reports. */
     private static void warnOfDroppedOptions(Job earlier, Job wanted) {
-        String dropped = Stream.of("--check", "--exec", "--hook-timeout", "--delay", "--report")
+        String dropped = Stream.of(
+                        "--check", "--exec", "--health", "--rolling", "--hook-timeout", "--delay", "--report")
                 .filter(option -> has(earlier, option) && !has(wanted, option))
                 .collect(Collectors.joining(", "));
         if (!dropped.isEmpty()) {

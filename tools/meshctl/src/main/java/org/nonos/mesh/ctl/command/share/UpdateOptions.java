@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.command.share;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -10,6 +11,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.command.capsule.DropRequireOption;
 import org.nonos.mesh.ctl.command.capsule.RequireOption;
 import org.nonos.mesh.ctl.follow.FolderTerms;
+import org.nonos.mesh.ctl.follow.HealthCheck;
 import org.nonos.mesh.ctl.follow.ShellHook;
 import org.nonos.mesh.ctl.follow.UpdateHook;
 import org.nonos.mesh.ctl.option.TypedDelay;
@@ -22,6 +24,10 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code follow} that decide when a version is taken, which proof it needs, and what runs afterwards. */
 final class UpdateOptions {
+
+    private static final Duration DEFAULT_SETTLE = Duration.ofSeconds(30);
+    private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(10);
+
     @Mixin
     RequireOption required = new RequireOption();
 
@@ -50,11 +56,46 @@ final class UpdateOptions {
     String exec;
 
     @Option(
+            names = "--health",
+            paramLabel = "COMMAND",
+            description =
+                    "Keep testing the service with this shell command. A failure while a new release settles counts as one of --exec. Later the command runs every 10 seconds, and a failure is reported.")
+    @Nullable
+    String health;
+
+    @Option(
+            names = "--settle",
+            paramLabel = "DURATION",
+            converter = TypedDuration.class,
+            description =
+                    "With --health, a new release has this long to become healthy, and must then stay healthy for as long (default: 30s).")
+    @Nullable
+    Duration settle;
+
+    @Option(
+            names = "--rolling",
+            description =
+                    "With --report, switch only while no other server does, and keep the old release once another server has refused the new one.")
+    boolean rolling;
+
+    @Option(
+            names = "--listed",
+            description =
+                    "Fetch releases in public, and serve them to other nodes. Servers then share one download, react to a release at once, and count as a copy for publish --wait. With --direct, they also skip the relays. Every node of the mesh can see which releases this node has.")
+    boolean listed;
+
+    @Option(
+            names = "--report-output",
+            description =
+                    "With --report, tell the publisher the last lines of a failed hook. Everybody who has the zone's link can read them.")
+    boolean reportsOutput;
+
+    @Option(
             names = "--hook-timeout",
             paramLabel = "DURATION",
             converter = TypedDuration.class,
             description =
-                    "Stop a command of --check or --exec after this long, and count it as failed. Nothing stops it sooner. By default, only a newer release stops it.")
+                    "Stop a command of --check, --exec or --health after this long, and count it as failed. Nothing stops it sooner. By default, --health gets 10s, and only a newer release stops the others.")
     @Nullable
     Duration hookTimeout;
 
@@ -77,15 +118,22 @@ final class UpdateOptions {
 
     /** @param quiet whether the hook's standard output is discarded */
     FolderTerms terms(Duration every, boolean quiet) {
-        if (retry && exec == null) {
+        if (retry && exec == null && health == null) {
             throw new CtlFailure(
                     ExitCode.USAGE,
                     "--retry needs the hook to try; give the whole command again, with --exec and its other options");
         }
-        if (hookTimeout != null && check == null && exec == null) {
+        if (hookTimeout != null && check == null && exec == null && health == null) {
             throw new CtlFailure(
                     ExitCode.USAGE, "--hook-timeout limits --check and --exec; give one of them, or leave it out");
         }
+        if (settle != null && health == null) {
+            throw new CtlFailure(ExitCode.USAGE, "--settle applies only with --health");
+        }
+        Optional<HealthCheck> watched = hook(
+                        "--health", health, true, Optional.of(Objects.requireNonNullElse(hookTimeout, HEALTH_TIMEOUT)))
+                .map(it -> new HealthCheck(it, Objects.requireNonNullElse(settle, DEFAULT_SETTLE), Thread::sleep));
+        Optional<Duration> timeout = Optional.ofNullable(hookTimeout);
         try {
             SelectionRules rules = SelectionRules.of(ignored, true);
             return new FolderTerms(
@@ -97,17 +145,22 @@ final class UpdateOptions {
                     (path, folder) -> !rules.matchingOptions(path, folder).stream()
                             .reduce("!", (_, last) -> last)
                             .startsWith("!"),
-                    new FolderTerms.Hooks(hook("--check", check, quiet), hook("--exec", exec, quiet), retry));
+                    new FolderTerms.Hooks(
+                            hook("--check", check, quiet, timeout),
+                            hook("--exec", exec, quiet, timeout),
+                            retry,
+                            watched));
         } catch (PatternException e) {
             throw new CtlFailure(ExitCode.USAGE, String.valueOf(e.getMessage()).replace("--exclude", "--ignore"));
         }
     }
 
-    private Optional<UpdateHook> hook(String option, @Nullable String command, boolean quiet) {
+    private Optional<UpdateHook> hook(
+            String option, @Nullable String command, boolean quiet, Optional<Duration> timeout) {
         if (command != null && command.isBlank()) {
             throw new CtlFailure(ExitCode.USAGE, option + " is empty; give a command, or leave the option out");
         }
-        return Optional.ofNullable(command).map(it -> new ShellHook(it, Optional.ofNullable(hookTimeout), quiet));
+        return Optional.ofNullable(command).map(it -> new ShellHook(it, timeout, quiet, reportsOutput));
     }
 
     /** Returns these options for a kept job. {@code --retry} is left out, because it applies only once. */
@@ -129,6 +182,21 @@ final class UpdateOptions {
         }
         if (hookTimeout != null) {
             arguments.add("--hook-timeout=" + hookTimeout.toSeconds() + "s");
+        }
+        if (health != null) {
+            arguments.add("--health=" + health);
+        }
+        if (settle != null) {
+            arguments.add("--settle=" + settle.toSeconds() + "s");
+        }
+        if (listed) {
+            arguments.add("--listed");
+        }
+        if (rolling) {
+            arguments.add("--rolling");
+        }
+        if (reportsOutput) {
+            arguments.add("--report-output");
         }
         if (unpack) {
             arguments.add("--unpack");

@@ -23,6 +23,7 @@ import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.publish.PatchWait;
 import org.nonos.mesh.ctl.run.OnDemandNode;
 import org.nonos.mesh.ctl.view.LinkText;
+import org.nonos.mesh.ctl.view.LoneNode;
 import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.ReleaseText;
 import org.nonos.mesh.ctl.view.Sizes;
@@ -142,7 +143,7 @@ public final class ZoneCommand {
                 ReleaseText.patchProblem(changed.patchProblem()).ifPresent(System.err::println);
                 ZoneText.lifetimeWithoutOwner(changed).ifPresent(System.err::println);
                 ZoneText.printUnheardLabels(changed, "note: ", System.err);
-                requireFinished(running, changed);
+                requireFinished(node, running, changed);
                 return ExitCode.OK;
             }
         });
@@ -165,7 +166,7 @@ public final class ZoneCommand {
             String id = id(node, zone);
             node.change("removed", ZoneApi.removeLabel(id, label(label)));
             try (NodeClient client = node.connect()) {
-                requireFinished(running, client.send(ZoneApi.show(id)));
+                requireFinished(node, running, client.send(ZoneApi.show(id)));
             }
             return ExitCode.OK;
         });
@@ -286,14 +287,14 @@ public final class ZoneCommand {
             running.awaitPeers();
             try (NodeClient client = node.connect()) {
                 Answer<ZoneJson> zone = client.exchange(call.get());
-                requireFinished(running, zone.value());
+                requireFinished(node, running, zone.value());
                 node.show(System.out, zone, it -> System.out.println(done.apply(it)));
                 return ExitCode.OK;
             }
         });
     }
 
-    private static void requireFinished(OnDemandNode running, ZoneJson zone) {
+    private static void requireFinished(NodeOptions node, OnDemandNode running, ZoneJson zone) {
         ZoneText.printWarnings(zone, System.err);
         if (running.isOnDemand() && !zone.warnings().isEmpty()) {
             throw new CtlFailure(
@@ -310,7 +311,8 @@ public final class ZoneCommand {
                     ExitCode.TRY_LATER,
                     "the withdrawal is not complete; keep this node running and online, and repeat this command to check");
         }
-        if (zone.undelivered() || (zone.lastsUntilMillis() != 0 && zone.lastsUntilMillis() != zone.expiresAtMillis())) {
+        boolean undelivered = zone.undelivered() && (running.isOnDemand() || !warnIfAlone(node, zone));
+        if (undelivered || (zone.lastsUntilMillis() != 0 && zone.lastsUntilMillis() != zone.expiresAtMillis())) {
             throw new CtlFailure(
                     ExitCode.TRY_LATER,
                     "the change is stored here, but no other node has it yet; "
@@ -322,6 +324,12 @@ public final class ZoneCommand {
             throw new CtlFailure(
                     ExitCode.TRY_LATER,
                     "the change is stored, but it is not complete; keep this node running and online");
+        }
+    }
+
+    private static boolean warnIfAlone(NodeOptions node, ZoneJson zone) {
+        try (NodeClient client = node.connect()) {
+            return LoneNode.warnIfAlone(client, zone.lastsUntilMillis(), System.err);
         }
     }
 

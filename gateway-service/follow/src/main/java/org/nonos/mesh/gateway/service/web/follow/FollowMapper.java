@@ -36,6 +36,7 @@ final class FollowMapper {
         addFlag(words, "direct", asked.direct());
         addFlag(words, "live", asked.live());
         addFlag(words, "report", asked.report());
+        addFlag(words, "replica", asked.replica());
         addValue(words, "report-as", asked.reportAs());
         Objects.requireNonNullElse(asked.require(), List.<String>of()).forEach(it -> words.add("require=" + it));
         try {

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.web.follow;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.nonos.mesh.admin.follow.ForgetServersJson;
 import org.nonos.mesh.admin.follow.ForgottenServersJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -27,7 +28,7 @@ record ForgetServers(ReportService reports) {
                             && names.stream().allMatch(Objects::nonNull),
                     "Name 1 to " + MAX_NAMES + " servers, or set silent to true.");
             return new ForgottenServersJson(ReportMapper.servers(
-                    reports.forget(reports.labelOf(FollowMapper.name(name).text()), names, silent)));
+                    reports.forget(reports.labelOf(FollowMapper.name(name).text()), names, silent), Set.of()));
         });
     }
 }

@@ -1,9 +1,11 @@
 package org.nonos.mesh.gateway.service.web.follow;
 
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -20,8 +22,10 @@ import org.nonos.mesh.admin.follow.RolloutStatusJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.report.RolloutSummary;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.FollowerDetails;
 import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.SealedReport;
 import org.nonos.mesh.zone.ZoneVersion;
@@ -32,7 +36,7 @@ final class ReportMapper {
 
     private ReportMapper() {}
 
-    static RolloutStatusJson status(String name, RolloutSummary summary, int expect) {
+    static RolloutStatusJson status(String name, RolloutSummary summary, RolloutSummary.Expected expect) {
         return new RolloutStatusJson(
                 name,
                 summary.capsule().hex(),
@@ -42,10 +46,18 @@ final class ReportMapper {
                 summary.coverage().overflow(),
                 summary.coverage().storesAsked(),
                 summary.coverage().storesRead(),
-                servers(summary.servers()));
+                servers(summary.servers(), summary.cloned()),
+                summary.unconfirmed(),
+                addresses(summary.members().accepted()),
+                addresses(summary.members().missing()),
+                summary.members().ignored().size());
     }
 
-    private static String describe(RolloutSummary summary, int expect) {
+    static List<String> addresses(List<NodeId> nodes) {
+        return nodes.stream().map(it -> it.onionAddress().text()).toList();
+    }
+
+    private static String describe(RolloutSummary summary, RolloutSummary.Expected expect) {
         int total = summary.servers().size();
         String others = Stream.of(RolloutSummary.Standing.values())
                 .filter(it -> it != RolloutSummary.Standing.CURRENT && summary.count(it) > 0)
@@ -57,9 +69,30 @@ final class ReportMapper {
                         ? "No server has reported; a server reports only if it follows with --report."
                         : "The release runs on " + summary.count(RolloutSummary.Standing.CURRENT) + " of "
                                 + Plurals.count(total, "server") + (others.isEmpty() ? "." : " (" + others + ")."));
-        if (expect > Math.max(1, total)) {
-            text.add("At least " + expect + " servers are expected.");
+        if (expect.servers() > Math.max(1, total)) {
+            text.add("At least " + expect.servers() + " servers are expected.");
         }
+        if (expect.machines() > Math.max(1, summary.machines())) {
+            text.add("At least " + expect.machines() + " machines are expected, and the reports come from "
+                    + summary.machines() + ".");
+        }
+        addCount(text, summary.unconfirmed(), "server has", "servers have", "yet to confirm that with a fresh report");
+        addCount(text, summary.members().missing().size(), "accepted node has", "accepted nodes have", "not reported");
+        addCount(
+                text,
+                summary.members().ignored().size(),
+                "server does",
+                "servers do",
+                "not count, because mesh rollout accept does not list the node");
+        addCount(
+                text,
+                summary.outcome(expect) == RolloutSummary.Outcome.COMPLETE
+                        ? 0
+                        : summary.gone().size(),
+                "replica has",
+                "replicas have",
+                "left");
+        addCount(text, summary.cloned().size(), "node reports", "nodes report", "from a cloned data folder");
         if (summary.coverage().overflow()) {
             text.add(
                     "Reports are missing, because the directories and mirrors have no room for them; remove retired servers with mesh rollout forget, or use a mirror that has invited you.");
@@ -70,12 +103,21 @@ final class ReportMapper {
         return text.toString();
     }
 
-    static List<RolloutServerJson> servers(List<RolloutSummary.Server> servers) {
-        return servers.stream().map(ReportMapper::server).toList();
+    private static void addCount(StringJoiner text, int count, String one, String many, String rest) {
+        if (count > 0) {
+            text.add(Plurals.count(count, one, many) + " " + rest + ".");
+        }
     }
 
-    private static RolloutServerJson server(RolloutSummary.Server server) {
+    static List<RolloutServerJson> servers(List<RolloutSummary.Server> servers, Set<NodeId> cloned) {
+        return servers.stream()
+                .map(it -> server(it, cloned.contains(it.node())))
+                .toList();
+    }
+
+    private static RolloutServerJson server(RolloutSummary.Server server, boolean cloned) {
         FollowerReport report = server.report();
+        Optional<FollowerDetails.Approvals> approvals = report.details().approvals();
         return new RolloutServerJson(
                 server.id(),
                 report.name(),
@@ -85,8 +127,15 @@ final class ReportMapper {
                 report.wanted().map(Bytes32::hex).orElse(null),
                 report.running().map(Bytes32::hex).orElse(null),
                 report.version(),
-                report.reason().isEmpty() ? null : report.reason(),
-                server.header().atMillis());
+                server.reason().isEmpty() ? null : server.reason(),
+                server.header().atMillis(),
+                cloned,
+                approvals
+                        .map(it -> HexFormat.of().toHexDigits((int) it.policy()))
+                        .orElse(null),
+                approvals
+                        .map(it -> TimeUnit.SECONDS.toMillis(it.expiresAtSeconds()))
+                        .orElse(0L));
     }
 
     static String folder(String jobId) {

@@ -1,6 +1,8 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.capsule.PublishedJson;
@@ -18,6 +20,7 @@ import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -58,6 +61,21 @@ public final class PublishCapsule {
             @RequestParam(defaultValue = "4") int dataShards,
             @RequestParam(required = false) @Nullable String proof,
             ServerHttpRequest request) {
+        return publishFrom(Optional.empty(), name, version, dataShards, proof, request);
+    }
+
+    /** Names the capsule from which a body copies, and the length of the result. */
+    public record Base(Bytes32 capsule, long resultBytes) {}
+
+    /** Publishes the request's body, which consists of pieces if there is a base. */
+    public Mono<PublishedJson> publishFrom(
+            Optional<Base> base,
+            String name,
+            String version,
+            int dataShards,
+            @Nullable String proof,
+            ServerHttpRequest request) {
+        long length = base.map(Base::resultBytes).orElse(request.getHeaders().getContentLength());
         check(ErrorCodes.BAD_NAME, name, "");
         check(ErrorCodes.BAD_VERSION, name, version);
         if (version.isBlank()) {
@@ -73,7 +91,8 @@ public final class PublishCapsule {
                 .setName(name)
                 .setVersion(version)
                 .setDataShards(dataShards)
-                .setLength(Math.max(0, request.getHeaders().getContentLength()));
+                .setLength(Math.max(0, length));
+        base.ifPresent(it -> header.setBase(ByteString.copyFrom(it.capsule().toArray())));
         SlowUploads.allow(request);
         Mono<ByteString> attached =
                 proof == null ? Mono.just(ByteString.EMPTY) : Blocking.call(() -> proofs.toPublish(proof));
@@ -82,8 +101,18 @@ public final class PublishCapsule {
                         header.setProof(checked).build(),
                         request.getBody(),
                         guard.scanner(name)))
-                .as(upload -> room.admit(request, upload))
+                .as(upload -> room.admit(request, length, upload))
+                .onErrorMap(
+                        it -> base.isPresent() && Status.fromThrowable(it).getCode() == Status.Code.ABORTED,
+                        _ -> staleBase())
                 .map(this::toPublished);
+    }
+
+    /** Returns the refusal of a base that cannot be used. */
+    public static CallFailure staleBase() {
+        return CallFailure.conflict(
+                ErrorCodes.STALE_BASE,
+                "The node cannot copy from the base, so nothing was published. Send the whole capsule.");
     }
 
     private static void check(String code, String name, String version) {

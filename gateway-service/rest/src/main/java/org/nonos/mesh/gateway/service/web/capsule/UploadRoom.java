@@ -42,11 +42,11 @@ public final class UploadRoom {
     }
 
     /** Runs the upload, unless it comes with a publish token and would evict something. */
-    <T> Mono<T> admit(ServerHttpRequest request, Mono<T> upload) {
+    <T> Mono<T> admit(ServerHttpRequest request, long bytes, Mono<T> upload) {
         if (!PublishScope.limits(request)) {
             return upload;
         }
-        long bytes = request.getHeaders().getContentLength();
+
         if (bytes < 0) {
             return refuse(
                     request,
@@ -61,7 +61,7 @@ public final class UploadRoom {
     }
 
     /** Most clients read the answer only after they have sent everything, so the body is read for a moment and dropped. */
-    private static <T> Mono<T> refuse(ServerHttpRequest request, CallFailure refusal) {
+    public static <T> Mono<T> refuse(ServerHttpRequest request, CallFailure refusal) {
         return request.getBody()
                 .map(DataBufferUtils::release)
                 .take(DROP_TIMEOUT)

@@ -45,6 +45,7 @@ public final class RequestCodec {
     private static final int PUT_REPORT = 15;
     private static final int GET_REPORTS = 16;
     private static final int REMOVE_REPORTS = 17;
+    private static final int AWAIT_REPORTS = 18;
 
     /** By their number on the wire. */
     private static final List<ZoneRequest.Mode> MODES =
@@ -125,6 +126,8 @@ public final class RequestCodec {
                         .u32(it.known().epoch())
                         .u32(it.known().revision());
             case ZoneRequest.PutReport it -> it.report().write(out.u8(PUT_REPORT));
+            case ZoneRequest.AwaitReports it ->
+                it.topic().write(out.u8(AWAIT_REPORTS)).u63(it.cursor());
             case ZoneRequest.GetReports it ->
                 it.topic().write(out.u8(GET_REPORTS)).u63(it.cursor());
             case ZoneRequest.RemoveReports(ZoneHead head, ReportRemoval it) -> {
@@ -176,6 +179,7 @@ public final class RequestCodec {
             case AWAIT_HEAD -> zone(in).then(zone -> awaitHead(zone, in.u32(), in.u32()));
             case GET_KEY -> Decoded.ok(new ZoneRequest.GetKey(in.var(Ticket.SECRET_BYTES), in.bytes32()));
             case PUT_REPORT -> Decoded.ok(new ZoneRequest.PutReport(SealedReport.read(in)));
+            case AWAIT_REPORTS -> Decoded.ok(new ZoneRequest.AwaitReports(ReportTopic.read(in), in.u63()));
             case GET_REPORTS -> Decoded.ok(new ZoneRequest.GetReports(ReportTopic.read(in), in.u63()));
             case REMOVE_REPORTS -> head(in).then(head -> Decoded.ok(new ZoneRequest.RemoveReports(head, removal(in))));
             default -> Decoded.refused(UNKNOWN_TYPE, "no such request");

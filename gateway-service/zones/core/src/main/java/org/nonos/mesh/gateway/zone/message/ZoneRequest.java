@@ -74,6 +74,9 @@ public sealed interface ZoneRequest {
     /** @param cursor is 0 at first, and then that of the last reply, so that only newer reports are sent */
     record GetReports(ReportTopic topic, long cursor) implements ZoneRequest {}
 
+    /** Is answered as soon as {@link GetReports} would bring a report, and refused after two seconds without one. */
+    record AwaitReports(ReportTopic topic, long cursor) implements ZoneRequest {}
+
     /** @param head shows the key that has signed the removal */
     record RemoveReports(ZoneHead head, ReportRemoval removal) implements ZoneRequest {
         public static final int MAX_SLOTS = 1_024;

@@ -9,7 +9,7 @@ import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
-/** The followers that wait at this node for a zone's next version. Each holds a stream, so most streams are left to others. */
+/** Holds those who wait at this node for a zone's next version or report. Each holds a stream, so most streams are left to others. */
 final class HeadWaiters {
     static final int MAX_WAITERS = 48;
 
@@ -17,15 +17,23 @@ final class HeadWaiters {
     static final long WAIT_MILLIS = 25 * Intervals.SECOND;
 
     private final ZoneContext context;
+    private final int maxWaiters;
+    private final long waitMillis;
     private final Map<Mailbox<Bytes32>, Bytes32> waiting = new HashMap<>();
 
     HeadWaiters(ZoneContext context) {
+        this(context, MAX_WAITERS, WAIT_MILLIS);
+    }
+
+    HeadWaiters(ZoneContext context, int maxWaiters, long waitMillis) {
+        this.maxWaiters = maxWaiters;
+        this.waitMillis = waitMillis;
         this.context = context;
     }
 
     ZoneReply await(Bytes32 zone, BooleanSupplier hasNews) {
         Mailbox<Bytes32> signals = context.executor().newMailbox();
-        long endMillis = context.steadyMillis() + WAIT_MILLIS;
+        long endMillis = context.steadyMillis() + waitMillis;
         try {
             while (subscribe(signals, zone)) {
                 if (hasNews.getAsBoolean()) {
@@ -45,7 +53,7 @@ final class HeadWaiters {
     }
 
     private synchronized boolean subscribe(Mailbox<Bytes32> signals, Bytes32 zone) {
-        return waiting.size() < MAX_WAITERS && waiting.put(signals, zone) == null;
+        return waiting.size() < maxWaiters && waiting.put(signals, zone) == null;
     }
 
     /** A waiter gets one signal for each subscription, so none pile up. */

@@ -27,6 +27,11 @@ public final class MirrorResponder {
     /** Limits what replayed heads can make a mirror do. */
     private static final long NEWS_DELAY_MILLIS = 5 * Intervals.SECOND;
 
+    private static final int MAX_REPORT_WAITERS = 16;
+
+    /** A waiting publisher also looks for moves of her label and for silent servers, so her requests are held only briefly. */
+    private static final long REPORT_WAIT_MILLIS = 2 * Intervals.SECOND;
+
     private final ZoneContext context;
     private final HeadDirectory directory;
     private final MirrorStore store;
@@ -34,6 +39,7 @@ public final class MirrorResponder {
     private final WebMirror web;
     private final ReportStore reports;
     private final EarlyChunks early;
+    private final HeadWaiters reportWaiters;
     private final ChunkVerifier verifier = new ChunkVerifier();
 
     public MirrorResponder(
@@ -50,6 +56,7 @@ public final class MirrorResponder {
         this.web = web;
         this.reports = reports;
         this.early = new EarlyChunks(context, store);
+        this.reportWaiters = new HeadWaiters(context, MAX_REPORT_WAITERS, REPORT_WAIT_MILLIS);
         directory.reportTo(store::follow);
     }
 
@@ -74,7 +81,9 @@ public final class MirrorResponder {
 
                 case ZoneRequest.CheckWeb it -> web.offerFor(Grant.idOfTicket(it.ticket()));
                 case ZoneRequest.SetWeb it -> web.accept(it.consent());
-                case ZoneRequest.PutReport it -> reports.put(it.report());
+                case ZoneRequest.PutReport it -> putReport(it);
+                case ZoneRequest.AwaitReports it ->
+                    reportWaiters.await(it.topic().hash(), () -> reports.hasNews(it.topic(), it.cursor()));
                 case ZoneRequest.GetReports it -> reports.get(it);
                 case ZoneRequest.RemoveReports it ->
                     hasReplacedKey(it.head()) ? ZoneReply.Refusal.OUTDATED : reports.remove(it);
@@ -136,6 +145,14 @@ public final class MirrorResponder {
                         () -> head(zone, Bytes32.ZERO) instanceof ZoneReply.Head it
                                 && it.head().orElseThrow().version().compareTo(request.known()) > 0)
                 : ZoneReply.Refusal.NOT_HELD;
+    }
+
+    private ZoneReply putReport(ZoneRequest.PutReport request) {
+        ZoneReply reply = reports.put(request.report());
+        if (reply instanceof ZoneReply.Done) {
+            reportWaiters.wake(request.report().header().topic().hash());
+        }
+        return reply;
     }
 
     private ZoneReply putHead(ZoneRequest.PutHead request) {

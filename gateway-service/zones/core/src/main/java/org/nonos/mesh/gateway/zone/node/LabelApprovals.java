@@ -1,7 +1,6 @@
 package org.nonos.mesh.gateway.zone.node;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,6 +14,7 @@ import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.release.HistoryTable;
+import org.nonos.mesh.gateway.zone.release.MoveOptions;
 import org.nonos.mesh.gateway.zone.release.ReleaseCopies;
 import org.nonos.mesh.gateway.zone.release.ReleaseStore;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -23,7 +23,7 @@ import org.nonos.mesh.zone.LabelTarget;
 import org.nonos.mesh.zone.follow.LabelName;
 
 /**
- * Checks a publisher's approvals as her followers will, and keeps their companion capsules. It stores nothing itself: a label needs
+ * Checks a publisher's approvals as her followers will, and keeps their companion capsules. A label needs
  * approvals while its zone has the companion's label, and that label's history prunes the old companions.
  */
 public final class LabelApprovals {
@@ -62,8 +62,8 @@ public final class LabelApprovals {
     }
 
     /** Verifies approvals and publishes their companion, but moves no label. */
-    public Carried stage(LabelName typed, List<String> texts) {
-        return labels.locked(labels.name(typed), label -> publish(label, verify(label, texts, Optional.empty())));
+    public Carried stage(LabelName typed, MoveOptions options) {
+        return labels.locked(labels.name(typed), label -> publish(label, verify(label, options, Optional.empty())));
     }
 
     /** Returns the approvals that the label carries, unless this node has lost their capsule. */
@@ -81,21 +81,30 @@ public final class LabelApprovals {
                         .map(it -> new Carried(it, capsule.id())));
     }
 
-    static Optional<Bytes32> companionId(OwnLabels.Locked label) {
+    /** A label with the companions' ending is an ordinary one if it names a capsule that is known to be something else. */
+    Optional<Bytes32> companionId(OwnLabels.Locked label) {
+        return underCompanionsLabel(label).filter(this::mayBeCompanion);
+    }
+
+    private static Optional<Bytes32> underCompanionsLabel(OwnLabels.Locked label) {
         return label.zone()
                 .flatMap(it -> Companion.in(
                         it.written().content(), label.history().name().label()));
     }
 
+    private boolean mayBeCompanion(Bytes32 capsule) {
+        return store.describe(capsule).map(Companion::isPlausible).orElse(true);
+    }
+
     /** Returns the verified approvals of a move, or nothing if it neither has nor needs any. */
-    Optional<Approvals> check(OwnLabels.Locked label, Bytes32 capsule, List<String> texts) {
-        if (!texts.isEmpty()) {
+    Optional<Approvals> check(OwnLabels.Locked label, Bytes32 capsule, MoveOptions options) {
+        if (!options.approvals().isEmpty()) {
             ReleaseContent content = store.describe(capsule)
                     .orElseThrow(
                             () -> new ZoneFailure(
                                     ZoneFailure.Reason.NO_SUCH_CAPSULE,
                                     "This node does not know the capsule, so it cannot compare it with the approvals. Fetch or publish it first."));
-            return Optional.of(verify(label, texts, Optional.of(content)));
+            return Optional.of(verify(label, options, Optional.of(content)));
         }
         if (companionId(label).isPresent() && !label.history().names(capsule) && !isStillApproved(label, capsule)) {
             throw missing(label.history().name(), capsule);
@@ -119,13 +128,15 @@ public final class LabelApprovals {
                         + " was not moved, because each move needs new approvals, even one that goes back. Run mesh approval request --capsule "
                         + capsule.hex() + " --as " + name.text()
                         + " --policy POLICY -o request, and have the maintainers run mesh approval sign."
-                        + " Then publish, undo or promote with --approval for each of their files (approvals over REST).");
+                        + " Then publish, undo or promote with --approval for each of their files (approvals over REST)."
+                        + " If no server requires approvals, end them with mesh zone unset "
+                        + name.zone().text() + " " + companionOf(name).label().text() + ".");
     }
 
-    private Approvals verify(OwnLabels.Locked label, List<String> texts, Optional<ReleaseContent> content) {
+    private Approvals verify(OwnLabels.Locked label, MoveOptions options, Optional<ReleaseContent> content) {
         LabelName name = label.history().name();
         try {
-            Approvals approvals = Approvals.merge(texts.stream()
+            Approvals approvals = Approvals.merge(options.approvals().stream()
                     .map(it ->
                             ApprovalRefusal.valueOf(Armor.APPROVAL.unwrap(it).then(Approvals::decode), "an approval"))
                     .toList());
@@ -142,6 +153,9 @@ public final class LabelApprovals {
                     .map(Carried::approvals)
                     .ifPresent(
                             it -> approvals.requireNotBefore(it.chain().newest().id(), it.statement()));
+            if (options.token().isPresent()) {
+                requireOwnersPolicy(label, approvals);
+            }
             return approvals;
         } catch (ApprovalRefusal e) {
             throw new ZoneFailure(
@@ -149,19 +163,46 @@ public final class LabelApprovals {
         }
     }
 
-    /** Points the label at the capsule and, in the same head, the companion's label at the approvals. Returns the zone's hash. */
-    Bytes32 write(OwnLabels.Locked label, Bytes32 capsule, List<String> texts) {
+    /** A token may continue the label's policy, but only the operator chooses the first one. */
+    private void requireOwnersPolicy(OwnLabels.Locked label, Approvals approvals) {
+        Bytes32 policy = current(label)
+                .map(it -> it.approvals().chain().newest().id())
+                .orElse(label.history().policy());
+        if (companionId(label).isEmpty() || !approvals.chain().ids().contains(policy)) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.UNAPPROVED,
+                    label.history().name().text()
+                            + " was not moved, because a publish token cannot give a label its first policy or an unrelated one."
+                            + " Publish with these approvals once on the node's own machine, and the token can then use this policy and its successors.");
+        }
+    }
+
+    /** @param policy is the policy of the new approvals, if there are any */
+    record Written(Bytes32 zone, Optional<Bytes32> policy) {}
+
+    /** Points the label at the capsule and, in the same head, the companion's label at the approvals. */
+    Written write(OwnLabels.Locked label, Bytes32 capsule, MoveOptions options) {
         LabelName name = label.history().name();
         Map<Label, Optional<LabelTarget>> changes = new HashMap<>();
         changes.put(name.label(), Optional.of(new LabelTarget.Capsule(capsule)));
-        check(label, capsule, texts)
-                .ifPresent(it -> changes.put(
-                        companionOf(name).label(),
-                        Optional.of(new LabelTarget.Capsule(publish(label, it).companion()))));
-        return labels.write(label, changes);
+        Optional<Approvals> approvals = check(label, capsule, options);
+        approvals.ifPresent(it -> changes.put(
+                companionOf(name).label(),
+                Optional.of(new LabelTarget.Capsule(publish(label, it).companion()))));
+        return new Written(
+                labels.write(label, changes),
+                approvals.map(it -> it.chain().newest().id()));
     }
 
     private Carried publish(OwnLabels.Locked label, Approvals approvals) {
+        if (underCompanionsLabel(label).filter(it -> !mayBeCompanion(it)).isPresent()) {
+            LabelName taken = companionOf(label.history().name());
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT,
+                    "The approvals need the label " + taken.text()
+                            + ", which names another capsule. Remove that label with mesh zone unset "
+                            + taken.zone().text() + " " + taken.label().text() + ", and try again.");
+        }
         byte[] sealed = Companion.seal(approvals, label.zone().orElseThrow().address());
         Optional<ReleaseContent> content = Optional.of(ReleaseContent.of(sealed, Companion.NAME, Companion.VERSION));
         return labels.locked(companionOf(label.history().name()), companion -> {

@@ -128,7 +128,8 @@ public record NodeRoles(
                         new FollowedZones(context, network, resolver, denied)),
                 new ReadTable(context, network, storage.ownPacks(), storage.cache(), denied),
                 reportStore,
-                new ReportSender(context, network, storage.keys(), resolver::stored, limits.metered()),
+                new ReportSender(
+                        context, network, storage.keys(), resolver::stored, limits.metered(), storage.installation()),
                 new ReportReader(context, network, storage.keys()));
         if (directory.size() == 0 && mirror.zones().isEmpty() && owned.zones().isEmpty()) {
             context.clock().assume();

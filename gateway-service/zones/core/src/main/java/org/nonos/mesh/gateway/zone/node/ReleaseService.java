@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.zone.node;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.gateway.zone.ZoneContext;
@@ -35,11 +36,29 @@ public final class ReleaseService {
     /** Lists a label's revisions, beginning with the oldest. */
     public record Listing(int retain, List<Entry> entries) {}
 
-    /** @param capsuleName is the name of the label's latest capsule */
-    public record Beginning(long ticket, Optional<String> capsuleName, boolean needsApprovals) {}
+    /**
+     * @param capsuleName is the name of the label's latest capsule
+     * @param failed is the label's capsule if a server has refused it
+     */
+    public record Beginning(
+            long ticket, Optional<String> capsuleName, boolean needsApprovals, Optional<Bytes32> failed) {}
 
-    /** @param changed is false if the label named the capsule already */
-    public record Moved(OwnerService.LabelChange zone, Entry entry, boolean changed, int retain, int pruned) {}
+    /**
+     * @param changed is false if the label named the capsule already
+     * @param failedUnder is the label whose servers have refused this release before
+     */
+    public record Moved(
+            OwnerService.LabelChange zone,
+            Entry entry,
+            boolean changed,
+            int retain,
+            int pruned,
+            Optional<LabelName> failedUnder) {
+
+        private Moved failed(LabelName label) {
+            return new Moved(zone, entry, changed, retain, pruned, Optional.of(label));
+        }
+    }
 
     private record Move(Bytes32 capsule, Revision.Cause cause, String source, long ticket) {}
 
@@ -62,6 +81,8 @@ public final class ReleaseService {
     private final ReleasePruner pruner;
     private final ReleasePatches patches;
     private final LabelApprovals approvals;
+    private final LateCompression compression;
+    private volatile BiConsumer<LabelName, Revision> onUnpatched = (_, _) -> {};
 
     public ReleaseService(
             ZoneContext context, NodeRoles roles, OwnerService owner, RowTable.Source tables, ReleaseStore store) {
@@ -74,6 +95,12 @@ public final class ReleaseService {
         this.pruner = new ReleasePruner(context, table, store);
         this.patches = new ReleasePatches(store);
         this.approvals = new LabelApprovals(context, labels, table, store);
+        this.compression = new LateCompression(context, table, labels, patches);
+    }
+
+    /** Sets what is told of each move that has no patch from the label's previous capsule. The listener must not block. */
+    public void announceUnpatchedWith(BiConsumer<LabelName, Revision> listener) {
+        onUnpatched = listener;
     }
 
     public LabelApprovals approvals() {
@@ -83,8 +110,10 @@ public final class ReleaseService {
     /** Returns the labels that have a history, including removed ones, unless their zone is withdrawn. */
     public List<LabelName> names() {
         return table.names().stream()
-                .filter(name -> !name.label().text().endsWith(Companion.LABEL_ENDING))
-                .filter(name -> table.of(name).latest().isPresent())
+                .filter(name -> table.of(name)
+                        .latest()
+                        .filter(it -> !isCompanion(name, it))
+                        .isPresent())
                 .filter(name -> roles.owned()
                         .withLabelledName(name.zone())
                         .filter(zone -> !zone.head().isWithdrawn())
@@ -92,10 +121,20 @@ public final class ReleaseService {
                 .toList();
     }
 
+    private static boolean isCompanion(LabelName name, Revision revision) {
+        return name.label().text().endsWith(Companion.LABEL_ENDING)
+                && List.of("", Companion.NAME).contains(revision.contents().name());
+    }
+
     /** Returns a label's newest recorded revision, without waiting for a move that is under way. */
     public Optional<Entry> latest(LabelName name) {
         LabelHistory history = table.of(name);
         return history.latest().map(it -> entry(history, it, labels.findIfPossible(it.capsule())));
+    }
+
+    /** Returns the revision that a label names now. It asks no other layer. */
+    public Optional<Revision> current(LabelName name) {
+        return table.of(name).current();
     }
 
     public Listing history(LabelName name) {
@@ -155,8 +194,15 @@ public final class ReleaseService {
                                     .map(ReleaseStore.Capsule::name)
                                     .orElse(it.contents().name()))
                             .filter(it -> !it.isEmpty()),
-                    LabelApprovals.companionId(label).isPresent());
+                    approvals.companionId(label).isPresent(),
+                    failedRelease(label.history()));
         });
+    }
+
+    private static Optional<Bytes32> failedRelease(LabelHistory history) {
+        return history.current()
+                .filter(it -> it.outcome() == Revision.Outcome.FAILED)
+                .map(Revision::capsule);
     }
 
     /** Applies the guards to a release that is not uploaded yet. */
@@ -182,11 +228,15 @@ public final class ReleaseService {
                                 pruner.makeRoom(label.history(), retain, ticket.orElse(label.ticket()), length, room)));
     }
 
-    /** Records an upload, and returns the capsule to release. That is the current one if the upload is identical to it. */
+    /**
+     * Records an upload, and returns the capsule to release. That is the current one if the upload is identical to it, unless the current one
+     * has failed. Servers try a refused release again only under a new id.
+     */
     public Bytes32 uploaded(LabelName name, Bytes32 id, long ticket) {
         return labels.locked(labels.name(name), label -> {
             LabelHistory history = label.history();
             Bytes32 chosen = history.current()
+                    .filter(_ -> failedRelease(history).isEmpty())
                     .flatMap(it -> store.find(it.capsule()))
                     .filter(it -> it.held()
                             && store.find(id).filter(it::isSameRelease).isPresent())
@@ -209,10 +259,11 @@ public final class ReleaseService {
     }
 
     /** Works for about a second on the patches that {@link #release} needs, unless it would refuse the capsule. */
-    public PatchStore.Progress preparePatches(LabelName name, Bytes32 capsule, MoveOptions options) {
+    public PatchStore.Progress preparePatches(
+            LabelName name, Bytes32 capsule, MoveOptions options, PatchStore.Need need) {
         LabelHistory history = table.of(labels.name(name));
         guard(history, publishing(history, capsule, options), options);
-        return options.patches() ? patches.advance(history.patchTo(capsule), false) : PatchStore.Progress.ended("");
+        return options.patches() ? patches.advance(history.patchTo(capsule), need) : PatchStore.Progress.ended("");
     }
 
     public PatchStore.Progress patchProgress() {
@@ -237,6 +288,12 @@ public final class ReleaseService {
     public Moved undo(LabelName name, Optional<Long> revision, Optional<String> id, MoveOptions options) {
         return move(labels.name(name), options, label -> {
             LabelHistory history = requireReleases(label);
+            if (options.token().isPresent() && (revision.isPresent() || id.isPresent())) {
+                throw new ZoneFailure(
+                        ZoneFailure.Reason.CONFLICT,
+                        "A publish token can go back only to the previous release or to the last good one. Leave the target out.");
+            }
+            requireOwnRelease(history, options);
             Optional<Bytes32> unrecorded =
                     id.filter(_ -> revision.isEmpty()).flatMap(it -> ReleaseChoice.inGap(history, it, store));
             if (unrecorded.isPresent()) {
@@ -247,14 +304,51 @@ public final class ReleaseService {
         });
     }
 
+    /** Goes to the newest release that has completed. Repeating this changes nothing. */
+    public Moved undoToLastGood(LabelName name, MoveOptions options) {
+        return move(labels.name(name), options, label -> {
+            LabelHistory history = requireReleases(label);
+            Revision good = ReleaseChoice.lastGood(history);
+            if (!history.names(good.capsule())) {
+                requireOwnRelease(history, options);
+            }
+            return new Move(good.capsule(), Revision.Cause.UNDO, String.valueOf(good.number()), label.ticket());
+        });
+    }
+
+    private static void requireOwnRelease(LabelHistory history, MoveOptions options) {
+        Optional<String> publisher = history.current()
+                .filter(it -> it.cause() == Revision.Cause.PUBLISH)
+                .map(Revision::token);
+        if (options.token().isPresent() && !options.token().equals(publisher)) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT,
+                    history.name().text()
+                            + " was not moved, because a publish token can undo only a release that it has published, and only while the label names that release.");
+        }
+    }
+
     public Moved promote(LabelName from, LabelName to, MoveOptions options) {
+        return promote(from, to, false, options);
+    }
+
+    /** @param ifComplete refuses a release whose rollout under the first label has not completed */
+    public Moved promote(LabelName from, LabelName to, boolean ifComplete, MoveOptions options) {
         Revision source = labels.locked(labels.name(from), ReleaseService::requireReleases)
                 .current()
                 .orElseThrow(() -> noRelease(from));
-        return move(
+        if (ifComplete && source.outcome() != Revision.Outcome.COMPLETE) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT,
+                    to.text() + " was not moved, because the rollout of " + from.text()
+                            + (source.outcome().hasFailed() ? " has failed" : " has not completed")
+                            + "; mesh rollout status " + from.text() + " shows its servers.");
+        }
+        Moved moved = move(
                 labels.name(to),
                 options,
                 it -> new Move(source.capsule(), Revision.Cause.PROMOTE, from.text(), it.ticket()));
+        return source.outcome().hasFailed() ? moved.failed(from) : moved;
     }
 
     /** An unused name makes a new zone that has only this label. */
@@ -296,21 +390,28 @@ public final class ReleaseService {
             Move move = choice.apply(label);
             label.zone().ifPresent(roles.owner()::requireWritable);
             guard(label.history(), move, options);
-            approvals.check(label, move.capsule(), options.approvals());
+            approvals.check(label, move.capsule(), options);
             return new Planned(move, label.history());
         });
         Patched patched = pruner.sparing(planned.move().capsule(), () -> patchAndWrite(planned, options, 1));
         Written written = patched.written();
-        OwnerService.LabelChange change = deliver(written, patched.problem());
-        prunePatches();
         LabelHistory history = written.history();
         Revision revision = history.current().orElseThrow();
+        if (written.changed()
+                && history.previous().isPresent()
+                && !revision.cost().hasUpdate()) {
+            onUnpatched.accept(name, revision);
+        }
+        OwnerService.LabelChange change = deliver(written, patched.problem());
+        prunePatches();
+        compression.beginIfDue(name);
         return new Moved(
                 change,
                 entry(history, revision, labels.findIfPossible(revision.capsule())),
                 written.changed(),
                 history.copies().retain(),
-                prune(name));
+                prune(name),
+                Optional.of(name).filter(_ -> history.outcomeOf(revision.capsule()) == Revision.Outcome.FAILED));
     }
 
     /** No lock is held while the patches are made, so the order is checked again before the label moves. */
@@ -358,31 +459,54 @@ public final class ReleaseService {
         Revision.Contents contents = guard(before, move, options);
         ReleaseCost cost = patches.cost(before.patchTo(move.capsule()));
         table.makeRoomFor(before.name());
-        Bytes32 zone = approvals.write(label, move.capsule(), options.approvals());
-        Revision revision =
-                new Revision(before.nextNumber(), context.nowMillis(), contents, move.cause(), move.source(), cost);
-        LabelHistory after =
-                before.with(before.copies().retaining(options.retain())).moved(revision, move.ticket());
+        LabelApprovals.Written written = approvals.write(label, move.capsule(), options);
+        Revision revision = new Revision(
+                before.nextNumber(),
+                context.nowMillis(),
+                contents,
+                move.cause(),
+                move.source(),
+                cost,
+                options.token().orElse(""),
+                Revision.Outcome.UNKNOWN);
+        LabelHistory after = before.with(copiesFor(before, move, options))
+                .under(written.policy().orElse(before.policy()))
+                .moved(revision, move.ticket());
         try {
-            return new Written(zone, label.zone().isEmpty(), table.put(after), !before.names(move.capsule()));
+            return new Written(written.zone(), label.zone().isEmpty(), table.put(after), !before.names(move.capsule()));
         } catch (ZoneFailure e) {
             throw new ZoneFailure(
                     e.reason(), "The label has moved, but its history could not be stored. " + e.sentence());
         }
     }
 
+    /** The same content under a new id is no new release, so a retry or a thief cannot displace the earlier ones with it. */
+    private ReleaseCopies copiesFor(LabelHistory before, Move move, MoveOptions options) {
+        ReleaseCopies copies = before.copies()
+                .retaining(
+                        options.token().isPresent()
+                                ? before.copies().retainForToken(options.retain())
+                                : options.retain());
+        return before.current()
+                .map(Revision::capsule)
+                .filter(it -> move.cause() == Revision.Cause.PUBLISH && !it.equals(move.capsule()))
+                .filter(it -> store.describe(it)
+                        .filter(content -> store.describe(move.capsule()).equals(Optional.of(content)))
+                        .isPresent())
+                .map(copies::demoting)
+                .orElse(copies);
+    }
+
     private OwnerService.LabelChange deliver(Written written, String patchProblem) {
         return new OwnerService.LabelChange(owner.placed(written.zone()), written.created(), patchProblem);
     }
 
-    /** Records that all reporting servers run this capsule, so that the label keeps it until the next release has got that far. */
-    public void completed(LabelName name, Bytes32 capsule) {
+    /** Records how the servers have fared with this capsule. The label keeps a complete release until the next one has got that far. */
+    void record(LabelName name, Bytes32 capsule, Revision.Outcome outcome) {
         try {
             labels.locked(labels.name(name), label -> {
                 LabelHistory history = label.history();
-                return history.names(capsule)
-                        ? table.put(history.with(history.copies().completed(capsule)))
-                        : history;
+                return history.names(capsule) ? table.put(history.concluded(outcome)) : history;
             });
         } catch (ZoneFailure _) {
             // The zone is somebody else's, or the disk is full. The status that led here is true in both cases.
@@ -393,6 +517,7 @@ public final class ReleaseService {
     public void review() {
         labels.all().forEach(this::prune);
         prunePatches();
+        labels.all().forEach(compression::beginIfDue);
     }
 
     private void prunePatches() {

@@ -3,14 +3,20 @@ package org.nonos.mesh.gateway.zone.node;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.reader.FoundZone;
+import org.nonos.mesh.gateway.zone.report.AcceptedNodes;
 import org.nonos.mesh.gateway.zone.report.ReportReader;
 import org.nonos.mesh.gateway.zone.report.ReportSender;
 import org.nonos.mesh.gateway.zone.report.ReportedLabel;
 import org.nonos.mesh.gateway.zone.report.RolloutSummary;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.OnionAddress;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.Label;
@@ -47,6 +53,11 @@ public record ReportService(NodeRoles roles) {
         roles.reportSender().retire(follow::equals);
     }
 
+    /** Waits for up to two seconds until {@link #status} would show a new report. */
+    public void awaitNews(ReportedLabel target) {
+        roles.reportReader().awaitNews(target);
+    }
+
     public RolloutSummary status(ReportedLabel target) {
         ZoneHead head = ownZone(target).map(OwnedZone::head).orElseGet(() -> lookUp(target.link()));
         ZoneContent content = ZoneFailure.require(head.open(target.link().address()), ZoneFailure.Reason.MALFORMED);
@@ -54,7 +65,63 @@ public record ReportService(NodeRoles roles) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.UNKNOWN_NAME, RolloutFailure.noCapsule().sentence());
         }
-        return roles.reportReader().read(target, head.mirrors(), capsule, head.version());
+        return roles.reportReader()
+                .read(
+                        target,
+                        head.mirrors(),
+                        new RolloutSummary.Wanted(capsule, head.version(), Companion.in(content, target.label())));
+    }
+
+    /**
+     * Changes the list of the nodes whose reports count, and returns it.
+     *
+     * @param added holds addresses of nodes, or what {@link RolloutSummary.Server#isCalled} accepts for a server that has reported
+     */
+    public List<NodeId> accept(ReportedLabel target, List<String> added, List<String> removed) {
+        AcceptedNodes accepted = roles.reportReader().accepted();
+        List<NodeId> before = accepted.of(target);
+        if (added.isEmpty() && removed.isEmpty()) {
+            return before;
+        }
+        boolean needsStatus = Stream.concat(added.stream(), removed.stream())
+                .anyMatch(it -> addressed(it, before).isEmpty());
+        List<RolloutSummary.Server> all = needsStatus ? everybody(status(target)) : List.of();
+        Function<List<String>, List<NodeId>> nodes = names -> names.stream()
+                .map(it -> addressed(it, before).orElseGet(() -> nodeNamed(all, it)))
+                .toList();
+        return accepted.change(target, nodes.apply(added), nodes.apply(removed));
+    }
+
+    /** Ends the list of nodes, and returns it empty. */
+    public List<NodeId> acceptAnybody(ReportedLabel target) {
+        roles.reportReader().accepted().clear(target);
+        return List.of();
+    }
+
+    private static Optional<NodeId> addressed(String typed, List<NodeId> accepted) {
+        return OnionAddress.parse(typed)
+                .asOptional()
+                .map(OnionAddress::nodeId)
+                .or(() -> accepted.stream()
+                        .filter(it -> it.shortName().equals(typed))
+                        .findFirst());
+    }
+
+    /** A stranger can report under any name, so a name must belong to one node. */
+    private static NodeId nodeNamed(List<RolloutSummary.Server> all, String name) {
+        return named(
+                        List.copyOf(all.stream()
+                                .filter(it -> it.isCalled(name))
+                                .collect(Collectors.toMap(RolloutSummary.Server::node, it -> it, (first, _) -> first))
+                                .values()),
+                        name)
+                .node();
+    }
+
+    private static List<RolloutSummary.Server> everybody(RolloutSummary summary) {
+        return Stream.of(summary.servers(), summary.gone(), summary.members().ignored())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /**
@@ -64,7 +131,7 @@ public record ReportService(NodeRoles roles) {
      * @param silent whether all silent servers are removed too
      */
     public List<RolloutSummary.Server> forget(ReportedLabel target, List<String> names, boolean silent) {
-        List<RolloutSummary.Server> all = status(target).servers();
+        List<RolloutSummary.Server> all = everybody(status(target));
         List<RolloutSummary.Server> chosen = Stream.concat(
                         names.stream().map(it -> named(all, it)),
                         all.stream().filter(it -> silent && it.standing() == RolloutSummary.Standing.SILENT))
@@ -81,7 +148,8 @@ public record ReportService(NodeRoles roles) {
         if (found.isEmpty()) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.NOT_FOUND,
-                    "No server reports under that name or id; mesh rollout status lists them.");
+                    "No server reports under " + (FollowerReport.isName(name) ? name : "that name or id")
+                            + "; mesh rollout status lists them.");
         }
         if (found.size() > 1) {
             throw new ZoneFailure(

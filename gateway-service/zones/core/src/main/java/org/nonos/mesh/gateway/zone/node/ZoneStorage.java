@@ -9,6 +9,23 @@ import org.nonos.mesh.gateway.zone.store.RowTable;
  *
  * @param keys what cannot be fetched again: keys, names, tickets, consent, the highest heads
  * @param records what is stored for others
+ * @param installation is a 32-bit number that differs between a data folder and its copies, or 0 if it is unknown
  */
 public record ZoneStorage(
-        RowTable.Source keys, RowTable.Source records, PackStore ownPacks, PackStore mirroredPacks, ChunkCache cache) {}
+        RowTable.Source keys,
+        RowTable.Source records,
+        PackStore ownPacks,
+        PackStore mirroredPacks,
+        ChunkCache cache,
+        long installation) {
+
+    /** Describes storage that nobody can copy. */
+    public ZoneStorage(
+            RowTable.Source keys,
+            RowTable.Source records,
+            PackStore ownPacks,
+            PackStore mirroredPacks,
+            ChunkCache cache) {
+        this(keys, records, ownPacks, mirroredPacks, cache, 0);
+    }
+}

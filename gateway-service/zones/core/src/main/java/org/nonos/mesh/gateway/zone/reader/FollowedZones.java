@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.remote.Destination;
 import org.nonos.mesh.gateway.zone.remote.HeadClient;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
@@ -21,7 +22,12 @@ public final class FollowedZones {
     /** Bounds how long the nodes of one lookup can hide a version together. */
     private static final int MAX_RECHECKS = 96;
 
-    private record Known(FoundZone zone, int rechecks) {}
+    /** @param announcer has said that it has a newer head */
+    private record Known(FoundZone zone, int rechecks, Optional<NodeId> announcer) {
+        Known(FoundZone zone, int rechecks) {
+            this(zone, rechecks, Optional.empty());
+        }
+    }
 
     private final ZoneContext context;
     private final ZoneNetwork network;
@@ -38,13 +44,14 @@ public final class FollowedZones {
 
     public FoundZone find(ZoneLink link, boolean stale, Isolation isolation, boolean recheck) {
         denied.requireAllowed(link.address().id().hash());
-        Known next = Optional.ofNullable(known.remove(isolation))
-                .filter(it -> recheck
+        Optional<Known> last = Optional.ofNullable(known.remove(isolation));
+        Known next = last.filter(it -> recheck
                         && it.rechecks() < MAX_RECHECKS
                         && suits(it.zone().head(), link)
                         && isUnchanged(it))
                 .map(it -> new Known(it.zone(), it.rechecks() + 1))
-                .orElseGet(() -> new Known(resolver.find(link, stale, isolation), 0));
+                .orElseGet(() -> new Known(
+                        resolver.find(link, stale, isolation, last.flatMap(it -> announcedTo(isolation, it))), 0));
         if (!next.zone().witnesses().isEmpty()) {
             known.put(isolation, next);
         }
@@ -52,6 +59,24 @@ public final class FollowedZones {
             network.release(isolation);
         }
         return next.zone();
+    }
+
+    /** Notes that this node has announced a newer head, so that the next lookup reads that head only once. */
+    public void expectNewsAt(Destination announcer, Isolation isolation) {
+        Optional<NodeId> node = switch (announcer) {
+            case Destination.Mirror(NodeId it) -> Optional.of(it);
+            case Destination.Directory(NodeId it) -> Optional.of(it);
+            case Destination.Owner _ -> Optional.empty();
+        };
+        known.computeIfPresent(isolation, (_, it) -> new Known(it.zone(), it.rechecks(), node));
+    }
+
+    /** All followers of a zone get the same new head, so its hash does not tell them apart as that of an old one would. */
+    private Optional<ZoneHead> announcedTo(Isolation isolation, Known last) {
+        ZoneHead old = last.zone().head();
+        return last.announcer()
+                .flatMap(it -> new HeadClient(context, network, isolation).peek(old.zone(), it))
+                .filter(it -> it.version().compareTo(old.version()) > 0 && context.accepts(it));
     }
 
     private boolean suits(ZoneHead head, ZoneLink link) {

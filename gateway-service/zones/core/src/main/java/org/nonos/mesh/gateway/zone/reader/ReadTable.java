@@ -177,13 +177,18 @@ public final class ReadTable {
     /** Waits in the same way, over the circuits of the given isolation. */
     public Optional<Boolean> awaitNews(FoundZone zone, Isolation isolation) {
         ZoneHead head = zone.head();
-        return Stream.concat(
-                        zone.holders().stream().filter(Destination.Mirror.class::isInstance),
-                        network.ring().directories(head.zone()).stream().map(Destination.Directory::new))
-                .findFirst()
+        return waitsAt(zone)
                 .flatMap(node -> network.ask(node, isolation, new ZoneRequest.AwaitHead(head.zone(), head.version())))
                 .filter(reply -> reply instanceof ZoneReply.Done || reply == ZoneReply.Refusal.OUTDATED)
                 .map(ZoneReply.Done.class::isInstance);
+    }
+
+    /** Returns the node at which {@link #awaitNews} waits. */
+    public Optional<Destination> waitsAt(FoundZone zone) {
+        return Stream.concat(
+                        zone.holders().stream().filter(Destination.Mirror.class::isInstance),
+                        network.ring().directories(zone.head().zone()).stream().map(Destination.Directory::new))
+                .findFirst();
     }
 
     public Read require(String id) {

@@ -107,17 +107,23 @@ public final class ZoneResolver {
 
     /** With other circuits than those of reading, for a lookup that the node's holder record will follow. */
     public FoundZone find(ZoneLink link, boolean stale, Isolation isolation) {
+        return find(link, stale, isolation, Optional.empty());
+    }
+
+    /** @param expected is a new head that one node has shown, so that the others need not send it again */
+    FoundZone find(ZoneLink link, boolean stale, Isolation isolation, Optional<ZoneHead> expected) {
         Bytes32 zone = link.address().id().hash();
         denied.requireAllowed(zone);
         List<NodeId> contacts = link.contacts().stream().map(Contact::node).toList();
         List<NodeId> mirrors = Stream.of(
                         link.mirrors(),
                         contacts,
+                        expected.map(ZoneHead::mirrors).orElse(List.of()),
                         stored(zone).map(ZoneHead::mirrors).orElse(List.of()))
                 .flatMap(List::stream)
                 .toList();
-        HeadAnswers answers =
-                new HeadClient(context, network, isolation).find(link.address().id(), link.min(), mirrors, contacts);
+        HeadAnswers answers = new HeadClient(context, network, isolation)
+                .find(link.address().id(), link.min(), mirrors, contacts, expected);
         HeadSelector selector = select(link, answers);
         if (answers.byNode().isEmpty()
                 && selector.highest().isEmpty()

@@ -1,9 +1,11 @@
 package org.nonos.mesh.gateway.zone.release;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.message.Fields;
@@ -23,9 +25,11 @@ import org.nonos.mesh.zone.follow.LabelName;
  * @param ticket is the highest ticket among the label's changes
  * @param active is true if the label names the capsule of the last revision, and false if it names no capsule
  * @param revisions begins with the oldest
+ * @param policy is the policy of the label's latest approvals, or zero. It outlasts the loss of their capsule
  */
 public record LabelHistory(
-        LabelName name, long ticket, boolean active, List<Revision> revisions, ReleaseCopies copies) {
+        LabelName name, long ticket, boolean active, List<Revision> revisions, ReleaseCopies copies, Bytes32 policy) {
+
     public static final int MAX_REVISIONS = 200;
 
     /** Followers chain eight patches, and a delayed one asks for a release that is no longer current. */
@@ -34,7 +38,7 @@ public record LabelHistory(
     static final RowFormat<LabelHistory> FORMAT = new RowFormat<>(LabelHistory::write, LabelHistory::read);
 
     static LabelHistory empty(LabelName name) {
-        return new LabelHistory(name, 0, false, List.of(), ReleaseCopies.NONE);
+        return new LabelHistory(name, 0, false, List.of(), ReleaseCopies.NONE, Bytes32.ZERO);
     }
 
     public Optional<Revision> latest() {
@@ -89,16 +93,54 @@ public record LabelHistory(
                         .skip(revisions.size() < MAX_REVISIONS ? 0 : 1)
                         .toList();
         return new LabelHistory(
-                name, Math.max(ticket, moveTicket), true, all, copies.releasing(next.capsule(), moveTicket));
+                name, Math.max(ticket, moveTicket), true, all, copies.releasing(next.capsule(), moveTicket), policy);
+    }
+
+    /** Records what the current revision costs now. */
+    public LabelHistory costing(ReleaseCost cost) {
+        return with(policy, it -> it.equals(revisions.getLast()) ? it.with(cost) : it);
     }
 
     /** Returns the history after the label was removed, or pointed at something that is no capsule. */
     LabelHistory ended(long endTicket) {
-        return new LabelHistory(name, Math.max(ticket, endTicket), false, revisions, copies);
+        return new LabelHistory(name, Math.max(ticket, endTicket), false, revisions, copies, policy);
     }
 
     public LabelHistory with(ReleaseCopies next) {
-        return new LabelHistory(name, ticket, active, revisions, next);
+        return new LabelHistory(name, ticket, active, revisions, next, policy);
+    }
+
+    public LabelHistory under(Bytes32 policyId) {
+        return new LabelHistory(name, ticket, active, revisions, copies, policyId);
+    }
+
+    /** Records the outcome of the current revision. A server that joins later or tries again does not undo an earlier result. */
+    public LabelHistory concluded(Revision.Outcome outcome) {
+        Revision last = revisions.getLast();
+        if (outcome == Revision.Outcome.PENDING && last.outcome() != Revision.Outcome.UNKNOWN) {
+            return this;
+        }
+        List<Revision> all = new ArrayList<>(revisions);
+        boolean unproven =
+                outcome == Revision.Outcome.UNHEALTHY && !last.outcome().hasCompleted();
+        all.set(all.size() - 1, last.with(last.token(), unproven ? Revision.Outcome.FAILED : outcome));
+        return new LabelHistory(
+                name,
+                ticket,
+                active,
+                List.copyOf(all),
+                outcome == Revision.Outcome.COMPLETE ? copies.completed(last.capsule()) : copies,
+                policy);
+    }
+
+    /** Returns the latest result that any revision of this capsule has had. */
+    public Revision.Outcome outcomeOf(Bytes32 capsule) {
+        return revisions.reversed().stream()
+                .filter(it -> it.capsule().equals(capsule))
+                .map(Revision::outcome)
+                .filter(it -> it.hasCompleted() || it.hasFailed())
+                .findFirst()
+                .orElse(Revision.Outcome.UNKNOWN);
     }
 
     /** Returns the copies that other labels must not prune. A label that has ended needs no releases. */
@@ -138,6 +180,8 @@ public record LabelHistory(
         Fields.writeList(out, revisions, it -> it.write(out));
         copies.write(out);
         revisions.forEach(it -> it.cost().write(out));
+        out.bytes32(policy);
+        revisions.forEach(it -> out.text(it.token()).text(it.outcome().name()));
     }
 
     private static LabelHistory read(ByteReader in) {
@@ -146,17 +190,32 @@ public record LabelHistory(
                 in.i64(),
                 in.flag(),
                 Fields.readList(in, MAX_REVISIONS, () -> Revision.read(in)),
-                ReleaseCopies.read(in));
+                ReleaseCopies.read(in),
+                Bytes32.ZERO);
         // Rows that were written before there were patches end here.
-        return in.remaining() == 0 ? history : history.withCosts(in);
+        LabelHistory priced = in.remaining() == 0 ? history : history.withCosts(in);
+        // Release 0.5.0 recorded only the last release that had completed.
+        return in.remaining() == 0
+                ? priced.with(
+                        Bytes32.ZERO,
+                        it -> it.with(
+                                "",
+                                it.capsule().equals(history.copies.lastComplete())
+                                        ? Revision.Outcome.COMPLETE
+                                        : Revision.Outcome.UNKNOWN))
+                : priced.with(
+                        in.bytes32(),
+                        it -> it.with(
+                                in.text(RowFormat.MAX_LENGTH),
+                                Revision.Outcome.valueOf(in.text(RowFormat.MAX_LENGTH))));
     }
 
     private LabelHistory withCosts(ByteReader in) {
+        return with(policy, it -> it.with(ReleaseCost.read(in)));
+    }
+
+    private LabelHistory with(Bytes32 policyId, UnaryOperator<Revision> change) {
         return new LabelHistory(
-                name,
-                ticket,
-                active,
-                revisions.stream().map(it -> it.with(ReleaseCost.read(in))).toList(),
-                copies);
+                name, ticket, active, revisions.stream().map(change).toList(), copies, policyId);
     }
 }

@@ -12,6 +12,7 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
  * @param patches is false if the move makes no patches
  * @param cancelled says whether the caller has gone, in which case a label that waits for its patches does not move
  * @param approvals holds the text of each maintainer's approval
+ * @param token is the id of the caller's publish token, and is empty for the operator
  */
 public record MoveOptions(
         Optional<Integer> retain,
@@ -20,7 +21,9 @@ public record MoveOptions(
         boolean allowMissing,
         boolean patches,
         BooleanSupplier cancelled,
-        List<String> approvals) {
+        List<String> approvals,
+        Optional<String> token) {
+
     public static final MoveOptions DEFAULT = new MoveOptions(Optional.empty(), false, false, false);
 
     public MoveOptions {
@@ -32,14 +35,18 @@ public record MoveOptions(
     }
 
     public MoveOptions(Optional<Integer> retain, boolean allowShrink, boolean allowOlder, boolean allowMissing) {
-        this(retain, allowShrink, allowOlder, allowMissing, true, () -> false, List.of());
+        this(retain, allowShrink, allowOlder, allowMissing, true, () -> false, List.of(), Optional.empty());
     }
 
     public MoveOptions withPatches(boolean wanted, BooleanSupplier callerHasGone) {
-        return new MoveOptions(retain, allowShrink, allowOlder, allowMissing, wanted, callerHasGone, approvals);
+        return new MoveOptions(retain, allowShrink, allowOlder, allowMissing, wanted, callerHasGone, approvals, token);
     }
 
     public MoveOptions withApprovals(List<String> texts) {
-        return new MoveOptions(retain, allowShrink, allowOlder, allowMissing, patches, cancelled, texts);
+        return new MoveOptions(retain, allowShrink, allowOlder, allowMissing, patches, cancelled, texts, token);
+    }
+
+    public MoveOptions by(Optional<String> tokenId) {
+        return new MoveOptions(retain, allowShrink, allowOlder, allowMissing, patches, cancelled, approvals, tokenId);
     }
 }

@@ -15,12 +15,19 @@ public interface PatchStore {
 
     record Patch(Bytes32 id, PatchName name, long bytes) {}
 
-    /**
-     * Works for about a second on this patch and on the one without a base. The work ends unless the call is repeated.
-     *
-     * @param urgent gives up instead of queueing, or of encoding for more than a few seconds
-     */
-    Progress prepare(PatchName move, boolean urgent);
+    /** Says which patches a caller needs, and how soon. */
+    enum Need {
+        ALL,
+        /** A small update is enough, because the compressed target can follow the move. */
+        UPDATE,
+        /** This is like {@link #UPDATE}, but gives up instead of queueing, or of encoding for more than a few seconds. */
+        URGENT,
+        /** Nobody waits, so the work yields to any other. */
+        BACKGROUND
+    }
+
+    /** Works for about a second on this patch and on the one without a base. The work ends unless the call is repeated. */
+    Progress prepare(PatchName move, Need need);
 
     /** Returns the progress of the running work, whoever has asked for it. */
     Progress current();

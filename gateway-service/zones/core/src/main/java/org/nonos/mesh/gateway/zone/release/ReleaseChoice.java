@@ -43,6 +43,18 @@ public final class ReleaseChoice {
         return previous;
     }
 
+    /** Returns the newest revision that has completed, unless a server has refused its release since. That is the current one only while it is healthy. */
+    public static Revision lastGood(LabelHistory history) {
+        return history.revisions().reversed().stream()
+                .filter(it -> it.outcome().hasCompleted()
+                        && history.outcomeOf(it.capsule()).hasCompleted())
+                .filter(it ->
+                        !history.names(it.capsule()) || history.outcomeOf(it.capsule()) == Revision.Outcome.COMPLETE)
+                .findFirst()
+                .orElseThrow(
+                        () -> lacks(history, "release that has completed on the servers that follow with --report"));
+    }
+
     /** Returns the capsule with this id if the history lacks it, but may have missed its release. */
     public static Optional<Bytes32> inGap(LabelHistory history, String id, ReleaseStore store) {
         if (!history.mayHaveGapAfter(0)) {

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.zone.release;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +38,21 @@ public record ReleaseCopies(int retain, Bytes32 lastComplete, List<Bytes32> rele
 
     public ReleaseCopies retaining(Optional<Integer> count) {
         return new ReleaseCopies(count.orElse(retain), lastComplete, released, uploads);
+    }
+
+    /** Returns the retention that a publish token's request leads to. A token may keep more releases, but never fewer, and never only one. */
+    public Optional<Integer> retainForToken(Optional<Integer> asked) {
+        return asked.map(it -> it == 1 ? 2 : it)
+                .filter(it -> it == RETAIN_ALL || released.isEmpty() || it >= keptCount());
+    }
+
+    /** Makes a release the oldest, so that it is pruned before any other. */
+    public ReleaseCopies demoting(Bytes32 capsule) {
+        return new ReleaseCopies(
+                retain,
+                lastComplete,
+                released.stream().sorted(Comparator.comparing(capsule::equals)).toList(),
+                uploads);
     }
 
     public ReleaseCopies completed(Bytes32 capsule) {

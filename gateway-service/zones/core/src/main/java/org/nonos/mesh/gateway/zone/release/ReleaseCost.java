@@ -11,6 +11,16 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 public record ReleaseCost(long updateBytes, long firstDownloadBytes, long unpatchedBytes) {
     public static final ReleaseCost UNKNOWN = new ReleaseCost(0, 0, 0);
 
+    /** Returns whether a follower of the previous capsule gets a patch from that capsule. */
+    public boolean hasUpdate() {
+        return updateBytes > 0 && updateBytes < firstDownloadBytes;
+    }
+
+    /** Returns whether the move has an update, but first downloads get the uncompressed capsule. */
+    public boolean lacksCompressedCopy() {
+        return hasUpdate() && firstDownloadBytes == unpatchedBytes;
+    }
+
     boolean isPatched() {
         return (updateBytes > 0 ? updateBytes : firstDownloadBytes) < unpatchedBytes;
     }

@@ -7,9 +7,9 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Has the patches of a move made. A failure of the capsule store becomes a sentence, because no release depends on its patches. */
 public record ReleasePatches(PatchStore store) {
-    public PatchStore.Progress advance(PatchName move, boolean urgent) {
+    public PatchStore.Progress advance(PatchName move, PatchStore.Need need) {
         try {
-            return store.prepare(move, urgent);
+            return store.prepare(move, need);
         } catch (ZoneFailure e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw e;
@@ -29,7 +29,8 @@ public record ReleasePatches(PatchStore store) {
             return "";
         }
         while (true) {
-            PatchStore.Progress progress = advance(history.patchTo(capsule), urgent);
+            PatchStore.Progress progress =
+                    advance(history.patchTo(capsule), urgent ? PatchStore.Need.URGENT : PatchStore.Need.UPDATE);
             check.run();
             if (progress.finished()) {
                 return progress.problem();

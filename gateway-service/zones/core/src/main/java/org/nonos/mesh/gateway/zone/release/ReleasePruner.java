@@ -28,6 +28,11 @@ public final class ReleasePruner {
     public interface Room {
         /** Returns the reason if the quota or the disk lacks room for this many bytes. */
         Optional<String> shortage(long bytes);
+
+        /** Returns whether the sender has only a publish token. */
+        default boolean isLimited() {
+            return false;
+        }
     }
 
     private final ZoneContext context;
@@ -108,8 +113,10 @@ public final class ReleasePruner {
         if (shortage.isEmpty()) {
             return shortage;
         }
-        ReleaseCopies planned = history.copies().retaining(retain);
-        List<Bytes32> obsolete = planned.retain() == ReleaseCopies.RETAIN_ALL ? List.of() : obsolete(planned, ticket);
+        ReleaseCopies planned =
+                history.copies().retaining(room.isLimited() ? history.copies().retainForToken(retain) : retain);
+        List<Bytes32> obsolete =
+                planned.retain() == ReleaseCopies.RETAIN_ALL ? List.of() : obsolete(planned, ticket, room.isLimited());
 
         if (room.shortage(Math.max(0, bytes - patchBytes() - deletableBytes(obsolete, history.kept())))
                 .isPresent()) {
@@ -138,9 +145,11 @@ public final class ReleasePruner {
         }
     }
 
-    private static List<Bytes32> obsolete(ReleaseCopies copies, long ticket) {
-        int staying = Math.min(copies.released().size(), Math.max(1, copies.retain() - 1));
+    /** A token could announce an upload that never comes, so it costs neither the previous release nor the last complete one. */
+    private static List<Bytes32> obsolete(ReleaseCopies copies, long ticket, boolean limited) {
+        int staying = Math.min(copies.released().size(), Math.max(limited ? 2 : 1, copies.retain() - 1));
         return copies.abandoning(it -> it.ticket() < ticket).beyond(staying).stream()
+                .filter(it -> !limited || !it.equals(copies.lastComplete()))
                 .sorted(Comparator.comparing(copies.lastComplete()::equals))
                 .toList();
     }

@@ -9,8 +9,41 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * Records one move of a label.
  *
  * @param source is the revision that an undo restored or the label that was promoted, and is otherwise empty
+ * @param token is the id of the publish token that has made the move, and is empty for the operator
  */
-public record Revision(long number, long atMillis, Contents contents, Cause cause, String source, ReleaseCost cost) {
+public record Revision(
+        long number,
+        long atMillis,
+        Contents contents,
+        Cause cause,
+        String source,
+        ReleaseCost cost,
+        String token,
+        Outcome outcome) {
+
+    public Revision(long number, long atMillis, Contents contents, Cause cause, String source, ReleaseCost cost) {
+        this(number, atMillis, contents, cause, source, cost, "", Outcome.UNKNOWN);
+    }
+
+    /** Says how the reporting servers have fared with a revision. The names of these constants are stored on disk. */
+    public enum Outcome {
+        /** No server has reported. */
+        UNKNOWN,
+        PENDING,
+        COMPLETE,
+        FAILED,
+        /** The rollout has completed, and the release has later failed on a server that runs it. */
+        UNHEALTHY;
+
+        public boolean hasCompleted() {
+            return this == COMPLETE || this == UNHEALTHY;
+        }
+
+        public boolean hasFailed() {
+            return this == FAILED || this == UNHEALTHY;
+        }
+    }
+
     public Revision(long number, long atMillis, Contents contents, Cause cause, String source) {
         this(number, atMillis, contents, cause, source, ReleaseCost.UNKNOWN);
     }
@@ -41,11 +74,15 @@ public record Revision(long number, long atMillis, Contents contents, Cause caus
     }
 
     public Revision with(Contents known) {
-        return new Revision(number, atMillis, known, cause, source, cost);
+        return new Revision(number, atMillis, known, cause, source, cost, token, outcome);
     }
 
     Revision with(ReleaseCost known) {
-        return new Revision(number, atMillis, contents, cause, source, known);
+        return new Revision(number, atMillis, contents, cause, source, known, token, outcome);
+    }
+
+    Revision with(String tokenId, Outcome known) {
+        return new Revision(number, atMillis, contents, cause, source, cost, tokenId, known);
     }
 
     void write(ByteWriter out) {

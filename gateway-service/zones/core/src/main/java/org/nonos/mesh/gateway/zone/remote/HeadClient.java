@@ -34,6 +34,7 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
     private static final long AFTER_CONTACT_MILLIS = 2 * Intervals.SECOND;
 
     private static final long TIMEOUT_MILLIS = 30 * Intervals.SECOND;
+    private static final long PEEK_MILLIS = Intervals.SECOND;
 
     /** Returns once a quorum of directories and one mirror have shown a head of at least that version. */
     public HeadAnswers find(ZoneId zone, ZoneVersion min, Collection<NodeId> mirrors) {
@@ -57,9 +58,28 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
 
     /** @param contacts those of the mirrors that the link leads to; they are asked over circuits like all others */
     public HeadAnswers find(ZoneId zone, ZoneVersion min, Collection<NodeId> mirrors, List<NodeId> contacts) {
+        return find(zone, min, mirrors, contacts, Optional.empty());
+    }
+
+    /** Asks one node for its head. */
+    public Optional<ZoneHead> peek(ZoneId zone, NodeId node) {
+        ParallelRequest request = send(new ZoneRequest.GetHead(zone, Bytes32.ZERO), List.of(node), List.of());
+        return request.next(PEEK_MILLIS)
+                .flatMap(ParallelRequest.Outcome::reply)
+                .flatMap(it -> answerOf(it, zone, Optional.empty()))
+                .map(HeadAnswers.NodeAnswer::head);
+    }
+
+    /** @param expected is a head that the nodes confirm by its hash instead of sending it */
+    public HeadAnswers find(
+            ZoneId zone,
+            ZoneVersion min,
+            Collection<NodeId> mirrors,
+            List<NodeId> contacts,
+            Optional<ZoneHead> expected) {
         return lookUp(
                 zone,
-                Optional.empty(),
+                expected,
                 network.ring().directories(zone),
                 mirrors,
                 contacts,

@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.zone.report;
 
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +38,12 @@ final class KnownReports {
     private final Map<Bytes32, ReportKey.Opened> newest = new HashMap<>();
     private final Map<NodeId, Progress> stores = new BoundedMap<>(MAX_STORES);
     private boolean full;
+
+    /** This is false from a store's announcement of news until a new report has been merged. */
+    private boolean changed = true;
+
+    /** Names the store at which a reader waits, and what she asks there. */
+    record Wait(NodeId store, ZoneRequest.AwaitReports request) {}
 
     KnownReports(ReportKey key) {
         this.key = key;
@@ -83,9 +90,26 @@ final class KnownReports {
     private void add(ReportKey.Opened report) {
         if (newest.size() < MAX_REPORTS || newest.containsKey(report.header().slot())) {
             newest.put(report.header().slot(), report);
+            changed = true;
         } else {
             full = true;
         }
+    }
+
+    /** Chooses the store that has shown the most followers, and among equals this node itself. */
+    synchronized Optional<Wait> nextWait(NodeId self) {
+        return stores.entrySet().stream()
+                .filter(it -> !it.getValue().unreachable)
+                .max(Comparator.comparingInt(
+                        it -> 2 * it.getValue().slots.size() + (it.getKey().equals(self) ? 1 : 0)))
+                .map(it -> new Wait(it.getKey(), new ZoneRequest.AwaitReports(key.topic(), it.getValue().cursor)));
+    }
+
+    /** Returns whether a report has arrived since the last call. */
+    synchronized boolean takeChanged() {
+        boolean was = changed;
+        changed = false;
+        return was;
     }
 
     synchronized List<ReportKey.Opened> all() {

@@ -1,12 +1,14 @@
 package org.nonos.mesh.gateway.zone.report;
 
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.nonos.mesh.gateway.zone.Mailbox;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.message.Fields;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
@@ -26,16 +28,18 @@ import org.nonos.mesh.zone.SealedReport;
 import org.nonos.mesh.zone.WorkingKey;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneId;
-import org.nonos.mesh.zone.ZoneVersion;
 
 /** Collects the reports about a label when its user asks, and sends nothing in between. Its calls block. */
 public final class ReportReader {
     private static final int MAX_TOPICS = 16;
     private static final int MAX_FORGOTTEN = 8_192;
+    private static final long MIN_FRUITLESS_MILLIS = 500;
+    private static final long MAX_WAIT_MILLIS = 2_000;
 
     private final ZoneContext context;
     private final ZoneNetwork network;
     private final ServerRoster roster;
+    private final AcceptedNodes accepted;
     private final Map<ReportTopic, KnownReports> known = new BoundedMap<>(MAX_TOPICS);
 
     /** The one row of this table has the time of the last report of each forgotten slot. */
@@ -45,6 +49,7 @@ public final class ReportReader {
         this.context = context;
         this.network = network;
         this.roster = new ServerRoster(tables);
+        this.accepted = new AcceptedNodes(tables);
         this.forgotten = tables.open(
                 "forgotten-servers",
                 new RowFormat<Map<Bytes32, Long>>(
@@ -61,20 +66,60 @@ public final class ReportReader {
         return Isolation.of("rollout-status", zone.hash()).withVanguards();
     }
 
-    /** @param since the version of the zone from which refusals of the capsule count */
-    public RolloutSummary read(ReportedLabel target, List<NodeId> mirrors, Bytes32 capsule, ZoneVersion since) {
+    public AcceptedNodes accepted() {
+        return accepted;
+    }
+
+    public RolloutSummary read(ReportedLabel target, List<NodeId> mirrors, RolloutSummary.Wanted wanted) {
         KnownReports reports = knownOf(target.key());
-        RolloutSummary.Coverage coverage =
-                reports.finish(new ReportRound(context, node -> readFrom(node, target.zone(), reports))
-                        .run(network.ring(), target.zone(), mirrors, reports::wereUnreachable));
+        RolloutSummary.Coverage coverage = collect(target, mirrors, reports);
+        List<NodeId> nodes = accepted.of(target);
+        Predicate<NodeId> counts = nodes.isEmpty() ? _ -> true : Set.copyOf(nodes)::contains;
         long now = context.nowMillis();
-        List<RolloutSummary.Server> servers = listed(target.key().topic(), reports).stream()
-                .map(it -> RolloutSummary.Server.of(it, capsule, since, now))
-                .sorted(Comparator.comparing(RolloutSummary.Server::standing)
-                        .thenComparing(it -> it.report().name())
-                        .thenComparing(RolloutSummary.Server::id))
-                .toList();
-        return new RolloutSummary(capsule, servers, coverage);
+        Map<Boolean, List<RolloutSummary.Server>> servers = listed(target.key().topic(), reports).stream()
+                .map(it -> RolloutSummary.Server.of(it, wanted, now))
+                .collect(Collectors.partitioningBy(it -> counts.test(it.node())));
+        return RolloutSummary.of(
+                wanted.capsule(),
+                servers.getOrDefault(true, List.of()),
+                coverage,
+                nodes,
+                servers.getOrDefault(false, List.of()));
+    }
+
+    /** Waits for up to two seconds until a store has a report that {@link #read} has not seen. */
+    public void awaitNews(ReportedLabel target) {
+        KnownReports reports = knownOf(target.key());
+        long pauseEndMillis = context.steadyMillis() + MIN_FRUITLESS_MILLIS;
+        Mailbox<Boolean> answers = context.executor().newMailbox();
+        reports.nextWait(context.self())
+                .ifPresent(it -> context.executor().execute(() -> {
+                    if (network.ask(new Destination.Directory(it.store()), isolationOf(target.zone()), it.request())
+                                    .orElse(null)
+                            instanceof ZoneReply.Done) {
+                        answers.put(true);
+                    }
+                }));
+        // A store may be too old to wait, or may be silent, and the reader then looks by herself.
+        if (answers.take(MAX_WAIT_MILLIS).isPresent() && !reports.takeChanged()) {
+            // The last announcement has brought nothing, so this store must not keep the reader busy.
+            context.executor().newMailbox().take(Math.max(0, pauseEndMillis - context.steadyMillis()));
+        }
+    }
+
+    /** Returns the reports of the followers that have not signed off, or nothing if some may be missing. It stores nothing. */
+    public Optional<List<ReportKey.Opened>> readAll(ReportedLabel target, List<NodeId> mirrors) {
+        KnownReports reports = knownOf(target.key());
+        RolloutSummary.Coverage coverage = collect(target, mirrors, reports);
+        return Optional.of(reports.all().stream()
+                        .filter(it -> !it.header().hasLeft())
+                        .toList())
+                .filter(_ -> !coverage.partial() && !coverage.overflow());
+    }
+
+    private RolloutSummary.Coverage collect(ReportedLabel target, List<NodeId> mirrors, KnownReports reports) {
+        return reports.finish(new ReportRound(context, node -> readFrom(node, target.zone(), reports))
+                .run(network.ring(), target.zone(), mirrors, reports::wereUnreachable));
     }
 
     private synchronized List<ReportKey.Opened> listed(ReportTopic topic, KnownReports reports) {

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.Schedule;
 import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.remote.Destination;
@@ -40,6 +41,7 @@ public final class ReportSender {
     private static final int MAX_FOLLOWS = 512;
     private static final int HEARTBEATS_PER_ROUND = 12;
     private static final long FIRST_RETRY_MILLIS = 2 * Intervals.SECOND;
+    private static final long LINGER_MILLIS = 30 * Intervals.SECOND;
     private static final long FAREWELL_MILLIS = Intervals.DAY;
     private static final FollowerReport FAREWELL = new FollowerReport(
             "", "", FollowerReport.State.UPDATING, Optional.empty(), Optional.empty(), "", ZoneVersion.FIRST, "");
@@ -48,23 +50,33 @@ public final class ReportSender {
      * The node remembers where each follow has reported, so that it can sign the follow off after a restart too.
      *
      * @param leftAtMillis is 0 until the follow has ended
+     * @param installation is the copy of the data folder that has reported, and is 0 in a row of release 0.5.0
      */
-    private record Row(String follow, ReportedLabel target, long leftAtMillis) {
+    private record Row(String follow, ReportedLabel target, long leftAtMillis, long installation) {
         static final RowFormat<Row> FORMAT = new RowFormat<>(
                 (it, out) -> out.text(it.follow())
                         .text(it.target().link().secretText())
                         .text(it.target().label().text())
-                        .u63(it.leftAtMillis()),
+                        .u63(it.leftAtMillis())
+                        .u32(it.installation()),
                 in -> new Row(
                         in.text(RowFormat.MAX_LENGTH),
                         new ReportedLabel(
                                 RowFormat.stored(ZoneLink.parse(in.text(RowFormat.MAX_LENGTH))),
                                 new Label(in.text(RowFormat.MAX_LENGTH))),
-                        in.u63()));
+                        in.u63(),
+                        in.remaining() == 0 ? 0 : in.u32()));
+
+        /** Each copy of a data folder has slots of its own. */
+        String slotName() {
+            return installation == 0 ? follow : follow + "@" + installation;
+        }
 
         Bytes32 key() {
             return Hashes.domain(
-                    "report-follow", target.zone().toArray(), (target.label().text() + " " + follow).getBytes(UTF_8));
+                    "report-follow",
+                    target.zone().toArray(),
+                    (target.label().text() + " " + slotName()).getBytes(UTF_8));
         }
     }
 
@@ -72,6 +84,7 @@ public final class ReportSender {
     private final ZoneNetwork network;
     private final Function<Bytes32, Optional<ZoneHead>> heads;
     private final long heartbeatMillis;
+    private final long installation;
     private final RowTable<Row> rows;
     private final Schedule farewells;
     private final Map<Bytes32, Channel> channels = new ConcurrentHashMap<>();
@@ -82,14 +95,38 @@ public final class ReportSender {
             ZoneNetwork network,
             RowTable.Source tables,
             Function<Bytes32, Optional<ZoneHead>> heads,
-            boolean metered) {
+            boolean metered,
+            long installation) {
         this.context = context;
         this.network = network;
         this.heads = heads;
         this.heartbeatMillis = metered ? Intervals.HOUR : 5 * Intervals.MINUTE;
         this.rows = tables.openConcealed("reporting", Row.FORMAT);
         this.farewells = new Schedule(context);
-        rows.values().forEach(this::index);
+        this.installation = installation != 0
+                ? installation
+                : rows.values().mapToLong(Row::installation).max().orElse(0);
+        for (Row row : rows.values().toList()) {
+            // The original of a copied folder may still run, so the copy must not sign its follows off.
+            if (row.installation() == 0 || row.installation() == this.installation) {
+                index(row);
+            } else {
+                forgetIfPossible(row);
+            }
+        }
+    }
+
+    private void forgetIfPossible(Row row) {
+        try {
+            rows.remove(row.key());
+        } catch (ZoneFailure _) {
+            // The disk is full, and the next start tries again.
+        }
+    }
+
+    /** Returns the slot in which readers find this follow's reports. */
+    public Bytes32 slotOf(String follow, ReportedLabel target) {
+        return target.key().slot(context.signer(), new Row(follow, target, 0, installation).slotName());
     }
 
     /**
@@ -101,7 +138,7 @@ public final class ReportSender {
      */
     public Optional<String> submit(
             String follow, ReportedLabel target, FollowerReport report, OptionalLong nextInMillis) {
-        return channelOf(new Row(follow, target, 0)).submit(report, nextInMillis);
+        return channelOf(new Row(follow, target, 0, installation)).submit(report, nextInMillis);
     }
 
     private synchronized Channel channelOf(Row row) {
@@ -109,7 +146,7 @@ public final class ReportSender {
         if (known != null && known.row.leftAtMillis() == 0 && known.row.target().isSame(row.target())) {
             return known;
         }
-        // The follow may have reported on another label before.
+        // The follow may have reported on another label before, or in the slot of release 0.5.0.
         retire(row.follow()::equals);
         if (known == null && channels.size() >= MAX_FOLLOWS) {
             // The evicted follow can still report, but can no longer be signed off.
@@ -124,7 +161,7 @@ public final class ReportSender {
         for (Channel channel : channels.values()) {
             Row row = channel.row;
             if (row.leftAtMillis() == 0 && follows.test(row.follow())) {
-                Row left = new Row(row.follow(), row.target(), context.nowMillis());
+                Row left = new Row(row.follow(), row.target(), context.nowMillis(), row.installation());
                 rows.put(left.key(), left);
                 index(left);
             }
@@ -182,15 +219,28 @@ public final class ReportSender {
             if (news || !sendHeartbeat(sealed)) {
                 sendToAll(sealed);
             }
-            // During an update the next report follows soon. At other times an idle circuit would cost more than a new
-            // one.
-            if (!news || report.state() != FollowerReport.State.UPDATING) {
+            // During an update the next report follows soon, and after one a publisher may ask for a fresh report. At
+            // other times an idle circuit would cost more than a new one.
+            if (!news || nextInMillis.isPresent()) {
                 network.release(isolation());
+            } else if (report.state() != FollowerReport.State.UPDATING
+                    && report.details().claim() == 0) {
+                long atMillis = sealedAtMillis;
+                context.executor()
+                        .afterMillis(
+                                LINGER_MILLIS,
+                                () -> context.executor().execute(() -> releaseUnlessUsedAfter(atMillis)));
             }
             sent = Optional.of(report).filter(_ -> nextInMillis.isEmpty());
             retryMillis = problem.isEmpty() ? 0 : Math.clamp(2 * retryMillis, FIRST_RETRY_MILLIS, heartbeatMillis);
             dueMillis = context.steadyMillis() + context.jitter(problem.isEmpty() ? heartbeatMillis : retryMillis);
             return problem;
+        }
+
+        private synchronized void releaseUnlessUsedAfter(long atMillis) {
+            if (sealedAtMillis == atMillis) {
+                network.release(isolation());
+            }
         }
 
         /** Returns false if another attempt is needed. */
@@ -214,7 +264,13 @@ public final class ReportSender {
             sealedAtMillis = atMillis;
             return row.target()
                     .key()
-                    .seal(report, context.signer(), row.follow(), atMillis, untilMillis, context.random());
+                    .seal(
+                            report.with(report.details().at(row.installation())),
+                            context.signer(),
+                            row.slotName(),
+                            atMillis,
+                            untilMillis,
+                            context.random());
         }
 
         /** Readers take the newest report that any store has, so a heartbeat goes to only one, in turn. */

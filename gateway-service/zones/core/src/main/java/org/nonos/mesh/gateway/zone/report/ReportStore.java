@@ -179,6 +179,13 @@ public final class ReportStore {
                 page, cursor, overflowUntilMillis.get(request.topic().hash()).orElse(0L) > context.nowMillis());
     }
 
+    /** Returns whether a reader with this cursor has missed a report. */
+    public synchronized boolean hasNews(ReportTopic topic, long cursor) {
+        Topic known = topics.get(topic);
+        return known != null
+                && known.slots.values().stream().anyMatch(it -> it.cursor() > (cursor > known.cursor ? 0 : cursor));
+    }
+
     public ZoneReply remove(ZoneRequest.RemoveReports request) {
         ReportRemoval removal = request.removal();
         if (!context.accepts(request.head()) || !removal.verifies(request.head())) {

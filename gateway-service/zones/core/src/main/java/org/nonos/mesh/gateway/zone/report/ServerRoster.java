@@ -90,8 +90,11 @@ final class ServerRoster {
         reports.forEach(it -> bySlot.merge(it.header().slot(), it, ServerRoster::newer));
         List<ReportKey.Opened> all =
                 bySlot.values().stream().filter(it -> listed.test(it.header())).toList();
-        List<Member> after =
-                all.stream().limit(KnownReports.MAX_REPORTS).map(Member::of).toList();
+        List<Member> after = all.stream()
+                .filter(it -> !it.report().details().replica())
+                .limit(KnownReports.MAX_REPORTS)
+                .map(Member::of)
+                .toList();
         if (!after.equals(before)) {
             store(topic.hash(), after);
         }

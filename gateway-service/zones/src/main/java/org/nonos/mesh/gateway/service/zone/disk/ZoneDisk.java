@@ -9,7 +9,12 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 
 /** The layout of zones in the gateway's folder. */
 public record ZoneDisk(
-        FileTables keys, FileTables records, FilePackStore own, FilePackStore mirrored, FileChunkCache cache) {
+        FileTables keys,
+        FileTables records,
+        FilePackStore own,
+        FilePackStore mirrored,
+        FileChunkCache cache,
+        long installation) {
     private static final String KEYS = "zone-keys";
     private static final String CACHE = "zone-cache";
 
@@ -30,10 +35,11 @@ public record ZoneDisk(
                 new FileTables(zones, secret, random),
                 new FilePackStore(zones.resolve("own-packs"), quota, damageSeen),
                 new FilePackStore(zones.resolve("mirrored-packs"), quota, damageSeen),
-                new FileChunkCache(folder.resolve(CACHE), identity.deriveSecret("zone-cache"), cacheBytes));
+                new FileChunkCache(folder.resolve(CACHE), identity.deriveSecret("zone-cache"), cacheBytes),
+                Installation.of(folder));
     }
 
     public ZoneStorage storage() {
-        return new ZoneStorage(keys, records, own, mirrored, cache);
+        return new ZoneStorage(keys, records, own, mirrored, cache, installation);
     }
 }

@@ -59,6 +59,6 @@ final class JobTable {
                 true,
                 job.version(),
                 job.succeededAtMillis(),
-                "It does not run; mesh service install starts it.");
+                "It does not run; mesh service install starts it, or sudo systemctl enable --now sovereign-mesh-jobs if it is a job of root.");
     }
 }

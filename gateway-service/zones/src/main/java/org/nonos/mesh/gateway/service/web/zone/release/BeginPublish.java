@@ -4,17 +4,30 @@ import org.nonos.mesh.admin.rollout.PublishTicketJson;
 import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.node.ReleaseService;
+import org.nonos.mesh.kit.boot.MeshProperties;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "Begins a publish under a label. The ticket orders it among the label's other changes.")
-record BeginPublish(ReleaseService releases, RealmService realm) {
+record BeginPublish(ReleaseService releases, RealmService realm, MeshProperties mesh, ZoneContext context) {
     @PostMapping("/rollouts/{name}/begin")
     Mono<PublishTicketJson> beginPublish(@PathVariable String name) {
         return ZoneCalls.call(() -> releases.begin(ReleaseMapper.name(name)))
                 .map(it -> new PublishTicketJson(
-                        it.ticket(), it.capsuleName().orElse(null), realm.isClosed(), it.needsApprovals()));
+                        it.ticket(),
+                        it.capsuleName().orElse(null),
+                        realm.isClosed(),
+                        it.needsApprovals(),
+                        it.failed().map(Bytes32::hex).orElse(null),
+                        untilNextCycleMillis()));
+    }
+
+    private long untilNextCycleMillis() {
+        long nowMillis = context.nowMillis();
+        return mesh.cycles().startMillis(mesh.cycles().cycleAt(nowMillis) + 1) - nowMillis;
     }
 }

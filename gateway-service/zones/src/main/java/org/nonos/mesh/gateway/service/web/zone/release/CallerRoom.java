@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.web.zone.release;
 import java.util.Optional;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.web.PublishScope;
 import org.nonos.mesh.gateway.service.web.capsule.UploadRoom;
 import org.nonos.mesh.gateway.zone.release.ReleasePruner;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -21,5 +22,10 @@ record CallerRoom(UploadRoom room, ServerHttpRequest request) implements Release
                             : Mono.error(failure);
                 })
                 .blockOptional();
+    }
+
+    @Override
+    public boolean isLimited() {
+        return PublishScope.limits(request);
     }
 }

@@ -6,13 +6,15 @@ import org.nonos.mesh.admin.rollout.PromotionJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.zone.node.ReleaseService;
+import org.nonos.mesh.gateway.zone.node.RolloutOutcomes;
+import org.nonos.mesh.zone.follow.LabelName;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "Points a label at the capsule that the label `from` names.")
-record PromoteRelease(ReleaseService releases) {
+record PromoteRelease(ReleaseService releases, RolloutOutcomes outcomes) {
     @PostMapping("/rollouts/{name}/promote")
     Mono<LabelMoveJson> promoteRelease(@PathVariable String name, @RequestBody PromotionJson body) {
         if (body.from() == null) {
@@ -24,6 +26,10 @@ record PromoteRelease(ReleaseService releases) {
                 () -> ReleaseMapper.options(body.retain(), body.allowShrink(), false, body.allowMissing())
                         .withApprovals(ReleaseMapper.texts(body.approvals())),
                 body.noPatches(),
-                (label, options) -> releases.promote(ReleaseMapper.name(body.from()), label, options));
+                (label, options) -> {
+                    LabelName from = ReleaseMapper.name(body.from());
+                    outcomes.refresh(from);
+                    return releases.promote(from, label, Boolean.TRUE.equals(body.ifComplete()), options);
+                });
     }
 }

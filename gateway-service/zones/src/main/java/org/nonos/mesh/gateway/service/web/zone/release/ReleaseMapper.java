@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.JsonEnums;
 import org.nonos.mesh.admin.rollout.ApprovalJson;
 import org.nonos.mesh.admin.rollout.LabelMoveJson;
 import org.nonos.mesh.admin.rollout.PatchProgressJson;
@@ -68,7 +69,8 @@ final class ReleaseMapper {
                 revision.source(),
                 entry.current(),
                 entry.held(),
-                of(revision.cost()));
+                of(revision.cost()),
+                revision.outcome() == Revision.Outcome.UNKNOWN ? null : JsonEnums.text(revision.outcome()));
     }
 
     private static @Nullable ReleaseCostJson of(ReleaseCost cost) {
@@ -127,7 +129,8 @@ final class ReleaseMapper {
                     view.labels().undelivered(),
                     incomplete,
                     view.labels().lastsUntilMillis(),
-                    textOrNull(moved.zone().patchProblem()));
+                    textOrNull(moved.zone().patchProblem()),
+                    moved.failedUnder().map(LabelName::text).orElse(null));
         });
     }
 

@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.file;
+package org.nonos.mesh.ctl.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.ctl.job.Job;
+import org.nonos.mesh.ctl.job.JobFolder;
+import org.nonos.mesh.protocol.backup.BackupRules;
 
 class BackupTest {
 
@@ -66,6 +69,45 @@ class BackupTest {
         assertThatThrownBy(() -> restored(true)).hasMessageContaining("backup-rules is damaged");
     }
 
+    @Test
+    void aBackupFollowsNoLinkOfAReleaseAndTakesOnlyWhatTheNodeUses() throws IOException {
+        Files.writeString(outside.resolve("secret"), "secret");
+        for (Path parent : List.of(data.resolve("site"), data.resolve("gateway"))) {
+            Path release = Files.createDirectories(parent.resolve("current.releases/1-a"));
+            Files.createSymbolicLink(release.resolve("data"), outside);
+            Files.createSymbolicLink(release.resolve("en"), Path.of("."));
+            Files.createSymbolicLink(parent.resolve("current"), release);
+        }
+        Files.writeString(Files.createDirectory(data.resolve("secrets")).resolve("pass"), "pass");
+        Files.writeString(data.resolve("secrets/notes"), "notes");
+        Files.writeString(
+                data.resolve("mesh.properties"), "mesh.gateway.passphrase-file=" + data.resolve("secrets/pass"));
+
+        assertThat(restored(false))
+                .containsExactly(
+                        "../mesh.properties",
+                        "../secrets/pass",
+                        "bans",
+                        "cache/page",
+                        "identity.key",
+                        "keys/blog",
+                        "services.json");
+    }
+
+    @Test
+    void aKeptFollowOfALabelWaitsForItsConfirmation() throws IOException {
+        Job job = new Job("follow", "/srv/app", List.of("follow", "-"), "stable.shop");
+        new JobFolder(data).save(job);
+        Path copy = Files.createDirectory(outside.resolve("copy"));
+        Backup.write(data, outside.resolve("node.zip"), false, _ -> {});
+        Backup.restore(outside.resolve("node.zip"), copy, _ -> {});
+        JobFolder jobs = new JobFolder(copy);
+
+        assertThat(jobs.read(job.id()).orElseThrow().ended()).contains("mesh capsule confirm folder-" + job.id());
+        jobs.confirm(job.id());
+        assertThat(jobs.readActive(job.id())).contains(job);
+    }
+
     /** The gateway's files after a backup and a restore. */
     private List<String> restored(boolean identityOnly) throws IOException {
         Path file = outside.resolve("node.zip");
@@ -73,7 +115,7 @@ class BackupTest {
         Backup.write(data, file, identityOnly, _ -> {});
         Backup.restore(file, copy, _ -> {});
         try (Stream<Path> all = Files.walk(copy)) {
-            return all.filter(Files::isRegularFile)
+            return all.filter(it -> Files.isRegularFile(it) && !it.endsWith(BackupRules.RESTORED))
                     .map(path -> copy.resolve("gateway").relativize(path).toString())
                     .sorted()
                     .toList();

@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.file;
+package org.nonos.mesh.ctl.backup;
 
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -10,9 +10,11 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
@@ -20,16 +22,23 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.file.Archive;
+import org.nonos.mesh.ctl.job.JobFolder;
+import org.nonos.mesh.ctl.run.RealmKeySetting;
 import org.nonos.mesh.install.ScratchFolder;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.platform.process.LibraryFolder;
 import org.nonos.mesh.platform.process.SqliteLoader;
+import org.nonos.mesh.protocol.backup.BackupRules;
 import org.sqlite.SQLiteJDBCLoader;
 import org.sqlite.util.LibraryLoaderUtil;
 
 /** A data folder as one {@link Archive}, taken while its node runs or not. */
 public final class Backup {
+    /** A restore adds this ending to the name of each realm key file. */
+    public static final String SET_ASIDE = ".from-backup";
+
     private static final String KEY = "gateway/identity.key";
 
     private Backup() {}
@@ -43,8 +52,11 @@ public final class Backup {
         write(data, file, identityOnly, Map.of(), progress);
     }
 
-    /** @param texts the lines of further files by their names, which the selection must not have */
-    public static void write(
+    /**
+     * @param texts the lines of further files by their names, which the selection must not have
+     * @return the entries of the data folder that were left out because they are not the node's
+     */
+    public static List<String> write(
             Path data, Path file, boolean identityOnly, Map<String, List<String>> texts, LongConsumer progress)
             throws IOException {
         if (!Files.isReadable(data.resolve(KEY))) {
@@ -58,6 +70,10 @@ public final class Backup {
                     ExitCode.USAGE,
                     "the backup cannot be written into the folder that it copies; put the backup outside the"
                             + " data folder");
+        }
+        if (!Files.isWritable(beside)) {
+            throw new CtlFailure(
+                    ExitCode.FAILED, "this user cannot write to " + beside + "; put the backup into another folder");
         }
         BackupSelection selection = new BackupSelection(data);
         Predicate<String> wanted = identityOnly ? selection::isIdentity : _ -> true;
@@ -76,6 +92,12 @@ public final class Backup {
             }
             DurableFiles.sync(part);
             DurableFiles.rename(part, file);
+        }
+        try (Stream<Path> entries = Files.list(data)) {
+            return entries.map(it -> String.valueOf(it.getFileName()))
+                    .filter(it -> !selection.isSkipped(it) && !selection.isKnown(it))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -112,7 +134,7 @@ public final class Backup {
         }
     }
 
-    /** Follows links, by which content may lie on another disk, and passes over what goes while it looks. */
+    /** Follows the operator's links, by which content may lie on another disk, but none of a release. It passes over what goes while it looks. */
     private static SortedMap<String, Path> contents(Path data, BackupSelection selection, Predicate<String> wanted)
             throws IOException {
         SortedMap<String, Path> all = new TreeMap<>();
@@ -120,7 +142,9 @@ public final class Backup {
             try (Stream<Path> paths = Files.list(folders.pop())) {
                 paths.forEach(path -> {
                     String name = SystemPaths.relative(data, path);
-                    if (!selection.isSkipped(name)) {
+                    if (!selection.isSkipped(name)
+                            && selection.isKnown(name)
+                            && !BackupSelection.belongsToFollow(path)) {
                         all.put(name, path);
                         if (Files.isDirectory(path)) {
                             folders.push(path);
@@ -133,9 +157,12 @@ public final class Backup {
         return all;
     }
 
-    /** @param data there already, and empty: it may be a mount point, or in a folder that this user may not write */
-    public static void restore(Path file, Path data, LongConsumer progress) throws IOException {
-        if (!contents(data, new BackupSelection(data), _ -> true).isEmpty()) {
+    /**
+     * @param data there already, and empty: it may be a mount point, or in a folder that this user may not write
+     * @return the realm key files that were set aside
+     */
+    public static List<Path> restore(Path file, Path data, LongConsumer progress) throws IOException {
+        if (!isEmpty(data)) {
             throw new CtlFailure(
                     ExitCode.CONFIG,
                     data + " is not empty; stop its node and move it away, or name another folder with --data");
@@ -148,13 +175,19 @@ public final class Backup {
             }
             // The node then uses no slot of its proof key in a cycle in which it may have done so before.
             if (Files.isDirectory(whole.resolve("state"))) {
-                Files.writeString(whole.resolve("state/restored"), "");
+                Files.writeString(whole.resolve("state").resolve(BackupRules.RESTORED), "");
             }
+            Files.writeString(whole.resolve("gateway").resolve(BackupRules.RESTORED), "");
+            new JobFolder(whole).holdRestored();
+            List<Path> setAside = setKeysAside(whole).stream()
+                    .map(it -> data.resolve(whole.relativize(it)))
+                    .toList();
             try (Stream<Path> parts = Files.list(whole)) {
                 for (Path part : parts.toList()) {
                     DurableFiles.move(part, data.resolve(part.getFileName()));
                 }
             }
+            return setAside;
         } catch (FileSystemException e) {
             throw e;
         } catch (IOException e) {
@@ -163,5 +196,28 @@ public final class Backup {
                     file + " cannot be restored (" + e.getMessage()
                             + "); check that it is a complete file written by mesh backup");
         }
+    }
+
+    private static boolean isEmpty(Path data) throws IOException {
+        BackupSelection selection = new BackupSelection(data);
+        try (Stream<Path> entries = Files.list(data)) {
+            return entries.allMatch(it -> selection.isSkipped(String.valueOf(it.getFileName())));
+        }
+    }
+
+    /** The folder may later be moved to where the settings expect the key file, so no old key keeps its name, wherever it lies. */
+    private static List<Path> setKeysAside(Path folder) throws IOException {
+        Set<String> names = RealmKeySetting.fileNames(folder);
+        List<Path> keys;
+        try (Stream<Path> all = Files.walk(folder)) {
+            keys = all.filter(it -> names.contains(String.valueOf(it.getFileName())) && Files.isRegularFile(it))
+                    .toList();
+        }
+        List<Path> aside = new ArrayList<>();
+        for (Path key : keys) {
+            aside.add(key.resolveSibling(key.getFileName() + SET_ASIDE));
+            DurableFiles.rename(key, aside.getLast());
+        }
+        return aside;
     }
 }

@@ -1,0 +1,108 @@
+package org.nonos.mesh.gateway.service.follow;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.ToDoubleFunction;
+import org.nonos.mesh.gateway.zone.node.ReleaseService;
+import org.nonos.mesh.gateway.zone.node.RolloutOutcomes;
+import org.nonos.mesh.gateway.zone.release.Revision;
+import org.nonos.mesh.kit.local.LocalServer;
+import org.nonos.mesh.kit.loop.PeriodicTask;
+import org.nonos.mesh.zone.follow.LabelName;
+import org.springframework.context.SmartLifecycle;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.scheduler.Schedulers;
+
+/** Has the outcomes of this node's own labels refreshed, and shows those on which servers have reported as gauges. */
+final class RolloutMetrics implements SmartLifecycle {
+
+    private static final long TICK_SECONDS = 5;
+
+    /** The labels that have failed or lag come first. */
+    private static final int MAX_LABELS = 256;
+
+    private record Current(LabelName name, Revision revision) {}
+
+    private final RolloutOutcomes outcomes;
+    private final ReleaseService releases;
+    private final BooleanSupplier dormant;
+    private final LongSupplier wallClock;
+    private final MultiGauge failed;
+    private final MultiGauge pending;
+    private volatile Disposable ticks = Disposables.disposed();
+
+    RolloutMetrics(
+            RolloutOutcomes outcomes,
+            ReleaseService releases,
+            BooleanSupplier dormant,
+            MeterRegistry registry,
+            LongSupplier wallClock) {
+        this.outcomes = outcomes;
+        this.releases = releases;
+        this.dormant = dormant;
+        this.wallClock = wallClock;
+        this.failed = MultiGauge.builder("mesh.gateway.rollout.failed")
+                .description("1 if the release of one of this node's labels has failed on a server")
+                .register(registry);
+        this.pending = MultiGauge.builder("mesh.gateway.rollout.pending.seconds")
+                .description("The age of a release that has not yet reached all reporting servers")
+                .register(registry);
+    }
+
+    private void tick() {
+        outcomes.tick();
+        List<Current> reported = releases.names().stream()
+                .flatMap(name -> releases.current(name).map(it -> new Current(name, it)).stream())
+                .filter(it -> it.revision().outcome() != Revision.Outcome.UNKNOWN)
+                .sorted(Comparator.comparing(it -> it.revision().outcome() == Revision.Outcome.COMPLETE))
+                .limit(MAX_LABELS)
+                .toList();
+        show(failed, reported, it -> it.outcome().hasFailed() ? 1 : 0);
+        show(
+                pending,
+                reported,
+                it -> it.outcome() == Revision.Outcome.PENDING
+                        ? Math.max(0, wallClock.getAsLong() - it.atMillis()) / 1_000.0
+                        : 0);
+    }
+
+    private static void show(MultiGauge gauge, List<Current> labels, ToDoubleFunction<Revision> value) {
+        gauge.register(
+                labels.stream()
+                        .<MultiGauge.Row<?>>map(it -> MultiGauge.Row.of(
+                                Tags.of("label", it.name().text()), value.applyAsDouble(it.revision())))
+                        .toList(),
+                true);
+    }
+
+    @Override
+    public void start() {
+        if (!dormant.getAsBoolean()) {
+            ticks = Schedulers.boundedElastic()
+                    .schedulePeriodically(new PeriodicTask(this::tick), TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    @Override
+    public void stop() {
+        ticks.dispose();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return !ticks.isDisposed();
+    }
+
+    /** The readings start after the zones, and stop before them. */
+    @Override
+    public int getPhase() {
+        return LocalServer.PHASE + 121;
+    }
+}

@@ -1,0 +1,84 @@
+package org.nonos.mesh.gateway.service.site;
+
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.util.ReferenceCountUtil;
+import java.util.Optional;
+
+/** Applies HTTP's rules for an origin server to one connection. It refuses malformed requests, dates all answers, and ends an idle connection. */
+final class PortProtocol extends ChannelDuplexHandler {
+
+    private int owedAnswers;
+    private Optional<HttpResponseStatus> refusal = Optional.empty();
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (refusal.isEmpty() && message instanceof HttpRequest request) {
+            refusal = RequestSyntax.fault(request);
+            if (refusal.isEmpty()) {
+                owedAnswers++;
+                if (request.protocolVersion().minorVersion() > 1) {
+                    // Reactor Netty would claim the same version in its answer.
+                    request.setProtocolVersion(HttpVersion.HTTP_1_1);
+                }
+            }
+            refuseIfDue(context);
+        }
+        if (refusal.isPresent()) {
+            ReferenceCountUtil.release(message);
+        } else if (message instanceof HttpContent piece && piece.decoderResult().isFailure()) {
+            // The answer to this request may have begun, so no other status can follow.
+            piece.release();
+            context.close();
+        } else {
+            context.fireChannelRead(message);
+        }
+    }
+
+    /** The answers to earlier requests of the connection come first. */
+    private void refuseIfDue(ChannelHandlerContext context) {
+        if (refusal.isPresent() && owedAnswers == 0) {
+            FullHttpResponse answer = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, refusal.get());
+            answer.headers()
+                    .set(HttpHeaderNames.DATE, HttpDate.now())
+                    .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE)
+                    .setInt(HttpHeaderNames.CONTENT_LENGTH, 0);
+            context.writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        if (message instanceof HttpResponse head && !head.headers().contains(HttpHeaderNames.DATE)) {
+            head.headers().set(HttpHeaderNames.DATE, HttpDate.now());
+        }
+        boolean ends = CachedAnswers.endsAnswer(message);
+        context.write(message, promise);
+        if (ends) {
+            owedAnswers--;
+            refuseIfDue(context);
+        }
+    }
+
+    /** Netty sends the first event even if the visitor is still reading an answer. It sends the second one only if she has not read any more. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (!(event instanceof IdleStateEvent idle)) {
+            context.fireUserEventTriggered(event);
+        } else if (!idle.isFirst()) {
+            context.close();
+        }
+    }
+}

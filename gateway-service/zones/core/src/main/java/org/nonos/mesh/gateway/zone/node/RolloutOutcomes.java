@@ -1,0 +1,91 @@
+package org.nonos.mesh.gateway.zone.node;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.release.Revision;
+import org.nonos.mesh.gateway.zone.report.RolloutSummary;
+import org.nonos.mesh.zone.follow.LabelName;
+
+/**
+ * Keeps the outcomes in the labels' histories up to date. It reads the reports often after a move and then less often, and leaves a label
+ * alone if no server has reported on its release within a quarter of an hour. Its calls block.
+ */
+public final class RolloutOutcomes {
+
+    private static final long DISCOVERY_MILLIS = 15 * Intervals.MINUTE;
+    private static final long MIN_PAUSE_MILLIS = 5 * Intervals.SECOND;
+    private static final long MAX_PAUSE_MILLIS = 5 * Intervals.MINUTE;
+    private static final int METERED_SLOWDOWN = 12;
+
+    private final ZoneContext context;
+    private final ReportService reports;
+    private final ReleaseService releases;
+    private final int slowdown;
+
+    /** Only the thread of {@link #tick} uses this map. */
+    private final Map<LabelName, Long> readAtMillis = new HashMap<>();
+
+    public RolloutOutcomes(ZoneContext context, NodeRoles roles, ReleaseService releases, boolean metered) {
+        this.context = context;
+        this.reports = new ReportService(roles);
+        this.releases = releases;
+        this.slowdown = metered ? METERED_SLOWDOWN : 1;
+    }
+
+    /** Reads the reports of the labels that are due. One thread calls this method every few seconds. */
+    public void tick() {
+        List<LabelName> names = releases.names();
+        readAtMillis.keySet().retainAll(Set.copyOf(names));
+        for (LabelName name : names) {
+            if (releases.current(name).filter(it -> isDue(name, it)).isPresent()) {
+                refresh(name);
+                readAtMillis.put(name, context.steadyMillis());
+            }
+        }
+    }
+
+    private boolean isDue(LabelName name, Revision revision) {
+        long ageMillis = context.nowMillis() - revision.atMillis();
+        Long lastMillis = readAtMillis.get(name);
+        return ageMillis >= slowdown * MIN_PAUSE_MILLIS
+                && (revision.outcome() != Revision.Outcome.UNKNOWN || ageMillis < DISCOVERY_MILLIS)
+                && (lastMillis == null
+                        || context.steadyMillis() - lastMillis
+                                >= slowdown * Math.clamp(ageMillis / 4, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
+    }
+
+    /** Reads a label's reports now. If that fails, the history keeps what it knows. */
+    public void refresh(LabelName name) {
+        try {
+            RolloutSummary summary = reports.status(reports.labelOf(name.text()));
+            record(name, summary, summary.outcome(1));
+        } catch (ZoneFailure _) {
+            // The label names no capsule, or belongs to somebody else.
+        }
+    }
+
+    /** Records what a reading of the reports has shown. */
+    public void record(LabelName name, RolloutSummary summary, RolloutSummary.Outcome outcome) {
+        if (!summary.servers().isEmpty() || !summary.members().missing().isEmpty()) {
+            releases.record(
+                    name,
+                    summary.capsule(),
+                    switch (outcome) {
+                        case COMPLETE -> Revision.Outcome.COMPLETE;
+                        case FAILED ->
+                            summary.servers().stream()
+                                            .allMatch(it -> it.standing() != RolloutSummary.Standing.FAILED
+                                                    || it.report().running().equals(Optional.of(summary.capsule())))
+                                    ? Revision.Outcome.UNHEALTHY
+                                    : Revision.Outcome.FAILED;
+                        case PENDING, OVERFLOW -> Revision.Outcome.PENDING;
+                    });
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package org.nonos.mesh.platform.process;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the folders that running programs use. It sees only the processes that Linux shows to this user, and none on other systems. */
+public final class OpenFiles {
+
+    private static final Path PROCESSES = Path.of("/proc");
+
+    private OpenFiles() {}
+
+    /**
+     * Returns those of these names that occur in the path of a process's working folder, program, open file or mapped file. Names are compared instead of
+     * paths, because a container may mount a folder elsewhere.
+     */
+    public static Set<String> namesInUse(Set<String> names) {
+        Set<String> used = new HashSet<>();
+        for (Path process : names.isEmpty() ? List.<Path>of() : children(PROCESSES, "[0-9]*")) {
+            List<Path> links = children(process.resolve("fd"), "*");
+            links.addAll(List.of(process.resolve("cwd"), process.resolve("exe")));
+            List<String> paths = mappedFiles(process);
+            links.forEach(link -> paths.add(targetOf(link)));
+            for (String path : paths) {
+                for (String part : path.split("/", -1)) {
+                    if (names.contains(part)) {
+                        used.add(part);
+                    }
+                }
+            }
+        }
+        return used;
+    }
+
+    /** A program can read and write a mapped file after it has closed the file's descriptor. */
+    private static List<String> mappedFiles(Path process) {
+        try (Stream<String> lines = Files.lines(process.resolve("maps"), StandardCharsets.ISO_8859_1)) {
+            return lines.filter(line -> line.contains("/"))
+                    .map(line -> line.substring(line.indexOf('/')))
+                    .distinct()
+                    .collect(Collectors.toCollection(ArrayList::new));
+        } catch (IOException | UncheckedIOException _) {
+            // The process has ended or belongs to another user.
+            return new ArrayList<>();
+        }
+    }
+
+    private static List<Path> children(Path folder, String glob) {
+        List<Path> found = new ArrayList<>();
+        try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder, glob)) {
+            paths.forEach(found::add);
+        } catch (IOException | DirectoryIteratorException _) {
+            // The process has ended or belongs to another user, or this system has no such folder.
+        }
+        return found;
+    }
+
+    private static String targetOf(Path link) {
+        try {
+            return Files.readSymbolicLink(link).toString();
+        } catch (IOException _) {
+            return "";
+        }
+    }
+}
