@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -23,20 +24,28 @@ import org.nonos.mesh.gateway.traffic.TrafficPlan;
 import org.nonos.mesh.gateway.traffic.TrafficStage;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.text.ByteSizes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the count of this month's traffic, and tells its subscribers about each new stage. Without a limit it only feeds the metric. */
+/**
+ * Keeps the count of this month's traffic, and tells its subscribers about each new stage. The count is also stored while there is
+ * no limit, so that a limit which is set in the middle of a month includes the earlier traffic.
+ */
 public final class MonthlyTraffic implements FindingSource, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MonthlyTraffic.class);
     private static final long UPDATE_MILLIS = 250;
+    private static final long UNLIMITED_UPDATE_MILLIS = 60_000;
 
     /** The count is stored this often while a whole limit is used, so a crash forgets about a thousandth of the limit. */
     private static final int WRITES_PER_LIMIT = 1_000;
+
+    /** Without a limit, the count is stored whenever it has grown by this much. */
+    private static final long UNLIMITED_WRITE_BYTES = 10_000_000;
 
     private final TrafficPlan plan;
     private final TrafficMeter meter;
@@ -56,11 +65,22 @@ public final class MonthlyTraffic implements FindingSource, AutoCloseable {
         this.meter = meter;
         this.clock = clock;
         this.file = new TrafficFile(folder.resolve("traffic"));
-        TrafficCount.Usage none = new TrafficCount.Usage(today(), 0, 0);
-        this.count = new TrafficCount(plan, plan.hasLimit() ? file.read().orElse(none) : none);
+        this.count = new TrafficCount(plan, storedUsage().orElse(new TrafficCount.Usage(today(), 0, 0)));
         this.storedBytes = usedBytes();
         this.stage = count.stage();
         this.nextReset = count.nextReset();
+    }
+
+    private Optional<TrafficCount.Usage> storedUsage() {
+        try {
+            return file.read();
+        } catch (OperatorError e) {
+            if (plan.hasLimit()) {
+                throw e;
+            }
+            LOG.warn("The traffic count starts from zero, because its file cannot be used: {}", e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /** Reads the stored count and begins to watch the meter. */
@@ -74,10 +94,8 @@ public final class MonthlyTraffic implements FindingSource, AutoCloseable {
                 .baseUnit("bytes")
                 .description("The monthly traffic limit, or 0 if there is none")
                 .register(registry);
-        if (plan.hasLimit()) {
-            traffic.timer.scheduleWithFixedDelay(
-                    new PeriodicTask(traffic::update), UPDATE_MILLIS, UPDATE_MILLIS, TimeUnit.MILLISECONDS);
-        }
+        long millis = plan.hasLimit() ? UPDATE_MILLIS : UNLIMITED_UPDATE_MILLIS;
+        traffic.timer.scheduleWithFixedDelay(new PeriodicTask(traffic::update), millis, millis, TimeUnit.MILLISECONDS);
         return traffic;
     }
 
@@ -123,7 +141,8 @@ public final class MonthlyTraffic implements FindingSource, AutoCloseable {
         long usedBytes = usedBytes();
         nextReset = count.nextReset();
         boolean changed = count.stage() != stage;
-        if (changed || Math.abs(usedBytes - storedBytes) >= plan.limitBytes() / WRITES_PER_LIMIT) {
+        long writeBytes = plan.hasLimit() ? plan.limitBytes() / WRITES_PER_LIMIT : UNLIMITED_WRITE_BYTES;
+        if (changed || Math.abs(usedBytes - storedBytes) >= writeBytes) {
             store();
         }
         if (changed) {
@@ -178,7 +197,7 @@ public final class MonthlyTraffic implements FindingSource, AutoCloseable {
     public synchronized void close() {
         timer.shutdown();
         subscribers.clear();
-        if (plan.hasLimit() && usedBytes() != storedBytes) {
+        if (usedBytes() != storedBytes) {
             store();
         }
     }

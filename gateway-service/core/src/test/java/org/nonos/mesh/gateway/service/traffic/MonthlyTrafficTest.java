@@ -28,8 +28,12 @@ class MonthlyTrafficTest {
     private final List<TrafficStage> stages = new ArrayList<>();
 
     private MonthlyTraffic open() {
+        return open(1_000_000);
+    }
+
+    private MonthlyTraffic open(long limitBytes) {
         MonthlyTraffic traffic = new MonthlyTraffic(
-                new TrafficPlan(1_000_000, 1, TrafficPlan.Direction.SENT), new TrafficMeter(), folder, () -> now);
+                new TrafficPlan(limitBytes, 1, TrafficPlan.Direction.SENT), new TrafficMeter(), folder, () -> now);
         traffic.subscribe(stages::add);
         return traffic;
     }
@@ -56,6 +60,35 @@ class MonthlyTrafficTest {
         }
 
         assertThat(open().usedBytes()).isEqualTo(100);
+    }
+
+    @Test
+    void aNewLimitIncludesTheEarlierTrafficOfTheMonth() {
+        try (MonthlyTraffic unlimited = open(0)) {
+            send(unlimited, 500_000);
+        }
+        try (MonthlyTraffic unlimited = open(0)) {
+            send(unlimited, 500_000);
+        }
+        assertThat(stages).isEmpty();
+
+        open().close();
+
+        assertThat(stages).containsExactly(TrafficStage.EXHAUSTED);
+    }
+
+    @Test
+    void aLargeCountSurvivesACrashWithoutALimit() {
+        send(open(0), 10_000_000);
+
+        assertThat(open(0).usedBytes()).isGreaterThan(10_000_000);
+    }
+
+    @Test
+    void aDamagedFileStopsNoNodeWithoutALimit() throws IOException {
+        Files.writeString(folder.resolve("traffic"), "2 TB");
+
+        assertThat(open(0).usedBytes()).isZero();
     }
 
     @Test
