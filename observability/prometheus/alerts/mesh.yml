@@ -40,7 +40,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The {{ $labels.service }} service of node {{ $labels.node }} keeps restarting."
-          remedy: "Read the end of its previous log. If that gives no reason, look for OOMKilled in docker inspect or kubectl describe pod, and raise the memory limit."
+          remedy: "Upgrades and replaced pods count as restarts. If you made none, read the end of its previous log. If that gives no reason, look for OOMKilled in docker inspect or kubectl describe pod, and raise the memory limit."
           runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshservicerestarting"
 
       - alert: MeshTargetUnlabelled
@@ -123,7 +123,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "More than 80 % of the outgoing connections of node {{ $labels.node }} fail."
-          remedy: "Check that the firewall or NetworkPolicy allows outgoing connections. Also check the clock, because certificates and beacons expire quickly."
+          remedy: "Unless its peers were down or have changed their addresses, check that the firewall or NetworkPolicy allows outgoing connections. Also check the clock, because certificates and beacons expire quickly."
           runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshdialsfail"
 
       - alert: MeshCircuitsFail

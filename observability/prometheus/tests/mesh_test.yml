@@ -67,7 +67,7 @@ tests:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
               summary: "More than 80 % of the outgoing connections of node a fail."
-              remedy: "Check that the firewall or NetworkPolicy allows outgoing connections. Also check the clock, because certificates and beacons expire quickly."
+              remedy: "Unless its peers were down or have changed their addresses, check that the firewall or NetworkPolicy allows outgoing connections. Also check the clock, because certificates and beacons expire quickly."
               runbook_url: docs/reference/alerts.md#meshdialsfail
 
   - name: circuits that fail
@@ -607,7 +607,7 @@ tests:
           - exp_labels: {severity: warning, namespace: prod, node: a, service: state}
             exp_annotations:
               summary: "The state service of node a keeps restarting."
-              remedy: "Read the end of its previous log. If that gives no reason, look for OOMKilled in docker inspect or kubectl describe pod, and raise the memory limit."
+              remedy: "Upgrades and replaced pods count as restarts. If you made none, read the end of its previous log. If that gives no reason, look for OOMKilled in docker inspect or kubectl describe pod, and raise the memory limit."
               runbook_url: docs/reference/alerts.md#meshservicerestarting
 
   - name: the runtime is frozen

@@ -1,5 +1,5 @@
 {{- $name := include "mesh.fullname" . -}}
-# helm test: every node is ready, and has a link if there is another.
+# helm test: every node is ready and healthy, and has a link if there is another.
 apiVersion: v1
 kind: Pod
 metadata:

@@ -81,12 +81,12 @@ public final class RealmText {
                 .filter(it -> it.knownState() != RealmMemberJson.State.CURRENT)
                 .toList();
         if (!differing.isEmpty()) {
-            Table table = new Table("MEMBER", "STATE", "KEYS", "LAST HEARD");
+            Table table = new Table("MEMBER", "STATE", "KEYS", "CONTACT");
             differing.forEach(it -> table.row(
                     names.orAddress(it.node()),
                     state(it, realm.keys().getFirst()),
                     String.join(" ", it.keys()),
-                    lastHeard(it)));
+                    contact(it)));
             table.print(out, "");
         }
         if (!realm.complete()) {
@@ -102,8 +102,8 @@ public final class RealmText {
         };
     }
 
-    private static String lastHeard(RealmMemberJson member) {
+    private static String contact(RealmMemberJson member) {
         Long reported = member.reportedAtMillis();
-        return member.linked() || reported == null ? "linked now" : ZoneText.time(reported);
+        return member.linked() || reported == null ? "linked now" : "reported its keys on " + ZoneText.time(reported);
     }
 }
