@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -12,6 +13,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -25,6 +27,7 @@ import org.nonos.mesh.admin.expose.ExposeApi;
 import org.nonos.mesh.admin.expose.NewServiceJson;
 import org.nonos.mesh.admin.node.FindingJson;
 import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.peer.CircuitJson;
 import org.nonos.mesh.admin.peer.PeerApi;
 
 /** Drills targeted blacklisting and a partition on nine real nodes, and prints the times that docs/internals/design.md reports. */
@@ -46,10 +49,11 @@ class FailureModesIT {
         greeter = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread.startVirtualThread(() -> {
             while (!greeter.isClosed()) {
-                try (Socket visitor = greeter.accept()) {
-                    visitor.getOutputStream().write(GREETING);
+                try {
+                    Socket visitor = greeter.accept();
+                    Thread.startVirtualThread(() -> greet(visitor));
                 } catch (IOException e) {
-                    // A visitor has left, or the drills are over.
+                    // The drills are over.
                 }
             }
         });
@@ -57,6 +61,16 @@ class FailureModesIT {
         mesh.nodes()
                 .forEach(it ->
                         it.client().send(ExposeApi.add(new NewServiceJson(greeter.getLocalPort(), null, true, null))));
+    }
+
+    /** Greets a visitor, and keeps the connection open until the visitor closes it. */
+    private static void greet(Socket visitor) {
+        try (visitor) {
+            visitor.getOutputStream().write(GREETING);
+            visitor.getInputStream().transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            // The visitor has left.
+        }
     }
 
     @AfterAll
@@ -159,31 +173,48 @@ class FailureModesIT {
         mesh.awaitLinked();
     }
 
-    private static TestNode firstHopTo(TestNode victim, TestNode server) {
+    /** Reads the circuits during a visit, because only the open stream shows which circuit the victim uses. */
+    private static TestNode firstHopTo(TestNode victim, TestNode server) throws IOException {
         await("the first visit").atMost(TestMesh.LIMIT).until(() -> visits(victim, server));
-        String firstHop = victim.client().send(PeerApi.circuits(200)).items().stream()
-                .filter(it -> it.path().size() == 3 && it.path().getLast().equals(TestMesh.address(server)))
-                .filter(it -> it.openStreams() > 0)
-                .findFirst()
-                .orElseThrow()
-                .path()
-                .getFirst();
-        return mesh.nodes().stream()
-                .filter(it -> TestMesh.address(it).equals(firstHop))
-                .findFirst()
-                .orElseThrow();
+        try (Socket socket = socksSocket(victim)) {
+            assertThat(isGreeted(socket, server)).isTrue();
+            CircuitJson circuit = await("routing lists the visit's circuit")
+                    .atMost(TestMesh.LIMIT)
+                    .until(() -> circuitInUse(victim, server), Optional::isPresent)
+                    .orElseThrow();
+            // A path can have a fourth hop while the victim does not yet know all links of the new mesh.
+            assertThat(circuit.path()).as("the path of %s", circuit).hasSizeGreaterThanOrEqualTo(3);
+            String firstHop = circuit.path().getFirst();
+            return mesh.nodes().stream()
+                    .filter(it -> TestMesh.address(it).equals(firstHop))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private static Optional<CircuitJson> circuitInUse(TestNode from, TestNode server) {
+        return from.client().send(PeerApi.circuits(200)).items().stream()
+                .filter(it -> it.openStreams() > 0 && it.path().getLast().equals(TestMesh.address(server)))
+                .findFirst();
     }
 
     private static boolean visits(TestNode from, TestNode server) {
-        String[] socks = from.client().send(ExposeApi.list()).socks().split(":", -1);
-        Proxy proxy = new Proxy(Proxy.Type.SOCKS, new InetSocketAddress(socks[0], Integer.parseInt(socks[1])));
-        try (Socket socket = new Socket(proxy)) {
-            socket.setSoTimeout(VISIT_MILLIS);
-            socket.connect(InetSocketAddress.createUnresolved(TestMesh.address(server), 80), VISIT_MILLIS);
-            return socket.getInputStream().read() == GREETING;
+        try (Socket socket = socksSocket(from)) {
+            return isGreeted(socket, server);
         } catch (IOException e) {
             return false;
         }
+    }
+
+    private static Socket socksSocket(TestNode node) {
+        String[] socks = node.client().send(ExposeApi.list()).socks().split(":", -1);
+        return new Socket(new Proxy(Proxy.Type.SOCKS, new InetSocketAddress(socks[0], Integer.parseInt(socks[1]))));
+    }
+
+    private static boolean isGreeted(Socket socket, TestNode server) throws IOException {
+        socket.setSoTimeout(VISIT_MILLIS);
+        socket.connect(InetSocketAddress.createUnresolved(TestMesh.address(server), 80), VISIT_MILLIS);
+        return socket.getInputStream().read() == GREETING;
     }
 
     private static Stream<String> blockings(TestNode node) {
