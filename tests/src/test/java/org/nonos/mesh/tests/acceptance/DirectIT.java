@@ -1,7 +1,6 @@
 package org.nonos.mesh.tests.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nonos.mesh.admin.peer.EdgeJson;
 import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 
@@ -24,12 +22,6 @@ class DirectIT {
                 .count();
     }
 
-    private static long signedLinks(TestNode node) {
-        return node.client().send(PeerApi.topology()).edges().stream()
-                .filter(EdgeJson::bothSigned)
-                .count();
-    }
-
     private static String route(TestNode owner, String zone) {
         return owner.client().send(ZoneApi.route(zone)).kind();
     }
@@ -41,9 +33,7 @@ class DirectIT {
         Path file = Files.write(work.resolve("file"), content);
         try (TestMesh mesh = TestMesh.of(4).start()) {
             mesh.awaitLinked();
-            await("every link in every node's map")
-                    .atMost(TestMesh.LIMIT)
-                    .until(() -> mesh.nodes().stream().allMatch(node -> signedLinks(node) == 6));
+            mesh.awaitMapped();
             TestNode owner = mesh.node(1);
             TestNode reader = mesh.node(2);
             String mirror = TestMesh.address(mesh.node(3));

@@ -56,6 +56,7 @@ final class SharedMesh implements ParameterResolver, AfterTestExecutionCallback 
                             number == 2 || number == 3 ? List.of("--mesh.proof.groth16.enabled=true") : List.of())
                     .start();
             mesh.awaitLinked();
+            mesh.awaitMapped();
             return mesh;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -19,6 +19,7 @@ import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.node.StatusJson;
+import org.nonos.mesh.admin.peer.EdgeJson;
 import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.admin.receipt.ReceiptApi;
@@ -74,6 +75,21 @@ public final class TestMesh implements AutoCloseable {
                 .atMost(LIMIT)
                 .pollInterval(POLL)
                 .until(() -> nodes().stream().allMatch(node -> linkedPeers(node).size() == others));
+    }
+
+    /** Returns once each node knows all links between the others. Until then, a circuit may have a fourth hop. */
+    void awaitMapped() {
+        int links = nodes().size() * (nodes().size() - 1) / 2;
+        await("every node knows every link")
+                .atMost(LIMIT)
+                .pollInterval(POLL)
+                .until(() -> nodes().stream().allMatch(node -> signedLinks(node) == links));
+    }
+
+    private static long signedLinks(TestNode node) {
+        return node.client().send(PeerApi.topology()).edges().stream()
+                .filter(EdgeJson::bothSigned)
+                .count();
     }
 
     /** The status once it has all layers up. */
