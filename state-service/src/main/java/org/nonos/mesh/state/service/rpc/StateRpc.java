@@ -513,7 +513,10 @@ public final class StateRpc extends StateGrpc.StateImplBase {
         public void onCompleted() {}
     }
 
-    /** Only this node's own publications can be a base, so an upload never shows what the node has read anonymously. */
+    /**
+     * Begins an upload that sends only the differences from an earlier capsule. This node must have published that capsule
+     * itself, so an upload never shows what the node has read anonymously.
+     */
     private DeltaUpload beginDelta(PublishHeader header, DeltaUpload.Sink sink) {
         StateEngine engine = runtime.engine();
         Bytes32 base = id(header.getBase());

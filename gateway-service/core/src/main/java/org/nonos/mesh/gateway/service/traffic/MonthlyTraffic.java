@@ -44,7 +44,7 @@ public final class MonthlyTraffic implements FindingSource, AutoCloseable {
     /** The count is stored this often while a whole limit is used, so a crash forgets about a thousandth of the limit. */
     private static final int WRITES_PER_LIMIT = 1_000;
 
-    /** Without a limit, the count is stored whenever it has grown by this much. */
+    /** A node without a traffic limit stores its traffic count once the count has grown by this many bytes. */
     private static final long UNLIMITED_WRITE_BYTES = 10_000_000;
 
     private final TrafficPlan plan;
