@@ -23,6 +23,15 @@ public final class PortSharing {
                 || NetworkChannel.class.getModule().isOpen(JDK_CHANNELS, PortSharing.class.getModule());
     }
 
+    /**
+     * Returns whether a connection must bind its port before it connects, so that a hole punch can later share the port. A port
+     * that {@code connect} chooses may also serve another program's socket, and no punch could then bind it. On Windows, the JDK
+     * would bind the port exclusively, which would keep a punch out as well.
+     */
+    public static boolean needsBindBeforeConnect() {
+        return !OperatingSystem.isWindows();
+    }
+
     /** For the listener and each connection, before they are bound. Closes the socket if it fails. */
     public static <C extends NetworkChannel> C enable(C socket) throws IOException {
         try {

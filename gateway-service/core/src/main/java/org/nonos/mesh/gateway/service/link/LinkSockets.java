@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.platform.OperatingSystem;
+import org.nonos.mesh.platform.net.PortSharing;
 import org.nonos.mesh.protocol.link.Hello;
 
 /** The threads and sockets of links, and what a connection's bytes pass through: TLS, frames, its handler. */
@@ -83,9 +83,7 @@ final class LinkSockets {
             if (fromPort != ANY_PORT) {
                 bootstrap.localAddress(
                         new InetSocketAddress(node.settings().bind().getAddress(), fromPort));
-            } else if (!OperatingSystem.isWindows()) {
-                // A port that connect chooses may also serve another program's socket, and no punch could then bind it.
-                // On Windows, the JDK would bind the port exclusively, which would keep a punch out as well.
+            } else if (PortSharing.needsBindBeforeConnect()) {
                 String wildcard = address.getAddress() instanceof Inet6Address ? "::" : "0.0.0.0";
                 bootstrap.localAddress(new InetSocketAddress(InetAddress.ofLiteral(wildcard), 0));
             }
