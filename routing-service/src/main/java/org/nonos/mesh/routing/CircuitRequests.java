@@ -146,7 +146,9 @@ final class CircuitRequests {
             }
             return;
         }
-        if (patient && paths.isWorthWaiting(path.get(), clocks.wallMillis())) {
+        boolean hasTimeToSpare = clocks.steadyMillis() < request.deadlineMillis - limits.hopMillis();
+        if ((patient && paths.isWorthWaiting(path.get(), clocks))
+                || (hasTimeToSpare && paths.awaitsDestinationsList(path.get(), clocks))) {
             return;
         }
         request.attempts++;

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.OnionKeys;
@@ -110,11 +111,15 @@ final class MiniMesh {
         return new RoutingInput.RecordSeen(id(node), keys.get(node).publicKey(), List.of());
     }
 
-    /** The list that a node signed before it had a link. */
-    RoutingInput emptyLinkState(int node) {
+    /** Returns a list in which the node names these peers. A list with more peers replaces one with fewer. */
+    RoutingInput linkState(int node, int... peers) {
         long now = nowMillis();
-        return new RoutingInput.LinkStateIn(LinkState.signed(key(node), 1, CYCLES.cycleAt(now), now + 60_000, List.of())
-                .encode());
+        List<LinkState.Edge> edges = IntStream.of(peers)
+                .mapToObj(peer -> new LinkState.Edge(id(peer), 900, 1_000_000))
+                .toList();
+        return new RoutingInput.LinkStateIn(
+                LinkState.signed(key(node), 1L + peers.length, CYCLES.cycleAt(now), now + 60_000, edges)
+                        .encode());
     }
 
     /** Every node closes the cycle before this one; its own routing hears of it, and so do {@code hearers}. */

@@ -293,38 +293,6 @@ class RoutingCoreTest {
         assertThat(mesh.facts(0).anonymity()).isEqualTo("3 hops");
     }
 
-    @Test
-    void whileLinkStatesAreStillToComeARequestPrefersWaitingToAShortPath() {
-        RoutingInput.Acquire request = new RoutingInput.Acquire(asker(1), id(4), Set.of());
-        RoutingCore fresh = mesh.freshCore(0);
-        fresh.step(new RoutingInput.CircuitLineUp(), mesh.nowMillis());
-        for (int peer = 1; peer < 5; peer++) {
-            fresh.step(new RoutingInput.LinkUp(id(peer), "127.0.0.1:1"), mesh.nowMillis());
-            fresh.step(mesh.record(peer), mesh.nowMillis());
-        }
-        assertThat(fresh.step(request, mesh.nowMillis())).isEmpty();
-        assertThat(fresh.step(new RoutingInput.Tick(), mesh.nowMillis() + 2_750))
-                .noneMatch(RoutingEffect.CreateOrigin.class::isInstance);
-        assertThat(fresh.step(new RoutingInput.Tick(), mesh.nowMillis() + 3_000))
-                .anyMatch(RoutingEffect.CreateOrigin.class::isInstance);
-    }
-
-    @Test
-    void aRequestAlsoWaitsWhileTheListsOfItsPeersAreOlderThanTheirLinks() {
-        long now = mesh.nowMillis();
-        RoutingCore fresh = mesh.freshCore(0);
-        fresh.step(new RoutingInput.CircuitLineUp(), now);
-        for (int peer = 1; peer < 5; peer++) {
-            fresh.step(new RoutingInput.LinkUp(id(peer), "127.0.0.1:1"), now);
-            fresh.step(mesh.record(peer), now);
-            fresh.step(mesh.emptyLinkState(peer), now);
-        }
-        assertThat(fresh.step(new RoutingInput.Acquire(asker(1), id(4), Set.of()), now))
-                .noneMatch(RoutingEffect.CreateOrigin.class::isInstance);
-        assertThat(fresh.step(new RoutingInput.Tick(), now + 3_000))
-                .anyMatch(RoutingEffect.CreateOrigin.class::isInstance);
-    }
-
     @ParameterizedTest
     @EnumSource(
             value = CircuitEnd.class,

@@ -195,19 +195,46 @@ public final class PathSelection {
     }
 
     /** The path is short, and a full one may soon be known. */
-    public boolean isWorthWaiting(Path path, long nowMillis) {
-        return !path.isDirect()
-                && path.hops().size() < Path.FULL_HOPS
-                && (awaitsLinkStates(nowMillis) || hasUnlistedLinks(nowMillis));
+    public boolean isWorthWaiting(Path path, Clocks clocks) {
+        long nowMillis = clocks.wallMillis();
+        return isShort(path)
+                && (awaitsLinkStates(nowMillis) || hasUnlistedLinks(nowMillis) || endsAtNewcomer(path, clocks));
+    }
+
+    /** The path is short, and its new destination has yet to confirm a link that one of this node's peers already lists. */
+    public boolean awaitsDestinationsList(Path path, Clocks clocks) {
+        long nowMillis = clocks.wallMillis();
+        NodeId last = path.destination();
+        return isShort(path)
+                && endsAtNewcomer(path, clocks)
+                && members().stream()
+                        .anyMatch(peer -> topology.names(peer.id(), last, nowMillis)
+                                && !topology.names(last, peer.id(), nowMillis));
+    }
+
+    private static boolean isShort(Path path) {
+        return !path.isDirect() && path.hops().size() < Path.FULL_HOPS;
     }
 
     /** This node has peers enough for a full path, and one of them has not published a list since its link came up. */
     private boolean hasUnlistedLinks(long nowMillis) {
-        List<Relay> members =
-                nodes.linked().stream().filter(peer -> !peer.isGuest()).toList();
+        List<Relay> members = members();
         return members.size() >= Path.FULL_HOPS
                 && members.stream()
                         .anyMatch(peer -> !topology.names(peer.id(), nodes.own().id(), nowMillis));
+    }
+
+    /** A node signs its first list a second after its first link, so that list may name this node alone although more links stand. */
+    private boolean endsAtNewcomer(Path path, Clocks clocks) {
+        return members().size() >= Path.FULL_HOPS
+                && nodes.find(path.destination())
+                        .filter(last -> last.isNewcomer(clocks.steadyMillis()))
+                        .isPresent()
+                && topology.neighbours(path.destination(), clocks.wallMillis()).size() < Path.FULL_HOPS;
+    }
+
+    private List<Relay> members() {
+        return nodes.linked().stream().filter(peer -> !peer.isGuest()).toList();
     }
 
     /** The node, if it has no link and can be dialled at the addresses that it has signed. */

@@ -17,7 +17,7 @@ public final class Presence {
     /** From so many relays on, paths and directories can do with the roll alone. */
     public static final int ENOUGH_RELAYS = 8;
     /** A newcomer's record arrives before the link-states that name it. */
-    private static final long GRACE_MILLIS = 10_000;
+    static final long GRACE_MILLIS = 10_000;
     /** Full paths through guards alone need so many peers, each with more edges than that. */
     private static final int MIN_HUBS = 3;
 

@@ -96,6 +96,11 @@ public final class Relay {
         return !guest && !nodes.absent().contains(id);
     }
 
+    /** Whether this member of a small mesh became known so recently that lists with its links may still be on their way. */
+    public boolean isNewcomer(long steadyMillis) {
+        return !guest && knownSinceMillis > steadyMillis - Presence.GRACE_MILLIS;
+    }
+
     /** Whether a dial has failed since its last link and its last roll entry. */
     public boolean isUnanswering() {
         return unanswering;

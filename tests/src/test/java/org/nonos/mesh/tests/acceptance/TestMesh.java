@@ -77,7 +77,10 @@ public final class TestMesh implements AutoCloseable {
                 .until(() -> nodes().stream().allMatch(node -> linkedPeers(node).size() == others));
     }
 
-    /** Returns once each node knows all links between the others. Until then, a circuit may have a fourth hop. */
+    /**
+     * Returns once each node knows all links between the others. Until then, a circuit may have a fourth hop. Use this method
+     * for at most five nodes, because a node with more links may list its last ones minutes later.
+     */
     void awaitMapped() {
         int links = nodes().size() * (nodes().size() - 1) / 2;
         await("every node knows every link")
