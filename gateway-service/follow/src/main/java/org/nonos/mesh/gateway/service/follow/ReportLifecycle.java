@@ -1,30 +1,21 @@
 package org.nonos.mesh.gateway.service.follow;
 
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowReporter;
 import org.nonos.mesh.gateway.follow.FollowTable;
-import org.nonos.mesh.kit.local.LocalServer;
-import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.springframework.context.ApplicationListener;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
-import reactor.core.Disposable;
-import reactor.core.Disposables;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /** Ticks the reports of sites and seeds while the follows run. */
-final class ReportLifecycle implements SmartLifecycle, ApplicationListener<ContextClosedEvent> {
+final class ReportLifecycle extends PeriodicLifecycle implements ApplicationListener<ContextClosedEvent> {
     private static final Duration END_TIMEOUT = Duration.ofSeconds(3);
 
-    private final BooleanSupplier dormant;
     private final Runnable tick;
     private final Runnable end;
-    private final Scheduler scheduler;
-    private volatile Disposable ticks = Disposables.disposed();
 
     ReportLifecycle(FollowTable follows, FolderTable folders, FollowReporter reporter) {
         this(
@@ -32,30 +23,18 @@ final class ReportLifecycle implements SmartLifecycle, ApplicationListener<Conte
                 () -> reporter.tick(follows.statuses()),
                 () -> reporter.end(follows.statuses(), folders.lastReports()),
                 Schedulers.boundedElastic());
-        follows.onSettled(() -> {
-            if (isRunning()) {
-                scheduler.schedule(new PeriodicTask(tick));
-            }
-        });
+        follows.onSettled(this::tickSoon);
     }
 
     ReportLifecycle(BooleanSupplier dormant, Runnable tick, Runnable end, Scheduler scheduler) {
-        this.dormant = dormant;
+        super(dormant, scheduler, 1);
         this.tick = tick;
         this.end = end;
-        this.scheduler = scheduler;
     }
 
     @Override
-    public void start() {
-        if (!dormant.getAsBoolean()) {
-            ticks = scheduler.schedulePeriodically(new PeriodicTask(tick), 1, 1, TimeUnit.SECONDS);
-        }
-    }
-
-    @Override
-    public void stop() {
-        ticks.dispose();
+    void tick() {
+        tick.run();
     }
 
     /**
@@ -70,16 +49,5 @@ final class ReportLifecycle implements SmartLifecycle, ApplicationListener<Conte
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    @Override
-    public boolean isRunning() {
-        return !ticks.isDisposed();
-    }
-
-    /** Reports start after the follows, and stop before them. */
-    @Override
-    public int getPhase() {
-        return LocalServer.PHASE + 121;
     }
 }

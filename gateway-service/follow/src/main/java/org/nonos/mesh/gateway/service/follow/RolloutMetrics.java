@@ -5,23 +5,17 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
 import org.nonos.mesh.gateway.zone.node.ReleaseService;
 import org.nonos.mesh.gateway.zone.node.RolloutOutcomes;
 import org.nonos.mesh.gateway.zone.release.Revision;
-import org.nonos.mesh.kit.local.LocalServer;
-import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.zone.follow.LabelName;
-import org.springframework.context.SmartLifecycle;
-import reactor.core.Disposable;
-import reactor.core.Disposables;
 import reactor.core.scheduler.Schedulers;
 
 /** Has the outcomes of this node's own labels refreshed, and shows those on which servers have reported as gauges. */
-final class RolloutMetrics implements SmartLifecycle {
+final class RolloutMetrics extends PeriodicLifecycle {
 
     private static final long TICK_SECONDS = 5;
 
@@ -32,11 +26,9 @@ final class RolloutMetrics implements SmartLifecycle {
 
     private final RolloutOutcomes outcomes;
     private final ReleaseService releases;
-    private final BooleanSupplier dormant;
     private final LongSupplier wallClock;
     private final MultiGauge failed;
     private final MultiGauge pending;
-    private volatile Disposable ticks = Disposables.disposed();
 
     RolloutMetrics(
             RolloutOutcomes outcomes,
@@ -44,9 +36,9 @@ final class RolloutMetrics implements SmartLifecycle {
             BooleanSupplier dormant,
             MeterRegistry registry,
             LongSupplier wallClock) {
+        super(dormant, Schedulers.boundedElastic(), TICK_SECONDS);
         this.outcomes = outcomes;
         this.releases = releases;
-        this.dormant = dormant;
         this.wallClock = wallClock;
         this.failed = MultiGauge.builder("mesh.gateway.rollout.failed")
                 .description("1 if the release of one of this node's labels has failed on a server")
@@ -56,7 +48,8 @@ final class RolloutMetrics implements SmartLifecycle {
                 .register(registry);
     }
 
-    private void tick() {
+    @Override
+    void tick() {
         outcomes.tick();
         List<Current> reported = releases.names().stream()
                 .flatMap(name -> releases.current(name).map(it -> new Current(name, it)).stream())
@@ -80,29 +73,5 @@ final class RolloutMetrics implements SmartLifecycle {
                                 Tags.of("label", it.name().text()), value.applyAsDouble(it.revision())))
                         .toList(),
                 true);
-    }
-
-    @Override
-    public void start() {
-        if (!dormant.getAsBoolean()) {
-            ticks = Schedulers.boundedElastic()
-                    .schedulePeriodically(new PeriodicTask(this::tick), TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
-        }
-    }
-
-    @Override
-    public void stop() {
-        ticks.dispose();
-    }
-
-    @Override
-    public boolean isRunning() {
-        return !ticks.isDisposed();
-    }
-
-    /** The readings start after the zones, and stop before them. */
-    @Override
-    public int getPhase() {
-        return LocalServer.PHASE + 121;
     }
 }
