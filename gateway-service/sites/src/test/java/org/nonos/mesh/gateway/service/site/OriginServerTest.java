@@ -7,16 +7,13 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.ByteBuf;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,12 +25,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.gateway.service.call.CallFailure;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.protocol.wire.Hashes;
 
 /** Checks an ordinary port against the rules of RFC 9110 and RFC 9112 for an origin server, with requests that are written byte by byte. */
 @Timeout(120)
-class OriginServerTest implements Site {
+class OriginServerTest {
 
     private static final String SCRIPT = "assets/app-B7x_k2Qa.js";
     private static final String GZIP = "Accept-Encoding: gzip";
@@ -49,45 +44,19 @@ class OriginServerTest implements Site {
             "0123456789",
             SCRIPT,
             "let a = 1;".repeat(200_000)));
-    private final AtomicLong readBytes = new AtomicLong();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final SiteServer server = new SiteServer(registry.counter("requests"), () -> 0);
-    private volatile String version = "1";
+    private final TextSite site = new TextSite(path -> Optional.ofNullable(files.get(path)));
     private final SitePort port = server.open(
             new InetSocketAddress("127.0.0.1", 0),
             new SiteMeters(registry, "shop"),
-            this::id,
-            exchange -> new StaticFiles(this, server.caching(id(), exchange)).serve(),
+            site::id,
+            exchange -> new StaticFiles(site, server.caching(site.id(), exchange)).serve(),
             CallFailure::detail);
-
-    private Bytes32 id() {
-        return Hashes.sha256(version.getBytes(ISO_8859_1));
-    }
 
     @AfterEach
     void stop() {
         port.close();
-    }
-
-    @Override
-    public String version() {
-        return version;
-    }
-
-    @Override
-    public Optional<Instant> modified() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Optional<Entry> find(String path) {
-        return Optional.ofNullable(files.get(path)).map(it -> new Entry(path, false, it.length()));
-    }
-
-    @Override
-    public InputStream open(Entry file, long offset, long length) {
-        readBytes.addAndGet(length);
-        return new ByteArrayInputStream(files.get(file.path()).getBytes(ISO_8859_1), (int) offset, (int) length);
     }
 
     /** Sends the text, in which a tilde ends a line, and returns all that arrives until the port closes the connection. */
@@ -247,8 +216,8 @@ class OriginServerTest implements Site {
         assertThat(header(page, "Cache-Control")).isEqualTo("no-cache");
 
         files.put("index.html", "news");
-        version = "2";
-        readBytes.set(0);
+        site.release("2");
+        site.readBytes.set(0);
 
         for (int round = 0; round < 2; round++) {
             String unchanged = ask("GET /" + SCRIPT, GZIP, "If-None-Match: " + header(script, "ETag"));
@@ -259,7 +228,7 @@ class OriginServerTest implements Site {
             }
             assertThat(body(ask("GET /" + SCRIPT, GZIP))).isEqualTo(body(script));
         }
-        assertThat(readBytes)
+        assertThat(site.readBytes)
                 .as("the file is hashed again, but not compressed again")
                 .hasValue(files.get(SCRIPT).length());
         assertThat(body(ask("GET /", "If-None-Match: " + header(page, "ETag")))).isEqualTo("news");

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -17,7 +16,6 @@ import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Scanner;
@@ -38,12 +36,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.protocol.wire.Hashes;
 
 /** Requests an ordinary port over real sockets. Each file holds its own name and the site's version. */
 @Timeout(120)
-class SitePortTest implements Site {
+class SitePortTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicInteger handled = new AtomicInteger();
@@ -53,7 +49,8 @@ class SitePortTest implements Site {
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY)
             .build();
-    private volatile String version = "1";
+    private final TextSite site = new TextSite(path ->
+            Optional.of(path).filter(Set.of("a.js", "200.html")::contains).map(this::text));
     private volatile Runnable beforeAnswer = () -> {};
     private final SitePort port = listen(0);
     private final int number = port.boundPort();
@@ -62,17 +59,13 @@ class SitePortTest implements Site {
         return server.open(
                 new InetSocketAddress("127.0.0.1", wanted),
                 new SiteMeters(registry, "shop"),
-                this::id,
+                site::id,
                 exchange -> {
                     handled.incrementAndGet();
                     beforeAnswer.run();
-                    new StaticFiles(this, server.caching(id(), exchange)).serve();
+                    new StaticFiles(site, server.caching(site.id(), exchange)).serve();
                 },
                 CallFailure::detail);
-    }
-
-    private Bytes32 id() {
-        return Hashes.sha256(version.getBytes(UTF_8));
     }
 
     @AfterEach
@@ -81,29 +74,8 @@ class SitePortTest implements Site {
         port.close();
     }
 
-    @Override
-    public String version() {
-        return version;
-    }
-
-    @Override
-    public Optional<Instant> modified() {
-        return Optional.empty();
-    }
-
     private String text(String path) {
-        return (path + version).repeat(300);
-    }
-
-    @Override
-    public Optional<Entry> find(String path) {
-        return Optional.of(new Entry(path, false, text(path).length()))
-                .filter(_ -> Set.of("a.js", "200.html").contains(path));
-    }
-
-    @Override
-    public InputStream open(Entry file, long offset, long length) {
-        return new ByteArrayInputStream(text(file.path()).getBytes(UTF_8), (int) offset, (int) length);
+        return (path + site.version()).repeat(300);
     }
 
     private CompletableFuture<HttpResponse<String>> ask(String path, String... headers) {
@@ -134,7 +106,7 @@ class SitePortTest implements Site {
         assertThat(get("/a.js").body()).isEqualTo(first.body());
         assertThat(handled).hasValue(1);
 
-        version = "2";
+        site.release("2");
         assertThat(get("/a.js", "If-None-Match", tag).body()).startsWith("a.js2");
     }
 
