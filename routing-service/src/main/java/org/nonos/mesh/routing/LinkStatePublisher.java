@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -124,19 +123,17 @@ final class LinkStatePublisher {
         nextMillis = steadyMillis + limits.linkStateMillis();
         expiresAtMillis = nowMillis + limits.linkStateLifeMillis();
         lastSequence = Math.max(nowMillis, lastSequence + 1);
-        listed = members().map(Relay::id).collect(Collectors.toUnmodifiableSet());
+        listed = nodes.linkedMembers().map(Relay::id).collect(Collectors.toUnmodifiableSet());
         out.add(new RoutingEffect.SignLinkState(
                 lastSequence, cycles.cycleAt(nowMillis), expiresAtMillis, edges(nowMillis)));
     }
 
-    private Stream<Relay> members() {
-        return nodes.linked().stream().filter(peer -> !peer.isGuest());
-    }
-
     private boolean matters(long nowMillis) {
-        List<NodeId> fresh =
-                members().map(Relay::id).filter(peer -> !listed.contains(peer)).toList();
-        int kept = (int) members().count() - fresh.size();
+        List<NodeId> fresh = nodes.linkedMembers()
+                .map(Relay::id)
+                .filter(peer -> !listed.contains(peer))
+                .toList();
+        int kept = (int) nodes.linkedMembers().count() - fresh.size();
         int changes = fresh.size() + listed.size() - kept;
         return changes > 0 && 4 * changes >= listed.size()
                 || listed.stream().anyMatch(this::hasLeftWithoutEntry)
@@ -161,7 +158,7 @@ final class LinkStatePublisher {
 
     /** Peers on the roll first, then the fastest, where there are more than a list may name. */
     private List<LinkState.Edge> edges(long nowMillis) {
-        return members()
+        return nodes.linkedMembers()
                 .map(node -> history.edge(node.id(), nowMillis))
                 .sorted(Comparator.comparing((LinkState.Edge edge) ->
                                 nodes.find(edge.peer()).filter(Relay::isListed).isPresent())

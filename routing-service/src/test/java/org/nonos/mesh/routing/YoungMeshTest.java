@@ -19,6 +19,7 @@ class YoungMeshTest {
 
     private final MiniMesh mesh = new MiniMesh(5, 42);
     private final RoutingCore visitor = mesh.freshCore(0);
+    private final RoutingInput request = new RoutingInput.Acquire(asker(1), id(SERVER), Set.of());
 
     @BeforeEach
     void linkTheVisitorToAllOthers() {
@@ -31,7 +32,7 @@ class YoungMeshTest {
 
     @Test
     void aRequestWaitsWhileNoListHasArrived() {
-        assertThat(visit(0)).isEmpty();
+        assertThat(visitor.step(request, mesh.nowMillis())).isEmpty();
         assertThat(tick(2_750)).isEmpty();
         assertThat(tick(3_000)).contains(id(SERVER));
     }
@@ -87,7 +88,7 @@ class YoungMeshTest {
     }
 
     private Optional<NodeId> visit(long afterMillis) {
-        return give(new RoutingInput.Acquire(asker(1), id(SERVER), Set.of()), afterMillis);
+        return give(request, afterMillis);
     }
 
     private Optional<NodeId> tick(long afterMillis) {

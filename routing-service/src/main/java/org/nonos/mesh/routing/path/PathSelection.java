@@ -207,7 +207,7 @@ public final class PathSelection {
         NodeId last = path.destination();
         return isShort(path)
                 && endsAtNewcomer(path, clocks)
-                && members().stream()
+                && nodes.linkedMembers()
                         .anyMatch(peer -> topology.names(peer.id(), last, nowMillis)
                                 && !topology.names(last, peer.id(), nowMillis));
     }
@@ -218,23 +218,18 @@ public final class PathSelection {
 
     /** This node has peers enough for a full path, and one of them has not published a list since its link came up. */
     private boolean hasUnlistedLinks(long nowMillis) {
-        List<Relay> members = members();
-        return members.size() >= Path.FULL_HOPS
-                && members.stream()
+        return nodes.linkedMembers().count() >= Path.FULL_HOPS
+                && nodes.linkedMembers()
                         .anyMatch(peer -> !topology.names(peer.id(), nodes.own().id(), nowMillis));
     }
 
     /** A node signs its first list a second after its first link, so that list may name this node alone although more links stand. */
     private boolean endsAtNewcomer(Path path, Clocks clocks) {
-        return members().size() >= Path.FULL_HOPS
+        return nodes.linkedMembers().count() >= Path.FULL_HOPS
                 && nodes.find(path.destination())
                         .filter(last -> last.isNewcomer(clocks.steadyMillis()))
                         .isPresent()
                 && topology.neighbours(path.destination(), clocks.wallMillis()).size() < Path.FULL_HOPS;
-    }
-
-    private List<Relay> members() {
-        return nodes.linked().stream().filter(peer -> !peer.isGuest()).toList();
     }
 
     /** The node, if it has no link and can be dialled at the addresses that it has signed. */

@@ -99,6 +99,11 @@ public final class Nodes {
         return Collections.unmodifiableCollection(linked.values());
     }
 
+    /** Returns the linked peers that are not guests, ascending by id. */
+    public Stream<Relay> linkedMembers() {
+        return linked.values().stream().filter(peer -> !peer.isGuest());
+    }
+
     /** Nodes that can be hops, without guests. */
     public int hops() {
         return hops;

@@ -16,8 +16,6 @@ import org.nonos.mesh.protocol.identity.NodeId;
 public final class Presence {
     /** From so many relays on, paths and directories can do with the roll alone. */
     public static final int ENOUGH_RELAYS = 8;
-    /** A newcomer's record arrives before the link-states that name it. */
-    static final long GRACE_MILLIS = 10_000;
     /** Full paths through guards alone need so many peers, each with more edges than that. */
     private static final int MIN_HUBS = 3;
 
@@ -68,12 +66,12 @@ public final class Presence {
             return Set.of();
         }
         Set<NodeId> reached = reached(nowMillis);
-        long graceMillis = nodes.hops() + 1 < smallMeshNodes ? GRACE_MILLIS : 0;
+        boolean isSmallMesh = nodes.hops() + 1 < smallMeshNodes;
         Set<NodeId> absent = new HashSet<>();
         for (Relay node : nodes.all()) {
             if (node.isHop() && !node.isGuest()) {
                 node.knownSinceMillis = Math.min(node.knownSinceMillis, clocks.steadyMillis());
-                if (!reached.contains(node.id()) && clocks.steadyMillis() - node.knownSinceMillis >= graceMillis) {
+                if (!reached.contains(node.id()) && !(isSmallMesh && node.isNewcomer(clocks.steadyMillis()))) {
                     absent.add(node.id());
                 }
             }

@@ -12,6 +12,8 @@ import org.nonos.mesh.protocol.trust.TrustLevel;
 
 /** All that routing knows of one node. Belongs to {@link Nodes}, which alone changes it. */
 public final class Relay {
+    /** A newcomer's record arrives before the link-states that name it. */
+    private static final long NEWCOMER_MILLIS = 10_000;
 
     private final NodeId id;
     private final Nodes nodes;
@@ -98,7 +100,7 @@ public final class Relay {
 
     /** Whether this member of a small mesh became known so recently that lists with its links may still be on their way. */
     public boolean isNewcomer(long steadyMillis) {
-        return !guest && knownSinceMillis > steadyMillis - Presence.GRACE_MILLIS;
+        return !guest && knownSinceMillis > steadyMillis - NEWCOMER_MILLIS;
     }
 
     /** Whether a dial has failed since its last link and its last roll entry. */
