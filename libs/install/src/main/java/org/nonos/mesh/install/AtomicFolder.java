@@ -313,6 +313,10 @@ public final class AtomicFolder implements ReleaseFiles {
     @Override
     public boolean restorePrevious(Optional<Predicate<String>> proved, Function<String, VersionSource> sources)
             throws IOException, InterruptedException {
+        Optional<Path> lost = link.lostPrevious();
+        if (lost.isPresent()) {
+            rebuild(lost.get(), sources);
+        }
         Optional<Path> previous = link.previous();
         if (previous.isEmpty()) {
             return false;
@@ -342,15 +346,8 @@ public final class AtomicFolder implements ReleaseFiles {
         try {
             repair.removeAdditions(tree);
             repair.renewTimes(tree, folder.tree().listing());
-            String id = tree.listing().contentId();
-            ReadJson read = new ReadJsonBuilder().contentId(id).entries(1).build();
             if (!verifier.verify(tree, true)
-                    && download(
-                                    read,
-                                    sources.apply(id),
-                                    new ReleaseWriter(
-                                            staging.content(), Optional.empty(), new KnownFiles(), () -> new byte[0]))
-                            .hasSameFiles(tree.listing())) {
+                    && downloadAgain(tree.listing(), sources).hasSameFiles(tree.listing())) {
                 repair.restoreFiles(tree);
                 old.finishSaving(tree);
             }
@@ -359,6 +356,38 @@ public final class AtomicFolder implements ReleaseFiles {
                     tree.root() + " may differ from its release: " + FileText.plain(String.valueOf(e.getMessage())));
         }
         staging.discard();
+    }
+
+    /** Writes the deleted folder of a release again, either whole or not at all. */
+    private void rebuild(Path path, Function<String, VersionSource> sources) throws IOException, InterruptedException {
+        discardUnless("");
+        staging.reclaimWith(_ -> false, 0);
+        try {
+            FileListing earlier = old.treeOf(path).listing();
+            FileListing fresh = downloadAgain(earlier, sources);
+            if (!fresh.hasSameFiles(earlier)) {
+                throw new IOException("the follow's present options give other files");
+            }
+            Files.deleteIfExists(link.digestsOf(path));
+            staging.listings.write(earlier.withStamps(fresh.stamps()), link.listingOf(path));
+            staging.endDownload();
+            DurableFiles.commit(staging.content(), path);
+            notes.accept(path + " had been deleted, so it was written again, without anything that --check had added");
+        } catch (IOException | RuntimeException e) {
+            notes.accept("the previous release is not put back, because " + path
+                    + " has been deleted and could not be written again: "
+                    + FileText.plain(String.valueOf(e.getMessage())));
+        }
+        staging.discard();
+    }
+
+    private FileListing downloadAgain(FileListing release, Function<String, VersionSource> sources)
+            throws IOException, InterruptedException {
+        String id = release.contentId();
+        return download(
+                new ReadJsonBuilder().contentId(id).entries(1).build(),
+                sources.apply(id),
+                new ReleaseWriter(staging.content(), Optional.empty(), new KnownFiles(), () -> new byte[0]));
     }
 
     @Override

@@ -118,12 +118,24 @@ record ReleaseLink(Path root, Staging staging) {
 
     /** Returns the folder that {@link #restore} can put back. */
     Optional<Path> previous() throws IOException {
+        return recordedPrevious().filter(Files::isDirectory);
+    }
+
+    /** Returns the place of the previous release if somebody else has deleted its folder. The follow would have deleted its listing too. */
+    Optional<Path> lostPrevious() throws IOException {
+        return recordedPrevious()
+                .filter(it -> it.startsWith(releases())
+                        && Files.notExists(it, NOFOLLOW_LINKS)
+                        && Files.exists(listingOf(it)));
+    }
+
+    private Optional<Path> recordedPrevious() throws IOException {
         Optional<Path> live = target();
         Path file = staging.resolve(PREVIOUS);
         return Optional.of(live.isPresent() && Files.exists(file) ? Files.readString(file) : "")
                 .filter(it -> !it.isEmpty())
                 .map(root::resolveSibling)
-                .filter(it -> Files.isDirectory(it) && !live.equals(Optional.of(it)));
+                .filter(it -> !live.equals(Optional.of(it)));
     }
 
     /**

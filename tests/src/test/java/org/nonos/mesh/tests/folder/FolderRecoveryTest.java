@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.ctl.follow.UpdateHook;
+import org.nonos.mesh.platform.file.FileTrees;
 
 /** A server recovers from crashes and damage without its operator. */
 class FolderRecoveryTest extends WithFakeReleases {
@@ -120,6 +122,33 @@ class FolderRecoveryTest extends WithFakeReleases {
         assertThat(fails(required)).contains("started again");
         assertThat(hooked).containsExactly("main=1", "main=bad", "main=1");
         assertThat(content(work)).contains("main=edited", "app.log=line");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRollbackWritesADeletedReleaseAgain(boolean withProof) throws Exception {
+        List<String> required = withProof ? KEY : NONE;
+        release("main=1", "lib/part=1");
+        succeeds(required);
+        Path first = out().toRealPath();
+        UpdateHook start = afterHook;
+        afterHook = run -> {
+            if (content().equals("main=bad")) {
+                delete(first);
+            }
+            start.run(run);
+        };
+        release("main=bad");
+        assertThat(fails(required)).contains("started again");
+        assertThat(hooked).containsExactly("lib/part=1 main=1", "main=bad", "lib/part=1 main=1");
+    }
+
+    private static void delete(Path folder) {
+        try {
+            FileTrees.delete(folder);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test
