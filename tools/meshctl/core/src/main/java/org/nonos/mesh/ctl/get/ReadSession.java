@@ -260,6 +260,22 @@ public final class ReadSession implements AutoCloseable {
         return answer;
     }
 
+    /** Tells the user if her own node cannot hide its reads. A temporary node and a direct read have said who sees them. */
+    public void noteReducedAnonymity() {
+        if (temporary != null || !routeNote.isEmpty()) {
+            return;
+        }
+        try {
+            String anonymity = client().send(NodeApi.status()).anonymity();
+            if (anonymity.startsWith("reduced anonymity")) {
+                System.err.println("note: other nodes may be able to tell that this node has read this, because it has "
+                        + PeerText.plain(anonymity));
+            }
+        } catch (CtlFailure _) {
+            // The download is complete, so a node that has stopped since must not fail the command.
+        }
+    }
+
     private void noteRoute(String note) {
         if (!note.equals(routeNote)) {
             routeNote = note;

@@ -95,6 +95,7 @@ public final class GetCommand implements Callable<Integer> {
             } else {
                 get(session, target, to);
             }
+            session.noteReducedAnonymity();
         }
         return ExitCode.OK;
     }
