@@ -85,6 +85,7 @@ public final class Supervisor {
                 : new ProcessBuilder("/bin/sh", launch.launcher().toString(), "up");
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("MESH_DATA_DIR", launch.data().toString());
+        builder.environment().put("SOVEREIGN_MESH_SUPERVISED", "true");
         node = builder.redirectErrorStream(true).start();
         return node;
     }

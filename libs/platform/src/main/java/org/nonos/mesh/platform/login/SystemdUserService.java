@@ -94,6 +94,8 @@ public final class SystemdUserService implements UserService {
                 OOMPolicy=continue
                 # A restart repairs neither a missing launcher (2, 127) or JDK (69) nor a wrong setting (64, 78).
                 RestartPreventExitStatus=2 64 69 78 127
+                # On a full disk, the node then ends with status 75, and is started again.
+                Environment=SOVEREIGN_MESH_SUPERVISED=true
                 # Java's status after SIGTERM.
                 SuccessExitStatus=143
                 TimeoutStopSec=30

@@ -27,6 +27,9 @@ public final class MeshApplication {
     /** EX_SOFTWARE: a layer has ended by an error of the Java machine. */
     public static final int EXIT_ENDED = 70;
 
+    /** This is EX_TEMPFAIL, after which a service manager starts the node again. */
+    private static final int EXIT_TRY_LATER = 75;
+
     private static final int BASE_HTTP_PORT = 8640;
 
     /**
@@ -88,7 +91,7 @@ public final class MeshApplication {
         } catch (RuntimeException e) {
             String sentence = StartFailure.sentence(e, environment.get());
             System.err.println(fatal.format(sentence));
-            System.exit(EXIT_CONFIG);
+            System.exit(StartFailure.mayPass(environment.get()) ? EXIT_TRY_LATER : EXIT_CONFIG);
             throw e;
         }
     }

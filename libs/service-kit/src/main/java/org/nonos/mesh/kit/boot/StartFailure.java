@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.kit.store.StoreTrouble;
 import org.nonos.mesh.platform.file.WrongOwner;
 import org.springframework.boot.context.properties.bind.BindException;
@@ -34,7 +35,19 @@ final class StartFailure {
     private static final Pattern ABOUT_ACCESS = Pattern.compile(
             Pattern.quote(StoreTrouble.READ_ONLY.sentence()) + "|chmod |AccessDenied|FileSystemException");
 
+    /** A running node keeps several times as much free, and a start needs far less. */
+    private static final long FULL_DISK_BYTES = 8L << 20;
+
     private StartFailure() {}
+
+    /** Returns whether a service has failed to start on a full disk. Its manager should then try again, although it would not after a wrong setting. */
+    static boolean mayPass(@Nullable ConfigurableEnvironment environment) {
+        return environment != null
+                && environment.containsProperty("SOVEREIGN_MESH_SUPERVISED")
+                && DiskRoom.freeBytes(Path.of(environment.getProperty("mesh.data-dir", "")))
+                                .orElse(Long.MAX_VALUE)
+                        < FULL_DISK_BYTES;
+    }
 
     /** Whether the operator can mend it, so that a stack trace would only be in the way. */
     static boolean isOperators(Throwable failure) {
