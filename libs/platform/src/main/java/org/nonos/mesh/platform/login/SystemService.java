@@ -42,6 +42,12 @@ public final class SystemService {
         return isManageable() && Files.exists(GATEWAY);
     }
 
+    /** Returns whether the operator has edited the node's unit, which may then give the node further settings. */
+    public static boolean isUnitEdited() {
+        Path units = Path.of("/etc/systemd/system");
+        return Files.exists(units.resolve(ACCOUNT + ".service")) || Files.exists(units.resolve(ACCOUNT + ".service.d"));
+    }
+
     /** Lets the node's account read a file in {@link #SETTINGS}, which it still cannot change. */
     public static void letNodeRead(Path file) throws IOException, InterruptedException {
         run("chgrp", ACCOUNT, file.toString());

@@ -184,7 +184,11 @@ public final class Backup {
                     .toList();
             try (Stream<Path> parts = Files.list(whole)) {
                 for (Path part : parts.toList()) {
-                    DurableFiles.move(part, data.resolve(part.getFileName()));
+                    Path target = data.resolve(part.getFileName());
+                    if (PackagedSettings.isPackagesLink(target)) {
+                        Files.delete(target);
+                    }
+                    DurableFiles.move(part, target);
                 }
             }
             return setAside;
@@ -201,7 +205,13 @@ public final class Backup {
     private static boolean isEmpty(Path data) throws IOException {
         BackupSelection selection = new BackupSelection(data);
         try (Stream<Path> entries = Files.list(data)) {
-            return entries.allMatch(it -> selection.isSkipped(String.valueOf(it.getFileName())));
+            for (Path entry : entries.toList()) {
+                if (!selection.isSkipped(String.valueOf(entry.getFileName()))
+                        && !PackagedSettings.isPackagesLink(entry)) {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 

@@ -3,30 +3,109 @@ package org.nonos.mesh.ctl.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.run.FolderSettings;
+import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.login.SystemService;
 
-/** Keeps a restored node of the package reading the settings that its operator edits. */
-public final class PackagedSettings {
+/**
+ * Keeps a restored node of the package reading the settings that its operator edits. The node's account cannot write those, and on a
+ * new machine they lack the node's realm and limits. So the node reads the backup's settings until the operator has copied them.
+ *
+ * @param folder has the settings that the operator edits
+ */
+public record PackagedSettings(Path data, Path folder) {
     private static final String FILE = "mesh.properties";
 
-    private PackagedSettings() {}
+    /** Returns nothing unless this data folder belongs to the package's node. */
+    public static Optional<PackagedSettings> of(Path data) {
+        return Optional.of(new PackagedSettings(data, SystemService.SETTINGS))
+                .filter(it ->
+                        data.toAbsolutePath().normalize().equals(SystemService.NODE_DATA) && Files.exists(it.edited()));
+    }
+
+    /** Returns whether this is the link that the package puts into a new data folder. */
+    static boolean isPackagesLink(Path path) throws IOException {
+        return leadsTo(path, SystemService.SETTINGS.resolve(FILE));
+    }
+
+    /** Replaces the restored settings with a link, and returns what the operator must know if they differ from the edited ones. */
+    public Optional<String> link() throws IOException {
+        if (Files.notExists(own()) || Files.mismatch(own(), edited()) < 0) {
+            linkTo(edited());
+            return Optional.empty();
+        }
+        DurableFiles.replace(aside(), Files.readAllBytes(own()));
+        linkTo(aside());
+        if (lacking().isEmpty()) {
+            linkTo(edited());
+            return Optional.of("the node reads " + edited()
+                    + ", which differs from the backup's settings; copy what you need from " + aside());
+        }
+        return Optional.of(explanation());
+    }
+
+    /** Settles the settings before a start or a check, if this data folder belongs to the package's node. */
+    public static void settle(Path data) throws IOException {
+        Optional<PackagedSettings> packaged = of(data);
+        if (packaged.isPresent()) {
+            packaged.get().settle();
+        }
+    }
 
     /**
-     * Replaces the restored settings with a link to those in another folder.
+     * Links to the edited settings once they lack none of the backup's.
      *
-     * @return the place of the restored settings, if they differ from the linked ones
+     * @throws CtlFailure if the node would otherwise ignore a line of the edited settings
      */
-    public static Optional<Path> link(Path data, Path settingsFolder) throws IOException {
-        Path restored = data.resolve(FILE);
-        Path edited = settingsFolder.resolve(FILE);
-        Optional<Path> aside = Optional.empty();
-        if (Files.exists(restored) && Files.mismatch(restored, edited) >= 0) {
-            aside = Optional.of(data.resolve(FILE + Backup.SET_ASIDE));
-            DurableFiles.rename(restored, aside.get());
+    void settle() throws IOException {
+        if (!leadsTo(own(), aside())) {
+            return;
         }
-        Files.deleteIfExists(restored);
-        Files.createSymbolicLink(restored, edited);
-        return aside;
+        if (lacking().isEmpty()) {
+            linkTo(edited());
+        } else if (FolderSettings.of(data).hasEachLineOf(FolderSettings.of(folder))) {
+            System.err.println("note: " + explanation());
+        } else {
+            throw new CtlFailure(
+                    ExitCode.CONFIG, "the node would ignore your changes to its settings, because " + explanation());
+        }
+    }
+
+    private String explanation() {
+        return "the node reads the backup's settings in " + aside() + " for as long as " + edited() + " lacks "
+                + PeerText.plain(String.join(", ", lacking()))
+                + "; copy those lines, or delete the backup's file if you no longer want them";
+    }
+
+    private List<String> lacking() {
+        return FolderSettings.of(data).namesMissingIn(FolderSettings.of(folder));
+    }
+
+    /** One rename replaces the link, so that a crash never leaves the node without settings. */
+    private void linkTo(Path target) throws IOException {
+        Path next = data.resolve(FILE + ".new");
+        Files.deleteIfExists(next);
+        DurableFiles.commit(Files.createSymbolicLink(next, target), own());
+    }
+
+    private static boolean leadsTo(Path link, Path target) throws IOException {
+        return Files.isSymbolicLink(link) && Files.readSymbolicLink(link).equals(target);
+    }
+
+    private Path own() {
+        return data.resolve(FILE);
+    }
+
+    private Path aside() {
+        return data.toAbsolutePath().normalize().resolve(FILE + Backup.SET_ASIDE);
+    }
+
+    private Path edited() {
+        return folder.resolve(FILE);
     }
 }

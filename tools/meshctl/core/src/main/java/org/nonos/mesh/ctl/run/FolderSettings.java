@@ -123,6 +123,25 @@ public record FolderSettings(Path data, List<String> lines, List<String> argumen
         return letters(spelling).equals(letters(key));
     }
 
+    /** Returns the names of the settings that this folder's file has and the other's lacks. */
+    public List<String> namesMissingIn(FolderSettings other) {
+        List<String> present = other.names().map(FolderSettings::letters).toList();
+        return names().filter(it -> !present.contains(letters(it))).distinct().toList();
+    }
+
+    /** Returns whether this folder's file has every line of the other's, apart from comments. */
+    public boolean hasEachLineOf(FolderSettings other) {
+        return other.assignments().allMatch(assignments().toList()::contains);
+    }
+
+    private Stream<String> names() {
+        return assignments().map(it -> it.replaceFirst("^export\\h+", "").split("[=:\\h]", 2)[0]);
+    }
+
+    private Stream<String> assignments() {
+        return lines.stream().map(String::strip).filter(it -> letters(it).matches("[a-z].*"));
+    }
+
     /** Returns the key file of the node's last start, unless the node is open. */
     Optional<Path> lastKeyFile() {
         return Optional.of(read(data.resolve("gateway").resolve(RealmKeys.MARK_FILE))

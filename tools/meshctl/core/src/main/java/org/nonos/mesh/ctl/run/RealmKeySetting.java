@@ -38,6 +38,11 @@ public record RealmKeySetting(FolderSettings own, Map<String, String> environmen
                 .collect(Collectors.toSet());
     }
 
+    /** Returns whether the node was closed at its last start, and nothing names its key file now. It then refuses to start. */
+    public boolean isLost() {
+        return own.lastKeyFile().isPresent() && namedBy(own).isEmpty();
+    }
+
     /** A file that does not exist is returned too, so that a node refuses to start instead of being open. */
     Optional<Path> file() {
         Optional<Path> named = namedBy(own);

@@ -53,7 +53,7 @@ public final class BackupCommands {
                 System.err.println("note: the backup leaves out what is not the node's own: "
                         + PeerText.plain(String.join(", ", unknown)));
             }
-            if (isPackagesNode() && Files.exists(SystemService.JOBS_DATA) && !identityOnly) {
+            if (PackagedSettings.of(data).isPresent() && Files.exists(SystemService.JOBS_DATA) && !identityOnly) {
                 System.err.println(
                         "note: the backup leaves out the follows of sudo mesh follow --keep; on a new machine, give their commands again");
             }
@@ -78,8 +78,11 @@ public final class BackupCommands {
                     "settings and follows are as they were at the backup, so each follow keeps its version; repeat any later change, such as a new --require, and then run mesh capsule confirm FOLLOW");
             System.out.println(
                     "if the node reports to a publisher, she must remove its old entry with mesh rollout forget");
-            if (isPackagesNode()) {
-                linkPackagedSettings();
+            Optional<PackagedSettings> packaged = PackagedSettings.of(data);
+            if (packaged.isPresent()) {
+                packaged.get().link().ifPresent(System.out::println);
+                System.out.println(
+                        "root's follows were not in the backup, so any on this machine keep their present requirements and go on updating");
             }
             Optional<Path> keys = RealmKeySetting.find(data);
             keys.ifPresent(this::askForCurrentKeys);
@@ -90,20 +93,6 @@ public final class BackupCommands {
                                 + " after this backup");
             }
             return ExitCode.OK;
-        }
-
-        private boolean isPackagesNode() {
-            return data.toAbsolutePath().normalize().equals(SystemService.NODE_DATA)
-                    && Files.exists(SystemService.SETTINGS.resolve("mesh.properties"));
-        }
-
-        private void linkPackagedSettings() throws IOException {
-            PackagedSettings.link(data, SystemService.SETTINGS)
-                    .ifPresent(aside -> System.out.println("the node reads " + SystemService.SETTINGS
-                            + "/mesh.properties, which differs from the backup's settings; copy what you need from "
-                            + aside));
-            System.out.println(
-                    "root's follows were not in the backup, so they keep their present requirements and go on updating");
         }
 
         private void askForCurrentKeys(Path keys) {

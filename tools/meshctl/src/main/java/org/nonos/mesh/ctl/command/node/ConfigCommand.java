@@ -6,12 +6,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.ctl.backup.PackagedSettings;
+import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.run.FolderSettings;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.run.NodeProcess;
 import org.nonos.mesh.ctl.run.NodeSetup;
+import org.nonos.mesh.ctl.run.OwnCommand;
+import org.nonos.mesh.ctl.run.RealmKeySetting;
 import org.nonos.mesh.platform.login.SystemService;
+import org.nonos.mesh.protocol.realm.RealmKeys;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,18 +41,46 @@ public final class ConfigCommand {
                             description = "The node's data folder (default: ${DEFAULT-VALUE}).")
                     Path data)
             throws IOException, InterruptedException {
-        boolean system = NodeSetup.ofService(data).isSystem() && Files.notExists(data.resolve("mesh.properties"));
-        Path folder = system ? SystemService.NODE_DATA : data.toAbsolutePath();
+        if (NodeSetup.ofService(data).isSystem() && Files.notExists(data.resolve("mesh.properties"))) {
+            return checkAsNode();
+        }
+        boolean system = PackagedSettings.of(data).isPresent();
+        PackagedSettings.settle(data);
         List<String> command = new ArrayList<>(NodeProcess.command());
-        command.addAll(List.of("check-settings", "--mesh.data-dir=" + folder));
-        ProcessBuilder check = system
-                ? new ProcessBuilder(SystemService.asNode(command)).directory(folder.toFile())
-                : new ProcessBuilder(command);
-        int status = check.inheritIO().start().waitFor();
+        command.addAll(List.of("check-settings", "--mesh.data-dir=" + data.toAbsolutePath()));
+        int status = new ProcessBuilder(command).inheritIO().start().waitFor();
         if (status == ExitCode.OK) {
+            checkClosedMesh(data, system);
             System.out.println(system ? "the settings of the system service are good" : "the settings are good");
         }
         return status;
+    }
+
+    /** Root does not open the system service's folder, in which the node could have made links to root's files. */
+    private static int checkAsNode() throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(OwnCommand.words());
+        command.addAll(List.of("config", "check", "--data=" + SystemService.NODE_DATA));
+        return new ProcessBuilder(SystemService.asNode(command))
+                .directory(SystemService.NODE_DATA.toFile())
+                .inheritIO()
+                .start()
+                .waitFor();
+    }
+
+    /** Unless the package's own unit starts the node, the key file may still come from the environment or an option. */
+    private static void checkClosedMesh(Path data, boolean system) {
+        if (!new RealmKeySetting(FolderSettings.of(data), System.getenv()).isLost()) {
+            return;
+        }
+        String problem = "this node has run in a closed mesh, so it does not start without " + RealmKeys.SETTING
+                + ", which its settings lack";
+        if (system && !SystemService.isUnitEdited()) {
+            throw new CtlFailure(
+                    ExitCode.CONFIG,
+                    problem + "; set it again, or delete "
+                            + data.resolve("gateway").resolve(RealmKeys.MARK_FILE) + " to open the node");
+        }
+        System.err.println("note: " + problem + "; name the key file there, or at the node's start");
     }
 
     @Command(
