@@ -313,7 +313,12 @@ public final class AtomicFolder implements ReleaseFiles {
     @Override
     public boolean restorePrevious(Optional<Predicate<String>> proved, Function<String, VersionSource> sources)
             throws IOException, InterruptedException {
-        Optional<Path> lost = link.lostPrevious();
+        // After a repair of the installed release, the lost folder is an earlier copy of that same release.
+        Optional<Path> lost = link.lostPrevious()
+                .filter(it -> !old.treeOf(it)
+                        .listing()
+                        .contentId()
+                        .equals(folder.tree().listing().contentId()));
         if (lost.isPresent()) {
             rebuild(lost.get(), sources);
         }
@@ -362,7 +367,11 @@ public final class AtomicFolder implements ReleaseFiles {
     private void rebuild(Path path, Function<String, VersionSource> sources) throws IOException, InterruptedException {
         discardUnless("");
         staging.reclaimWith(_ -> false, 0);
+        notes.accept(
+                "the new release has failed, and " + path
+                        + " has been deleted, so the rollback must first fetch that release and write it again, without anything that --check had added");
         try {
+            createReleasesFolder();
             FileListing earlier = old.treeOf(path).listing();
             FileListing fresh = downloadAgain(earlier, sources);
             if (!fresh.hasSameFiles(earlier)) {
@@ -372,11 +381,11 @@ public final class AtomicFolder implements ReleaseFiles {
             staging.listings.write(earlier.withStamps(fresh.stamps()), link.listingOf(path));
             staging.endDownload();
             DurableFiles.commit(staging.content(), path);
-            notes.accept(path + " had been deleted, so it was written again, without anything that --check had added");
         } catch (IOException | RuntimeException e) {
             notes.accept("the previous release is not put back, because " + path
-                    + " has been deleted and could not be written again: "
-                    + FileText.plain(String.valueOf(e.getMessage())));
+                    + " could not be written again: "
+                    + FileText.plain(
+                            e instanceof IOException io ? FileText.sentence(io) : String.valueOf(e.getMessage())));
         }
         staging.discard();
     }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.ctl.follow.UpdateHook;
@@ -125,22 +126,30 @@ class FolderRecoveryTest extends WithFakeReleases {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aRollbackWritesADeletedReleaseAgain(boolean withProof) throws Exception {
+    @CsvSource({"true, false", "false, false", "false, true"})
+    void aRollbackWritesADeletedReleaseAgain(boolean withProof, boolean allDeleted) throws Exception {
         List<String> required = withProof ? KEY : NONE;
         release("main=1", "lib/part=1");
         succeeds(required);
         Path first = out().toRealPath();
-        UpdateHook start = afterHook;
-        afterHook = run -> {
+        afterHook = _ -> {
             if (content().equals("main=bad")) {
-                delete(first);
+                delete(allDeleted ? first.getParent() : first);
+                throw new HookFailure("ended with status 1");
             }
-            start.run(run);
         };
         release("main=bad");
         assertThat(fails(required)).contains("started again");
         assertThat(hooked).containsExactly("lib/part=1 main=1", "main=bad", "lib/part=1 main=1");
+    }
+
+    @Test
+    void aDeletedCopyOfTheFailingReleaseIsNoWayBack() throws Exception {
+        release("main=bad");
+        fails(NONE);
+        delete(out().toRealPath());
+        assertThat(fails(NONE)).doesNotContain("put back");
+        assertThat(hooked).containsExactly("main=bad", "main=bad");
     }
 
     private static void delete(Path folder) {
