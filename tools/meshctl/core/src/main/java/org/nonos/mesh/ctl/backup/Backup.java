@@ -24,6 +24,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.Archive;
 import org.nonos.mesh.ctl.job.JobFolder;
+import org.nonos.mesh.ctl.run.PackagedSettings;
 import org.nonos.mesh.ctl.run.RealmKeySetting;
 import org.nonos.mesh.install.ScratchFolder;
 import org.nonos.mesh.platform.file.DurableFiles;

@@ -117,8 +117,10 @@ public final class NodeProcess {
         return launch(data, builder(program, data, arguments, output));
     }
 
-    private static ProcessBuilder builder(List<String> program, Path data, List<String> arguments, Output output) {
+    private static ProcessBuilder builder(List<String> program, Path data, List<String> arguments, Output output)
+            throws IOException {
         NodeFolder.make(data);
+        PackagedSettings.settle(data);
         List<String> command = new ArrayList<>(program);
         command.add("--mesh.data-dir=" + data.toAbsolutePath());
         if (Files.exists(data.resolve("mesh.properties"))) {

@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.backup;
+package org.nonos.mesh.ctl.run;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.run.FolderSettings;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.login.SystemService;
 
 /**
- * Keeps a restored node of the package reading the settings that its operator edits. The node's account cannot write those, and on a
+ * Keeps the package's node reading the settings that its operator edits, also after a restore. The node's account cannot write those, and on a
  * new machine they lack the node's realm and limits. So the node reads the backup's settings until the operator has copied them.
  *
  * @param folder has the settings that the operator edits
@@ -29,7 +28,7 @@ public record PackagedSettings(Path data, Path folder) {
     }
 
     /** Returns whether this is the link that the package puts into a new data folder. */
-    static boolean isPackagesLink(Path path) throws IOException {
+    public static boolean isPackagesLink(Path path) throws IOException {
         return leadsTo(path, SystemService.SETTINGS.resolve(FILE));
     }
 
@@ -57,22 +56,24 @@ public record PackagedSettings(Path data, Path folder) {
         }
     }
 
-    /**
-     * Links to the edited settings once they lack none of the backup's.
-     *
-     * @throws CtlFailure if the node would otherwise ignore a line of the edited settings
-     */
+    /** @throws CtlFailure if the node would ignore a line of the edited settings */
     void settle() throws IOException {
+        renewLink();
         if (!leadsTo(own(), aside())) {
             return;
         }
-        if (lacking().isEmpty()) {
-            linkTo(edited());
-        } else if (FolderSettings.of(data).hasEachLineOf(FolderSettings.of(folder))) {
-            System.err.println("note: " + explanation());
-        } else {
+        if (!FolderSettings.of(data).hasEachLineOf(FolderSettings.of(folder))) {
             throw new CtlFailure(
                     ExitCode.CONFIG, "the node would ignore your changes to its settings, because " + explanation());
+        }
+        System.err.println("note: " + explanation());
+    }
+
+    /** Links to the edited settings if the data folder has none, or if they now lack none of the backup's. */
+    public void renewLink() throws IOException {
+        if (Files.notExists(own()) || (leadsTo(own(), aside()) && lacking().isEmpty())) {
+            NodeFolder.make(data);
+            linkTo(edited());
         }
     }
 
@@ -102,7 +103,7 @@ public record PackagedSettings(Path data, Path folder) {
     }
 
     private Path aside() {
-        return data.toAbsolutePath().normalize().resolve(FILE + Backup.SET_ASIDE);
+        return data.toAbsolutePath().normalize().resolve(FILE + ".from-backup");
     }
 
     private Path edited() {

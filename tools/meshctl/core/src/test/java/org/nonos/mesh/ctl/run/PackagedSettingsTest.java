@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.backup;
+package org.nonos.mesh.ctl.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -68,6 +68,22 @@ class PackagedSettingsTest {
         Files.delete(data.resolve("mesh.properties.from-backup"));
         settings.settle();
         assertThatTheNodeReadsTheEditedFile();
+    }
+
+    @Test
+    void aBackupFindsSettingsAfterTheRestoredOnesWereDeleted() throws IOException {
+        edit(NEW_MACHINE);
+        settings.link();
+        Files.delete(data.resolve("mesh.properties.from-backup"));
+        settings.renewLink();
+        assertThatTheNodeReadsTheEditedFile();
+    }
+
+    @Test
+    void aDataFolderThatWasMovedAwayGetsItsLinkAgain() throws IOException {
+        edit(BACKUP);
+        new PackagedSettings(data.resolve("new"), etc).settle();
+        assertThat(data.resolve("new/mesh.properties")).isSymbolicLink().hasContent(BACKUP);
     }
 
     private void edit(String text) throws IOException {

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.ctl.backup.Backup;
-import org.nonos.mesh.ctl.backup.PackagedSettings;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.run.FolderSettings;
 import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.run.PackagedSettings;
 import org.nonos.mesh.ctl.run.RealmKeySetting;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ProgressBar;
@@ -40,6 +40,10 @@ public final class BackupCommands {
         Path file = Path.of("");
 
         int write(boolean identityOnly) throws IOException {
+            Optional<PackagedSettings> packaged = PackagedSettings.of(data);
+            if (packaged.isPresent()) {
+                packaged.get().renewLink();
+            }
             ProgressBar bar = new ProgressBar(System.err, Terminal.isInteractive(), "writing");
             List<String> unknown = Backup.write(
                     data,
@@ -53,7 +57,7 @@ public final class BackupCommands {
                 System.err.println("note: the backup leaves out what is not the node's own: "
                         + PeerText.plain(String.join(", ", unknown)));
             }
-            if (PackagedSettings.of(data).isPresent() && Files.exists(SystemService.JOBS_DATA) && !identityOnly) {
+            if (packaged.isPresent() && Files.exists(SystemService.JOBS_DATA) && !identityOnly) {
                 System.err.println(
                         "note: the backup leaves out the follows of sudo mesh follow --keep; on a new machine, give their commands again");
             }

@@ -1,12 +1,12 @@
 package org.nonos.mesh.ctl.command.node;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.nonos.mesh.admin.node.NodeApi;
-import org.nonos.mesh.ctl.backup.PackagedSettings;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.option.NodeOptions;
@@ -15,6 +15,7 @@ import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.run.NodeProcess;
 import org.nonos.mesh.ctl.run.NodeSetup;
 import org.nonos.mesh.ctl.run.OwnCommand;
+import org.nonos.mesh.ctl.run.PackagedSettings;
 import org.nonos.mesh.ctl.run.RealmKeySetting;
 import org.nonos.mesh.platform.login.SystemService;
 import org.nonos.mesh.protocol.realm.RealmKeys;
@@ -56,12 +57,12 @@ public final class ConfigCommand {
         return status;
     }
 
-    /** Root does not open the system service's folder, in which the node could have made links to root's files. */
+    /** Root does not open the node's folder, which could have links to root's files. The check runs where systemd starts the node. */
     private static int checkAsNode() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(OwnCommand.words());
         command.addAll(List.of("config", "check", "--data=" + SystemService.NODE_DATA));
         return new ProcessBuilder(SystemService.asNode(command))
-                .directory(SystemService.NODE_DATA.toFile())
+                .directory(new File("/"))
                 .inheritIO()
                 .start()
                 .waitFor();

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.peer.InvitedJson;
 import org.nonos.mesh.admin.peer.PeerApi;
-import org.nonos.mesh.ctl.backup.PackagedSettings;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
@@ -111,7 +110,6 @@ public final class UpCommand implements Callable<Integer> {
             return explain(failed.get());
         }
         NodeMemory.tooLittle(NodeMemory.totalMib()).ifPresent(note -> System.err.println("note: " + note));
-        PackagedSettings.settle(data);
         ProcessBuilder node = NodeProcess.foreground(data, arguments(), heapMib());
         Optional<LauncherPipe> launcher = LauncherPipe.find();
         if (launcher.isEmpty()) {
