@@ -71,6 +71,8 @@ services:
       # Sites and SOCKS. Their URLs contain the port, so it is the same on the host.
       MESH_GATEWAY_SOCKSPORT: ${MESH_SITE_PORT:-40513}
       MESH_GATEWAY_SOCKSFORHOST: "true"
+      # A site listens on all addresses of the container, even if the host publishes it only on loopback.
+      MESH_GATEWAY_CHECKSITEHOSTS: "true"
       MESH_GATEWAY_RUNTIMESOCKET: /run/nonos-mesh-runtime/socket
       MESH_GATEWAY_ADVERTISEDENDPOINTS: ${MESH_ADVERTISED:-}
       MESH_GATEWAY_ZONES_OPENQUOTABYTES: ${MESH_MIRROR_QUOTA:-0}
@@ -284,8 +286,8 @@ services:
       - --config.file=/etc/prometheus/${MESH_PROMETHEUS_CONFIG:-prometheus.yml}
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=15d
+    # No port is published, because Prometheus has no login and answers to any host name. Grafana shows its data.
     networks: [local, operator]
-    ports: ["127.0.0.1:${MESH_PROMETHEUS_PORT:-9090}:9090/tcp"]
     volumes:
       - prometheus-settings:/etc/prometheus:ro,nocopy
       - prometheus:/prometheus

@@ -24,6 +24,7 @@ x-follower: &follower
     setup: {condition: service_completed_successfully}
   environment:
     <<: *settings
+    MESH_GATEWAY_CHECKSITEHOSTS: "true"
     MESH_GATEWAY_FOLLOWS: start stable.shop link-file=/setup/link listen=0.0.0.0:8080 probe=/checkout.html listed direct report replica
   healthcheck:
     test: [CMD, /opt/mesh/healthcheck, "8080"]

@@ -78,6 +78,14 @@ state: 8645
 {{- range $name, $port := fromYaml (include "mesh.httpPorts" .root) -}}
 {{- $_ := set $settings (printf "MESH_LOCAL_TARGETS_%s" (upper $name)) (printf "127.0.0.1:%d" (add 1000 (int $port))) -}}
 {{- end -}}
+{{- /* A scraper may name a pod or the Service NAME-metrics. Probes and the ServiceMonitor use addresses, which need no entry. */ -}}
+{{- $scraped := list -}}
+{{- range $form := list "%s-metrics" "*.%s-metrics" "*.%s-peers" -}}
+{{- $host := printf $form (include "mesh.fullname" $.root) -}}
+{{- $qualified := printf "%s.%s" $host $.root.Release.Namespace -}}
+{{- $scraped = concat $scraped (list $host $qualified (printf "%s.svc" $qualified) (printf "%s.svc.%s" $qualified $.root.Values.clusterDomain)) -}}
+{{- end -}}
+{{- $_ := set $settings "MESH_HTTPHOSTS" (join "," $scraped) -}}
 {{- if eq .service "discovery" -}}
 {{- $_ := set $settings "MESH_DISCOVERY_UNICASTTARGETS" (include "mesh.unicastTargets" .root) -}}
 {{- end -}}

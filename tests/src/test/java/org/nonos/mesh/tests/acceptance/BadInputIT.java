@@ -208,6 +208,9 @@ class BadInputIT {
         assertThat(http.raw("GET /api/v1/status HTTP/1.1\r\nHost: evil.example\r\n" + http.authorisation())
                         .status())
                 .isEqualTo(403);
+        assertThat(http.raw("GET /actuator/prometheus HTTP/1.1\r\nHost: evil.example\r\n")
+                        .status())
+                .isEqualTo(403);
         assertThat(http.raw("GET / HTTP/1.1\r\nHost: evil.example\r\n").status())
                 .isEqualTo(403);
         assertThat(http.raw("GET /api/v1/status HTTP/1.1\r\n" + http.authorisation())

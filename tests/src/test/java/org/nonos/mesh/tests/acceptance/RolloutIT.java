@@ -145,6 +145,8 @@ class RolloutIT {
                         .done())
                 .contains("http://127.0.0.1:" + free + "/");
         assertThat(pageAt("127.0.0.1:" + free)).isEqualTo("one");
+        assertThat(new SiteVisitor(publisher).curl("-i", "--header", "Host: evil.example", "http://127.0.0.1:" + free))
+                .startsWith("HTTP/1.1 421");
         commanded.mesh("capsule", "stop", SHOP).done();
         assertThatThrownBy(() -> pageAt("127.0.0.1:" + free)).isInstanceOf(AssertionError.class);
         assertThat(commanded.mesh("capsule", "ps").done()).doesNotContain(SHOP, first);
@@ -261,7 +263,7 @@ class RolloutIT {
     }
 
     private String pageAt(String port) throws IOException {
-        return new SiteVisitor(publisher).curl("--fail", "--header", "Host: shop.example.org", "http://" + port + "/");
+        return new SiteVisitor(publisher).curl("--fail", "--header", "Host: shop.localhost", "http://" + port + "/");
     }
 
     /** Returns what a browser on the node's own machine gets under the label. */

@@ -41,11 +41,15 @@ class ComposeFileTest {
                 .map(String::valueOf)
                 .filteredOn(port -> port.contains("8640") || port.contains("40513"))
                 .allMatch(port -> port.startsWith("127.0.0.1:"));
-        for (String name : List.of("prometheus", "grafana")) {
-            assertThat((List<?>) service(name).get("ports"))
-                    .map(String::valueOf)
-                    .allMatch(port -> port.startsWith("127.0.0.1:"));
-        }
+        assertThat((List<?>) service("grafana").get("ports"))
+                .map(String::valueOf)
+                .allMatch(port -> port.startsWith("127.0.0.1:"));
+    }
+
+    @Test
+    void noPublishedPortAnswersToAForeignHostName() {
+        assertThat(service("prometheus")).doesNotContainKey("ports");
+        assertThat(map(service("gateway").get("environment"))).containsEntry("MESH_GATEWAY_CHECKSITEHOSTS", "true");
     }
 
     @Test

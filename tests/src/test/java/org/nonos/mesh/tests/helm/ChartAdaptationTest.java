@@ -274,4 +274,14 @@ class ChartAdaptationTest {
                         .call())
                 .isNullOrEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({"gateway", "discovery", "trust", "routing", "gossip", "state"})
+    void everyServiceAnswersAScraperUnderItsNamesInTheCluster(String service) throws IOException {
+        assertThat(variables(render("fullnameOverride: m"), service))
+                .filteredOn(it -> it.startsWith("MESH_HTTPHOSTS="))
+                .singleElement()
+                .asString()
+                .contains("=m-metrics,", ",*.m-peers,", ".svc.cluster.local");
+    }
 }

@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.kit.gateway.RemoteSigner;
 import org.nonos.mesh.kit.health.ServiceResources;
+import org.nonos.mesh.kit.http.AllowedHosts;
+import org.nonos.mesh.kit.http.HostFilter;
+import org.nonos.mesh.kit.http.HttpProperties;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalProperties;
 import org.nonos.mesh.kit.local.LocalServer;
@@ -26,10 +29,16 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.web.server.WebFilter;
 
 /** What every mesh process has: the local API's server and channels, and the signer. */
 @AutoConfiguration
-@EnableConfigurationProperties({MeshProperties.class, LocalProperties.class, TracingProperties.class})
+@EnableConfigurationProperties({
+    MeshProperties.class,
+    LocalProperties.class,
+    HttpProperties.class,
+    TracingProperties.class
+})
 public class KitAutoConfiguration {
 
     @Bean
@@ -83,6 +92,20 @@ public class KitAutoConfiguration {
             served.add(new LocalService(here.getFirst(), new LogLevelService(here)));
         }
         return new LocalServer(transport, served, channels::reconnect, tracing);
+    }
+
+    /** The names by which the services reach each other are also those by which Prometheus reaches them under Compose. */
+    @Bean
+    AllowedHosts allowedHosts(HttpProperties http, LocalProperties local) {
+        return new AllowedHosts(http.httpHosts()).with(local.targets().values());
+    }
+
+    /** The gateway's port is that of the admin API, whose guard knows further names. */
+    @Bean
+    WebFilter hostFilter(AllowedHosts hosts, Environment environment) {
+        return MeshApplication.runsHere(environment, Layer.GATEWAY)
+                ? (exchange, chain) -> chain.filter(exchange)
+                : new HostFilter(hosts);
     }
 
     @Bean

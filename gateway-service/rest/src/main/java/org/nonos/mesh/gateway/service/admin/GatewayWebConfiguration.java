@@ -39,6 +39,7 @@ import org.nonos.mesh.gateway.service.web.node.TrafficHistory;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.health.ServiceResources;
+import org.nonos.mesh.kit.http.AllowedHosts;
 import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.RoutingClient;
@@ -90,6 +91,7 @@ public class GatewayWebConfiguration {
             AdminProperties properties,
             AdminToken gatewayAdminToken,
             PublishTokens publishTokens,
+            AllowedHosts allowedHosts,
             Refusals gatewayRefusals) {
         Set<String> hosts = new HashSet<>(Set.of("127.0.0.1", "localhost", "::1", "0:0:0:0:0:0:0:1"));
         InetAddress bind = properties.adminBind();
@@ -97,8 +99,8 @@ public class GatewayWebConfiguration {
             hosts.add(bind.getHostAddress());
         }
         List<String> more = properties.adminHosts();
-        more.forEach(host -> hosts.add(host.toLowerCase(Locale.ROOT)));
-        return new AdminGuard(gatewayAdminToken, publishTokens, hosts, gatewayRefusals::count);
+        more.forEach(host -> hosts.add(host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "")));
+        return new AdminGuard(gatewayAdminToken, publishTokens, hosts, allowedHosts, gatewayRefusals::count);
     }
 
     @Bean

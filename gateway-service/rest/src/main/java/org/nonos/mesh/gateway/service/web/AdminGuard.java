@@ -1,10 +1,8 @@
 package org.nonos.mesh.gateway.service.web;
 
-import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -12,6 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.kit.http.AllowedHosts;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpCookie;
 import org.springframework.http.HttpHeaders;
@@ -23,8 +22,8 @@ import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
 /**
- * Lets nobody past without the token, except to health, metrics and the page's own files, which hold nothing of the
- * node. Refuses host names that are not this node's, so that a web site that points its name at this machine (DNS
+ * Lets nobody past without the token, except to health, metrics and the page's own files, which hold no secret.
+ * On every path, it refuses host names that are not this node's, so that a web site that points its name at this machine (DNS
  * rebinding) gets nowhere, and the cookie when another origin's page made the request.
  */
 public final class AdminGuard implements WebFilter, Ordered {
@@ -55,13 +54,23 @@ public final class AdminGuard implements WebFilter, Ordered {
     private final AdminToken token;
     private final PublishTokens publishTokens;
     private final Set<String> hosts;
+    private final AllowedHosts monitoringHosts;
     private final Consumer<String> refusals;
 
-    /** @param hosts names and addresses, lower case, without ports */
-    public AdminGuard(AdminToken token, PublishTokens publishTokens, Set<String> hosts, Consumer<String> refusals) {
+    /**
+     * @param hosts names and addresses, lower case, without ports
+     * @param monitoringHosts are also admitted to health and metrics
+     */
+    public AdminGuard(
+            AdminToken token,
+            PublishTokens publishTokens,
+            Set<String> hosts,
+            AllowedHosts monitoringHosts,
+            Consumer<String> refusals) {
         this.token = token;
         this.publishTokens = publishTokens;
         this.hosts = Set.copyOf(hosts);
+        this.monitoringHosts = monitoringHosts;
         this.refusals = refusals;
     }
 
@@ -76,13 +85,11 @@ public final class AdminGuard implements WebFilter, Ordered {
         ServerHttpRequest request = exchange.getRequest();
         String path = request.getPath().value();
         secure(exchange.getResponse().getHeaders(), path);
-        if (isOpen(path)) {
-            return chain.filter(exchange);
-        }
-        if (!answersTo(host(request.getHeaders().getFirst(HttpHeaders.HOST)))) {
+        String host = request.getHeaders().getFirst(HttpHeaders.HOST);
+        if (!answersTo(AllowedHosts.hostOf(host)) && !(isOpen(path) && monitoringHosts.admits(host))) {
             return refuse(exchange, unknownHost());
         }
-        if (!needsToken(path)) {
+        if (isOpen(path) || !needsToken(path)) {
             return chain.filter(exchange);
         }
         Optional<PublishTokens.Valid> publisher = bearer(request).flatMap(publishTokens::find);
@@ -164,9 +171,7 @@ public final class AdminGuard implements WebFilter, Ordered {
     }
 
     boolean answersTo(String host) {
-        return hosts.contains(host)
-                || hosts.contains(ANY_ADDRESS)
-                        && (NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host));
+        return hosts.contains(host) || hosts.contains(ANY_ADDRESS) && AllowedHosts.isAddress(host);
     }
 
     private static CallFailure unauthorised() {
@@ -201,20 +206,6 @@ public final class AdminGuard implements WebFilter, Ordered {
         } catch (IllegalArgumentException e) {
             return true;
         }
-    }
-
-    /** Without port and brackets; empty when there is none. */
-    static String host(@Nullable String header) {
-        if (header == null) {
-            return "";
-        }
-        String text = header.toLowerCase(Locale.ROOT);
-        if (text.startsWith("[")) {
-            int end = text.indexOf(']');
-            return end < 0 ? "" : text.substring(1, end);
-        }
-        int colon = text.indexOf(':');
-        return colon < 0 ? text : text.substring(0, colon);
     }
 
     private static void secure(HttpHeaders headers, String path) {

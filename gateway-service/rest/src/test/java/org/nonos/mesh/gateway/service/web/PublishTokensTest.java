@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.admin.token.CreatedTokenJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.kit.http.AllowedHosts;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.mock.web.server.MockServerWebExchange;
 import reactor.core.publisher.Mono;
@@ -64,8 +65,8 @@ class PublishTokensTest {
     void aRevocationEndsARunningUpload() {
         PublishTokens tokens = open();
         CreatedTokenJson created = tokens.create("stable.shop", "");
-        AdminGuard guard =
-                new AdminGuard(AdminToken.open(folder, new SecureRandom()), tokens, Set.of("localhost"), _ -> {});
+        AdminGuard guard = new AdminGuard(
+                AdminToken.open(folder, new SecureRandom()), tokens, Set.of("localhost"), AllowedHosts.LOCAL, _ -> {});
         MockServerWebExchange upload =
                 MockServerWebExchange.from(MockServerHttpRequest.post("/api/v1/rollouts/stable.shop/capsules")
                         .header("Host", "localhost")

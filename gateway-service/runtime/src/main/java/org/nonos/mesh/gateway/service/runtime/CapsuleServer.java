@@ -24,6 +24,7 @@ import org.nonos.mesh.gateway.service.site.SitePolicy;
 import org.nonos.mesh.gateway.service.site.SitePort;
 import org.nonos.mesh.gateway.service.site.SiteServer;
 import org.nonos.mesh.gateway.service.site.StaticFiles;
+import org.nonos.mesh.kit.http.AllowedHosts;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Mono;
@@ -87,6 +88,7 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
     /** Serves an ordinary port. Its answers tell no time of modification, so that all replicas of a site give the same validators. */
     SitePort open(
             InetSocketAddress address,
+            Optional<AllowedHosts> hosts,
             String follow,
             Supplier<Bytes32> current,
             Supplier<AdjacentSites> adjacent,
@@ -95,6 +97,7 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
         Semaphore runs = new Semaphore(MAX_RUNS);
         return server.open(
                 address,
+                hosts,
                 meters,
                 current,
                 exchange -> {

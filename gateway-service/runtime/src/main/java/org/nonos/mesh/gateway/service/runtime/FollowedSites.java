@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
@@ -19,6 +20,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.site.SiteMeters;
 import org.nonos.mesh.gateway.service.site.SitePort;
+import org.nonos.mesh.kit.http.AllowedHosts;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.rendezvous.ExposedService;
 import org.slf4j.Logger;
@@ -84,14 +86,23 @@ public final class FollowedSites implements AutoCloseable {
     private final CapsuleServer server;
     private final ExposeHandler exposed;
     private final Supplier<AdjacentSites> adjacent;
+    private final Function<InetSocketAddress, Optional<AllowedHosts>> hostsAt;
     private final MeterRegistry registry;
     private final Map<String, SiteMeters> meters = new HashMap<>();
     private final Map<String, Serving> byName = new ConcurrentHashMap<>();
     private final Map<String, Port> ports = new HashMap<>();
 
-    /** @param adjacent is supplied late, because the follows that provide it depend on this object */
+    /**
+     * @param adjacent is supplied late, because the follows that provide it depend on this object
+     * @param hostsAt returns the names that a port answers to, or nothing if it answers to all
+     */
     FollowedSites(
-            CapsuleServer server, ExposeHandler exposed, Supplier<AdjacentSites> adjacent, MeterRegistry registry) {
+            CapsuleServer server,
+            ExposeHandler exposed,
+            Supplier<AdjacentSites> adjacent,
+            Function<InetSocketAddress, Optional<AllowedHosts>> hostsAt,
+            MeterRegistry registry) {
+        this.hostsAt = hostsAt;
         this.adjacent = adjacent;
         this.registry = registry;
         this.server = server;
@@ -171,8 +182,14 @@ public final class FollowedSites implements AutoCloseable {
     }
 
     private void openPort(String name, InetSocketAddress address, AtomicReference<Bytes32> capsule, CapsuleLog log) {
-        SitePort socket =
-                server.open(address, name, () -> Objects.requireNonNull(capsule.get()), adjacent, metersOf(name), log);
+        SitePort socket = server.open(
+                address,
+                hostsAt.apply(address),
+                name,
+                () -> Objects.requireNonNull(capsule.get()),
+                adjacent,
+                metersOf(name),
+                log);
         closePort(name);
         ports.put(name, new Port(socket, capsule));
     }

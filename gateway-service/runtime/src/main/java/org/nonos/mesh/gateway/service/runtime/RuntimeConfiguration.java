@@ -25,6 +25,7 @@ import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.gateway.service.site.SiteServer;
 import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.kit.http.AllowedHosts;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.springframework.beans.factory.ObjectProvider;
@@ -133,9 +134,15 @@ public class RuntimeConfiguration {
             CapsuleServer server,
             ExposeHandler exposed,
             ObjectProvider<AdjacentSites> adjacent,
+            RuntimeProperties properties,
+            AllowedHosts hosts,
             MeterRegistry registry) {
         return new FollowedSites(
-                server, exposed, Suppliers.memoize(() -> adjacent.getIfAvailable(() -> AdjacentSites.NONE)), registry);
+                server,
+                exposed,
+                Suppliers.memoize(() -> adjacent.getIfAvailable(() -> AdjacentSites.NONE)),
+                address -> Optional.of(hosts).filter(_ -> properties.checksHostsAt(address)),
+                registry);
     }
 
     @Bean

@@ -15,18 +15,26 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCountUtil;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.nonos.mesh.kit.http.AllowedHosts;
 
-/** Applies HTTP's rules for an origin server to one connection. It refuses malformed requests, dates all answers, and ends an idle connection. */
+/** Applies HTTP's rules for an origin server to one connection. It refuses malformed requests and foreign host names, dates all answers, and ends an idle connection. */
 final class PortProtocol extends ChannelDuplexHandler {
 
+    private final Optional<AllowedHosts> hosts;
     private int owedAnswers;
     private Optional<HttpResponseStatus> refusal = Optional.empty();
+
+    /** @param hosts is empty if the port answers to every host name */
+    PortProtocol(Optional<AllowedHosts> hosts) {
+        this.hosts = hosts;
+    }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (refusal.isEmpty() && message instanceof HttpRequest request) {
-            refusal = RequestSyntax.fault(request);
+            refusal = RequestSyntax.fault(request).or(() -> hostFault(request));
             if (refusal.isEmpty()) {
                 owedAnswers++;
                 if (request.protocolVersion().minorVersion() > 1) {
@@ -47,14 +55,23 @@ final class PortProtocol extends ChannelDuplexHandler {
         }
     }
 
+    private Optional<HttpResponseStatus> hostFault(HttpRequest request) {
+        return hosts.filter(it -> !it.admits(request.headers().get(HttpHeaderNames.HOST)))
+                .map(_ -> HttpResponseStatus.MISDIRECTED_REQUEST);
+    }
+
     /** The answers to earlier requests of the connection come first. */
     private void refuseIfDue(ChannelHandlerContext context) {
         if (refusal.isPresent() && owedAnswers == 0) {
             FullHttpResponse answer = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, refusal.get());
+            if (refusal.get().equals(HttpResponseStatus.MISDIRECTED_REQUEST)) {
+                answer.content().writeCharSequence(AllowedHosts.REFUSAL, StandardCharsets.US_ASCII);
+                answer.headers().set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.TEXT_PLAIN);
+            }
             answer.headers()
                     .set(HttpHeaderNames.DATE, HttpDate.now())
                     .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE)
-                    .setInt(HttpHeaderNames.CONTENT_LENGTH, 0);
+                    .setInt(HttpHeaderNames.CONTENT_LENGTH, answer.content().readableBytes());
             context.writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
         }
     }

@@ -19,13 +19,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.kit.http.AllowedHosts;
 import org.slf4j.LoggerFactory;
 import reactor.netty.ChannelBindException;
 import reactor.netty.DisposableServer;
 import reactor.netty.NettyPipeline;
 import reactor.netty.resources.LoopResources;
 
-/** Serves one site on an ordinary HTTP port, for any host name. */
+/** Serves one site on an ordinary HTTP port. */
 public final class SitePort implements AutoCloseable {
 
     private static final int MAX_CONNECTIONS = 4_096;
@@ -55,6 +56,7 @@ public final class SitePort implements AutoCloseable {
     /** @param cached answers a request on the event loop if it can */
     SitePort(
             InetSocketAddress address,
+            Optional<AllowedHosts> hosts,
             Counter requests,
             SiteMeters meters,
             PortFiles files,
@@ -81,7 +83,7 @@ public final class SitePort implements AutoCloseable {
                                             null,
                                             new IdleStateHandler(
                                                     true, 0, 0, IDLE_TIMEOUT.toSeconds() / 2, TimeUnit.SECONDS))
-                                    .addBefore(NettyPipeline.HttpTrafficHandler, null, new PortProtocol())
+                                    .addBefore(NettyPipeline.HttpTrafficHandler, null, new PortProtocol(hosts))
                                     .addBefore(NettyPipeline.HttpTrafficHandler, null, new CachedAnswers(counted));
                         } else {
                             channel.close();

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.kit.http.AllowedHosts;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
@@ -89,17 +90,20 @@ public final class SiteServer {
     /**
      * Opens an ordinary HTTP port.
      *
+     * @param hosts is empty if the port answers to every host name
      * @param version returns the version of the site that is current, and must not block
      * @throws CallFailure if the address cannot be bound
      */
     public SitePort open(
             InetSocketAddress address,
+            Optional<AllowedHosts> hosts,
             SiteMeters meters,
             Supplier<Bytes32> version,
             Handler handler,
             Function<CallFailure, String> explanation) {
         return new SitePort(
                 address,
+                hosts,
                 requests,
                 meters,
                 cache.files,

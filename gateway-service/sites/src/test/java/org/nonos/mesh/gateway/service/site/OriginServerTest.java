@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.kit.http.AllowedHosts;
 
 /** Checks an ordinary port against the rules of RFC 9110 and RFC 9112 for an origin server, with requests that are written byte by byte. */
 @Timeout(120)
@@ -49,6 +50,7 @@ class OriginServerTest {
     private final TextSite site = new TextSite(path -> Optional.ofNullable(files.get(path)));
     private final SitePort port = server.open(
             new InetSocketAddress("127.0.0.1", 0),
+            Optional.of(new AllowedHosts(List.of("a"))),
             new SiteMeters(registry, "shop"),
             site::id,
             exchange -> new StaticFiles(site, server.caching(site.id(), exchange)).serve(),
@@ -266,5 +268,15 @@ class OriginServerTest {
     void aPipelineThatEndsTheConnectionIsAnsweredWhollyOrEndsWithClose() throws IOException {
         String answers = send("GET /gone HTTP/1.1~Host: a~~GET / HTTP/1.1~Host: a~Connection: close~~");
         assertThat(statuses(answers) + header(answers, "Connection")).isIn("404 200", "404close");
+    }
+
+    @Test
+    void aForeignHostNameGetsNothingEvenFromTheCache() throws IOException {
+        assertThat(ask("GET /digits")).endsWith("0123456789");
+
+        assertThat(send("GET /digits HTTP/1.1~Host: a~~GET /digits HTTP/1.1~Host: evil.example:8080~~"))
+                .containsOnlyOnce("0123456789")
+                .contains("HTTP/1.1 421")
+                .endsWith(AllowedHosts.REFUSAL);
     }
 }

@@ -58,6 +58,7 @@ class SitePortTest {
     private SitePort listen(int wanted) {
         return server.open(
                 new InetSocketAddress("127.0.0.1", wanted),
+                Optional.empty(),
                 new SiteMeters(registry, "shop"),
                 site::id,
                 exchange -> {

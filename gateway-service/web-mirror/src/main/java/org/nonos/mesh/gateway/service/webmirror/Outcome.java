@@ -13,6 +13,7 @@ enum Outcome {
     SUPERSEDED(409),
     WITHDRAWN(410),
     EXPIRED(410),
+    UNKNOWN_HOST(421),
     LIMITED(429),
     /** There are too many connections. */
     BUSY(503),

@@ -3,10 +3,12 @@ package org.nonos.mesh.gateway.service.webmirror;
 import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.zone.mirror.WebContent;
+import org.nonos.mesh.kit.http.AllowedHosts;
 import reactor.core.publisher.Mono;
 import reactor.netty.DisposableServer;
 import reactor.netty.http.logging.HttpMessageArgProvider;
@@ -35,6 +37,7 @@ final class WebListener implements AutoCloseable {
             "Cross-Origin-Resource-Policy",
             "same-origin");
 
+    private final Optional<AllowedHosts> hosts;
     private final ReaderFiles files;
     private final WebContent content;
     private final WebMetrics metrics;
@@ -44,11 +47,13 @@ final class WebListener implements AutoCloseable {
 
     WebListener(
             WebMirrorProperties properties,
+            AllowedHosts listed,
             ReaderFiles files,
             WebContent content,
             WebMetrics metrics,
             LongSupplier steadyMillis,
             Consumer<Channel> trafficLimit) {
+        this.hosts = properties.hosts(listed);
         this.files = files;
         this.content = content;
         this.metrics = metrics;
@@ -80,6 +85,10 @@ final class WebListener implements AutoCloseable {
     private Mono<Void> handle(HttpServerRequest request, HttpServerResponse response) {
         HEADERS.forEach(response::header);
         response.header("Content-Security-Policy", files.policy());
+        if (hosts.filter(it -> !it.admits(request.requestHeaders().get("Host"))).isPresent()) {
+            metrics.count(Outcome.UNKNOWN_HOST);
+            return finish(response, Outcome.UNKNOWN_HOST);
+        }
         String visitor = limits.visitorOf(request.requestHeaders().getAll("X-Forwarded-For"));
         if (!limits.enter(visitor)) {
             metrics.count(Outcome.LIMITED);

@@ -5,6 +5,7 @@ import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.traffic.MonthlyTraffic;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.kit.http.AllowedHosts;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
@@ -15,10 +16,11 @@ public class WebMirrorConfiguration {
     @Bean
     WebMirrorService gatewayWebMirror(
             WebMirrorProperties properties,
+            AllowedHosts hosts,
             ZoneContext context,
             NodeRoles roles,
             MonthlyTraffic traffic,
             MeterRegistry registry) {
-        return new WebMirrorService(properties, context, roles.webMirror(), traffic, registry);
+        return new WebMirrorService(properties, hosts, context, roles.webMirror(), traffic, registry);
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.gateway.service.feature.FeatureSettings;
 import org.nonos.mesh.gateway.service.feature.ListeningPort;
+import org.nonos.mesh.kit.http.AllowedHosts;
 import org.nonos.mesh.zone.WebAddress;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -59,6 +60,12 @@ public record WebMirrorProperties(
 
     Optional<WebAddress> publicAddress() {
         return WebAddress.of(url);
+    }
+
+    /** Returns the names that the listener answers to. It is empty beyond loopback, where a proxy may use any name of this machine. */
+    Optional<AllowedHosts> hosts(AllowedHosts listed) {
+        return Optional.of(listed.with(List.of(url.replaceFirst("^https://([^/]*).*", "$1"))))
+                .filter(_ -> bind().getAddress().isLoopbackAddress());
     }
 
     InetSocketAddress bind() {

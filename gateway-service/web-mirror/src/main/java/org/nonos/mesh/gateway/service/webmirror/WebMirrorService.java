@@ -10,6 +10,7 @@ import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.mirror.WebMirror;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.kit.http.AllowedHosts;
 import org.nonos.mesh.kit.local.LocalServer;
 import org.springframework.context.SmartLifecycle;
 
@@ -18,6 +19,7 @@ final class WebMirrorService implements SmartLifecycle, FindingSource, DoctorChe
     private record Started(WebListener listener, AddressCheck check) {}
 
     private final WebMirrorProperties properties;
+    private final AllowedHosts hosts;
     private final ZoneContext context;
     private final WebMirror mirror;
     private final MonthlyTraffic traffic;
@@ -26,12 +28,14 @@ final class WebMirrorService implements SmartLifecycle, FindingSource, DoctorChe
 
     WebMirrorService(
             WebMirrorProperties properties,
+            AllowedHosts hosts,
             ZoneContext context,
             WebMirror mirror,
             MonthlyTraffic traffic,
             MeterRegistry registry) {
         this.traffic = traffic;
         this.properties = properties;
+        this.hosts = hosts;
         this.context = context;
         this.mirror = mirror;
         this.metrics = new WebMetrics(registry, mirror.budgets()::countSpent);
@@ -43,7 +47,7 @@ final class WebMirrorService implements SmartLifecycle, FindingSource, DoctorChe
             ReaderFiles files =
                     ReaderFiles.load(properties.contact(), context.random().nextLong());
             WebListener listener =
-                    new WebListener(properties, files, mirror, metrics, context.steadyClock(), traffic::admit);
+                    new WebListener(properties, hosts, files, mirror, metrics, context.steadyClock(), traffic::admit);
             mirror.offerAt(address);
             return new Started(listener, new AddressCheck(address.url(), listener.port(), files));
         });

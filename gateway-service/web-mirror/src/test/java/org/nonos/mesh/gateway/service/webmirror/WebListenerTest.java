@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.mirror.WebContent;
+import org.nonos.mesh.kit.http.AllowedHosts;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 class WebListenerTest {
@@ -49,8 +50,8 @@ class WebListenerTest {
 
     private final AtomicLong nowMillis = new AtomicLong();
     private final WebMetrics metrics = new WebMetrics(new SimpleMeterRegistry(), () -> 0);
-    private final WebListener listener =
-            new WebListener(properties(0), files("page", "about"), letters, metrics, nowMillis::get, _ -> {});
+    private final WebListener listener = new WebListener(
+            properties(0), AllowedHosts.LOCAL, files("page", "about"), letters, metrics, nowMillis::get, _ -> {});
 
     private static WebMirrorProperties properties(long bytesPerSecond) {
         return new WebMirrorProperties("https://files.example", "me", "127.0.0.1", 0, 16, 2, bytesPerSecond, 1);
@@ -80,9 +81,13 @@ class WebListenerTest {
     }
 
     private String ask(String request, String header) throws IOException {
+        return ask(request, "files.example", header);
+    }
+
+    private String ask(String request, String host, String header) throws IOException {
         try (Socket socket = connect()) {
             socket.getOutputStream()
-                    .write((request + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n" + header + "\r\n\r\n")
+                    .write((request + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n" + header + "\r\n\r\n")
                             .getBytes(UTF_8));
             return new String(socket.getInputStream().readAllBytes(), UTF_8).toLowerCase(Locale.ROOT);
         }
@@ -202,5 +207,13 @@ class WebListenerTest {
                 .hasMessageContaining("web.url");
         assertThatThrownBy(() -> new WebMirrorProperties("https://a.example", " ", "::1", 0, 8, 1, 0, 1))
                 .hasMessageContaining("web.contact");
+    }
+
+    @Test
+    void onLoopbackOnlyThePublicNameAndLocalOnesAreAnswered() throws IOException {
+        assertThat(ask("GET /", "127.0.0.1:8650", "Accept: */*")).endsWith("\npage");
+        assertThat(ask("GET /", "evil.example:8650", "Accept: */*"))
+                .contains(" 421 ", "unknown-host")
+                .doesNotEndWith("page");
     }
 }

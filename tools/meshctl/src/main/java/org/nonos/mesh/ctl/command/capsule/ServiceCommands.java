@@ -70,7 +70,7 @@ final class ServiceCommands {
                 names = "--listen",
                 paramLabel = "[ADDRESS:]PORT",
                 description =
-                        "With --follow, also serve the site on this ordinary HTTP port, for any host name. A port alone is on loopback; 0.0.0.0:PORT is open to other machines, and reveals which machine hosts a hidden site.")
+                        "With --follow, also serve the site on this ordinary HTTP port. A port alone is on loopback, and answers only to local names and those in mesh.http-hosts; 0.0.0.0:PORT is open to other machines, and reveals which machine hosts a hidden site.")
         @Nullable
         String listen;
 
