@@ -144,6 +144,8 @@ service:
   port: 8640
   # With the type NodePort or LoadBalancer, this fixes the port on the machines. With 0, Kubernetes chooses it.
   nodePort: 0
+  # The admin API has no TLS, so NodePort and LoadBalancer need this statement that only a VPN or a load balancer with TLS reaches the port.
+  encryptedElsewhere: false
   annotations: {}
 
 clusterDomain: cluster.local
@@ -152,8 +154,10 @@ clusterDomain: cluster.local
 ingress:
   host: ""
   className: ""
-  # A Secret with the certificate. Without it the token travels in clear.
+  # A Secret with the certificate. The chart needs either this or encryptedElsewhere, because the admin token must not travel in clear.
   tlsSecret: ""
+  # Whether the controller, the Gateway or a load balancer serves the host only over TLS, with a certificate of its own.
+  encryptedElsewhere: false
   # With Gateways, such as [{name: public, namespace: edge, sectionName: https}], the chart makes an HTTPRoute instead of an Ingress.
   parentRefs: []
   annotations: {}

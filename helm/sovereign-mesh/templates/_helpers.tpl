@@ -97,7 +97,7 @@ state: 8645
 {{- $name := include "mesh.fullname" .root -}}
 {{- $namespace := .root.Release.Namespace -}}
 {{- $_ := set $settings "MESH_GATEWAY_ADMINADDRESS" "0.0.0.0" -}}
-{{- if and .root.Values.networkPolicy.enabled (eq .root.Values.service.type "ClusterIP") (or (not .root.Values.ingress.host) .root.Values.ingress.tlsSecret) -}}
+{{- if and .root.Values.networkPolicy.enabled (eq .root.Values.service.type "ClusterIP") (or (not .root.Values.ingress.host) .root.Values.ingress.tlsSecret .root.Values.ingress.encryptedElsewhere) -}}
 {{- $_ := set $settings "MESH_GATEWAY_ADMINNETWORKTRUSTED" "true" -}}
 {{- end -}}
 {{- range $kind, $key := include "mesh.tokenKeys" .root | fromYaml -}}

@@ -1,4 +1,7 @@
 {{- if .Values.ingress.host }}
+{{- if not (or .Values.ingress.tlsSecret .Values.ingress.encryptedElsewhere) }}
+{{- fail "ingress.host would send the admin token in clear. Give ingress.tlsSecret, or set ingress.encryptedElsewhere=true if the controller, the Gateway or a load balancer serves this host only over TLS." }}
+{{- end }}
 # One node, since each has a token of its own.
 apiVersion: v1
 kind: Service

@@ -1,4 +1,7 @@
 {{- $root := . -}}
+{{- if not (or (eq .Values.service.type "ClusterIP") .Values.service.encryptedElsewhere) -}}
+{{- fail (printf "service.type %s would send the admin token in clear. Use ingress.host with a certificate, or set service.encryptedElsewhere=true if only a VPN or a load balancer with TLS reaches that port." .Values.service.type) -}}
+{{- end -}}
 # Names of all nodes, ready or not: how the nodes of this release find each other.
 apiVersion: v1
 kind: Service

@@ -3,7 +3,7 @@ replicas: 2
 tokens: {existingSecret: mesh-tokens}
 podSecurityContext: {runAsUser: 1000680000, runAsGroup: 2000, fsGroup: 2000}
 updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 1}}
-service: {type: NodePort, nodePort: 30640}
+service: {type: NodePort, nodePort: 30640, encryptedElsewhere: true}
 externalLinks: {enabled: true, type: NodePort, nodePorts: [30511]}
 extraEnv:
   - {name: TZ, value: UTC}

@@ -33,6 +33,7 @@ persistence:
   annotations: {backup: nightly}
 service:
   type: NodePort
+  encryptedElsewhere: true
   annotations: {team: mesh}
 externalLinks:
   enabled: true

@@ -159,18 +159,29 @@ class ChartAdaptationTest {
     @CsvSource(delimiter = '|', textBlock = """
             {}                                | true
             {networkPolicy: {enabled: false}} | false
-            {service: {type: LoadBalancer}}   | false
-            {ingress: {host: plain.example}}  | false
+            {service: {type: LoadBalancer, encryptedElsewhere: true}} | false
+            {ingress: {host: a.example, encryptedElsewhere: true}}    | true
             """)
     void theNodeWarnsOfAnAdminApiThatTheChartDoesNotProtect(String values, boolean trusted) throws IOException {
         assertThat(variables(render(values), "gateway").contains("MESH_GATEWAY_ADMINNETWORKTRUSTED=true"))
                 .isEqualTo(trusted);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {ingress: {host: a.example}}                              | ingress.encryptedElsewhere
+            {ingress: {host: a.example, parentRefs: [name: public]}}  | ingress.encryptedElsewhere
+            {service: {type: NodePort}}                               | service.encryptedElsewhere
+            {service: {type: LoadBalancer}}                           | service.encryptedElsewhere
+            """)
+    void noRouteLeadsToTheAdminApiInClear(String values, String remedy) {
+        assertThatThrownBy(() -> render(values)).hasMessageContainingAll("in clear", remedy);
+    }
+
     @Test
     void theAdminIngressKeepsNoLogAndHidesTheMetrics() throws IOException {
-        var objects =
-                render("ingress: {host: a.example, annotations: {nginx.ingress.kubernetes.io/proxy-body-size: 9m}}");
+        var objects = render(
+                "ingress: {host: a.example, tlsSecret: tls, annotations: {nginx.ingress.kubernetes.io/proxy-body-size: 9m}}");
         var ingress = only(objects, "Ingress");
 
         assertThat(MeshChart.asMap(at(ingress, "metadata", "annotations")))
@@ -190,7 +201,7 @@ class ChartAdaptationTest {
     @Test
     void gatewaysGetRoutesInsteadOfIngresses() throws IOException {
         var objects = render("""
-                ingress: {host: a.example, parentRefs: [name: public]}
+                ingress: {host: a.example, encryptedElsewhere: true, parentRefs: [name: public]}
                 web: {host: b.example, contact: me, parentRefs: [{name: public, sectionName: https}]}
                 follows:
                   existingSecret: links

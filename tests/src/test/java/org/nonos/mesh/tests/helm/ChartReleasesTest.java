@@ -77,7 +77,7 @@ class ChartReleasesTest {
     void onlyVisitorsWaitForTheFirstVersion() throws IOException {
         render(
                 SHOP + "," + APP,
-                "ingress: {host: a.example}",
+                "ingress: {host: a.example, tlsSecret: tls}",
                 "web: {host: b.example, contact: c}",
                 "externalLinks: {enabled: true}");
 
@@ -173,7 +173,7 @@ class ChartReleasesTest {
     void aMistakeIsReportedWithItsEntry(String options, String cause) {
         assertThatThrownBy(() -> render(
                         SHOP + "," + APP + ", {name: a.blog, action: " + options + "}",
-                        "ingress: {host: admin.example}"))
+                        "ingress: {host: admin.example, tlsSecret: tls}"))
                 .hasMessageFindingMatch("entries.2")
                 .hasMessageContaining(cause);
     }

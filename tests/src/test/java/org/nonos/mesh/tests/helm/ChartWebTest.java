@@ -76,8 +76,8 @@ class ChartWebTest {
     void itNeedsAContactAndAHostOfItsOwn() {
         assertThatThrownBy(() -> MeshChart.render(values("web: {host: a.example}")))
                 .hasMessageContaining("web.contact");
-        assertThatThrownBy(() ->
-                        MeshChart.render(values("{web: {host: a.example, contact: me}, ingress: {host: a.example}}")))
+        assertThatThrownBy(() -> MeshChart.render(
+                        values("{web: {host: a.example, contact: me}, ingress: {host: a.example, tlsSecret: tls}}")))
                 .hasMessageContaining("must differ");
     }
 }
