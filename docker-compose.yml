@@ -211,6 +211,9 @@ services:
     cap_add: [CHOWN, DAC_OVERRIDE]
     network_mode: none
     mem_limit: 64m
+    environment:
+      # If this is empty, the container generates a password.
+      MESH_GRAFANA_PASSWORD: ${MESH_GRAFANA_PASSWORD:-}
     # Each word names a folder below /from, a volume below /to, and the user who reads the copies.
     command:
       - settings:settings:10001
@@ -229,6 +232,7 @@ services:
       - grafana-dashboards:/to/grafana-dashboards
       - grafana-providers:/to/grafana-providers
       - grafana-datasources:/to/grafana-datasources
+      - grafana-password:/to/grafana-password
 
   # Backs up and restores the six volumes. It runs only for "docker compose run".
   volumes:
@@ -311,7 +315,7 @@ services:
     logging: *logging
     tmpfs: ["/tmp:nosuid,nodev,size=64m,mode=1777"]
     environment:
-      GF_SECURITY_ADMIN_PASSWORD: ${MESH_GRAFANA_PASSWORD:-}
+      GF_SECURITY_ADMIN_PASSWORD__FILE: /run/password/admin
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
       GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES: "false"
@@ -324,6 +328,7 @@ services:
       - grafana-providers:/etc/grafana/provisioning/dashboards:ro
       - grafana-datasources:/etc/grafana/provisioning/datasources:ro
       - grafana-dashboards:/etc/nonos-mesh/dashboards:ro
+      - grafana-password:/run/password:ro
       - grafana:/var/lib/grafana
     healthcheck:
       test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:3000/api/health"]
@@ -366,3 +371,4 @@ volumes:
   grafana-dashboards: {}
   grafana-providers: {}
   grafana-datasources: {}
+  grafana-password: {}

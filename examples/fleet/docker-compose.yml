@@ -110,6 +110,7 @@ services:
       setup: {condition: service_completed_successfully}
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
+      GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION: "true"
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       GF_PATHS_PROVISIONING: /setup/provisioning
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/nonos-mesh/dashboards/fleet.json

@@ -53,6 +53,15 @@ class ComposeFileTest {
     }
 
     @Test
+    void grafanaTakesThePasswordThatWasGeneratedForIt() {
+        assertThat(map(service("grafana").get("environment")))
+                .containsEntry("GF_SECURITY_ADMIN_PASSWORD__FILE", "/run/password/admin")
+                .doesNotContainKey("GF_SECURITY_ADMIN_PASSWORD");
+        assertThat(service("grafana").get("volumes")).asString().contains("grafana-password:/run/password:ro");
+        assertThat(service("files").get("volumes")).asString().contains("grafana-password:/to/grafana-password");
+    }
+
+    @Test
     void servicesOtherThanTheGatewayHaveNoWayOut() {
         assertThat(map(map(COMPOSE.get("networks")).get("local"))).containsEntry("internal", true);
         for (String name : DockerHere.SERVICES) {
