@@ -164,13 +164,9 @@ final class NettyLink implements Link {
     }
 
     Optional<ClockVote> clockVote() {
-        return clock.ahead()
-                .map(ahead -> new ClockVote(
-                        Endpoints.publicNetwork(remoteAddress),
-                        !inbound && !punched,
-                        ahead.machineMillis(),
-                        ahead.nodeMillis(),
-                        node.now() - sinceMillis));
+        return clock.aheadMillis()
+                .map(aheadMillis ->
+                        new ClockVote(Endpoints.publicNetwork(remoteAddress), !inbound && !punched, aheadMillis));
     }
 
     Optional<Integer> localPort() {

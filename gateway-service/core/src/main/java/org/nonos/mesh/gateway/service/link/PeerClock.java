@@ -21,10 +21,7 @@ final class PeerClock {
     private long dueAtMillis = Long.MIN_VALUE;
     private long waitMillis = RETRY_MILLIS;
     private boolean asking;
-    private Optional<Ahead> ahead = Optional.empty();
-
-    /** As {@code ClockVote} has them. */
-    record Ahead(long machineMillis, long nodeMillis) {}
+    private Optional<Long> aheadMillis = Optional.empty();
 
     PeerClock(LinkNode node) {
         this.node = node;
@@ -61,7 +58,7 @@ final class PeerClock {
         ByteBuffer said = ByteBuffer.wrap(payload);
         long machineMillis = Math.clamp(said.getLong(), 0, Long.MAX_VALUE / 4) + tripMillis / 2 - node.wallMillis();
         if (tripMillis <= MOST_TRIP_MILLIS) {
-            ahead = Optional.of(new Ahead(machineMillis, machineMillis + said.getInt()));
+            aheadMillis = Optional.of(machineMillis);
         }
         boolean settled = tripMillis <= MOST_TRIP_MILLIS && Math.abs(machineMillis) < ClockVote.AGREE_MILLIS;
         dueAtMillis = node.now() + (settled ? AGAIN_MILLIS : waitMillis);
@@ -70,11 +67,11 @@ final class PeerClock {
 
     /** This machine's clock was set, or it slept. */
     synchronized void forget() {
-        ahead = Optional.empty();
+        aheadMillis = Optional.empty();
         dueAtMillis = Long.MIN_VALUE;
     }
 
-    synchronized Optional<Ahead> ahead() {
-        return ahead;
+    synchronized Optional<Long> aheadMillis() {
+        return aheadMillis;
     }
 }

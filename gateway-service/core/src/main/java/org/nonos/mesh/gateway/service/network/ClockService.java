@@ -49,9 +49,7 @@ public final class ClockService {
             links.forgetClocks();
         }
         List<ClockVote> votes = links.clockVotes();
-        long next = jumped || !corrects
-                ? 0
-                : ClockVote.correction(votes, links.all().size(), correctionMillis);
+        long next = jumped || !corrects ? 0 : ClockVote.correction(votes, correctionMillis);
         if (next != correctionMillis) {
             correctionMillis = next;
             clock.correctBy(next);
@@ -79,9 +77,12 @@ public final class ClockService {
                         + (behindMillis > 0 ? " behind " : " ahead of ")
                         + (one ? "that of its only peer" : "those of its peers")
                         + (correctionMillis == 0 ? "." : "; the node corrects for that."),
-                one
-                        ? "One of the two clocks is wrong. Check both with timedatectl."
-                        : "Set the clock and the time zone; timedatectl shows both."));
+                (one
+                                ? "One of the two clocks is wrong. Check both with timedatectl, and set the wrong one."
+                                : "Set the clock and the time zone; timedatectl shows both.")
+                        + (corrects && correctionMillis == 0
+                                ? " The node takes its peers' time only if it has dialled peers in two public networks, and they agree."
+                                : "")));
     }
 
     /** In the largest unit of which there are about two. */
