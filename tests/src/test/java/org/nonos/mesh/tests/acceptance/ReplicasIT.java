@@ -58,6 +58,10 @@ class ReplicasIT {
             assertThat(new Figures(mesh.node(2).client()).scrape().lines())
                     .anyMatch(it -> it.matches("mesh_gateway_site_requests_seconds_count.*stable.shop.*4xx.* 1"));
             assertWorksBelowAPathOfNginx(quick);
+
+            mesh.node(1).mesh("rollout", "undo", LABEL).done();
+            await().atMost(TestMesh.LIMIT).until(() -> get(quick, "").body().equals(scriptOf(1)));
+            assertThat(get(quick, scriptOf(2)).statusCode()).isEqualTo(404);
         }
     }
 

@@ -17,12 +17,13 @@ import org.nonos.mesh.zone.rollout.RolloutStatus;
  */
 public record PreviousVersions(FollowTable follows, CapsuleHost host, Duration lifetime) {
 
-    /** Returns the held capsule that the follow ran before this one, unless its time is over or the node refuses it. It blocks. */
+    /** Returns the held capsule that the follow ran before this one, unless its time is over, the publisher has undone it, or the node refuses it. It blocks. */
     public Optional<Bytes32> before(String name, Bytes32 capsule) {
         return follows.statuses().stream()
                 .filter(it -> it.name().equals(name) && lifetime.isPositive())
                 .findFirst()
-                .flatMap(follow -> replacedBy(capsule, follow.rollout()).filter(it -> isAcceptable(follow.spec(), it)))
+                .flatMap(follow ->
+                        replacedBy(capsule, follow.rollout()).filter(it -> isAcceptable(follow.spec(), it, capsule)))
                 .map(Release::capsule);
     }
 
@@ -32,13 +33,20 @@ public record PreviousVersions(FollowTable follows, CapsuleHost host, Duration l
             // A new version answers requests a moment before the status shows the switch.
             return status.next()
                     .filter(it -> it.capsule().equals(capsule))
-                    .flatMap(next -> status.accepted().filter(it -> haveSameKey(it, next)));
+                    .flatMap(next -> status.accepted().filter(it -> isSuccessor(status, it, next)));
         }
         // The difference is negative if the clock was set back, which must not keep a version for ever.
         Duration age = Duration.ofMillis(
                         status.clocks().wallMillis() - status.state().sinceMillis())
                 .abs();
-        return status.state().previous().filter(it -> age.compareTo(lifetime) < 0 && haveSameKey(it, running.get()));
+        return status.state()
+                .previous()
+                .filter(it -> age.compareTo(lifetime) < 0 && isSuccessor(status, it, running.get()));
+    }
+
+    /** The publisher may have undone a release because its scripts contain a secret. */
+    private static boolean isSuccessor(RolloutStatus status, Release replaced, Release next) {
+        return haveSameKey(replaced, next) && !status.state().backlog().isStepBack(replaced, next);
     }
 
     /** An owner replaces her key after a theft, so a version from before that may be the thief's. */
@@ -47,11 +55,12 @@ public record PreviousVersions(FollowTable follows, CapsuleHost host, Duration l
                 && one.version().epoch() == other.version().epoch();
     }
 
-    /** A web program has no files to serve. */
-    private boolean isAcceptable(FollowSpec spec, Release release) {
+    /** A web program has no files to serve. The capsules' ages show an undo to a release that this follower has never seen. */
+    private boolean isAcceptable(FollowSpec spec, Release release, Bytes32 successor) {
         try {
             if (release.details().kind().equals(CapsuleKind.WEB.id())
-                    || host.describeCopy(release.capsule()).isEmpty()) {
+                    || host.describeCopy(release.capsule()).isEmpty()
+                    || host.publishedCycle(spec, release.capsule()) > host.publishedCycle(spec, successor)) {
                 return false;
             }
             follows.require(spec.name()).follow().judge().admitPrevious(release.capsule());

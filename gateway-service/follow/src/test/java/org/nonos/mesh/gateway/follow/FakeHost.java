@@ -29,6 +29,8 @@ final class FakeHost implements CapsuleHost {
     /** The names under which each capsule has a proof that the node accepts today. */
     final Map<Bytes32, String> proofs = new HashMap<>();
 
+    final Map<Bytes32, Long> cycles = new HashMap<>();
+
     final Map<LabelName, Bytes32> served = new HashMap<>();
     final List<Bytes32> fetched = new ArrayList<>();
     final List<String> log = new ArrayList<>();
@@ -80,7 +82,7 @@ final class FakeHost implements CapsuleHost {
 
     @Override
     public long publishedCycle(FollowSpec spec, Bytes32 capsule) {
-        return 0;
+        return cycles.getOrDefault(capsule, 0L);
     }
 
     @Override

@@ -80,7 +80,11 @@ class PreviousVersionsTest {
     }
 
     private Optional<Bytes32> previous() {
-        return new PreviousVersions(table, host, Duration.ofMinutes(10)).before("stable.shop", TWO);
+        return before(TWO);
+    }
+
+    private Optional<Bytes32> before(Bytes32 running) {
+        return new PreviousVersions(table, host, Duration.ofMinutes(10)).before("stable.shop", running);
     }
 
     @Test
@@ -90,6 +94,44 @@ class PreviousVersionsTest {
         restart("");
         assertThat(previous()).contains(ONE);
         mesh.advance(Intervals.MINUTE);
+        assertThat(previous()).isEmpty();
+    }
+
+    @Test
+    void anUndoEndsTheAssetsOfTheUndoneReleaseWithTheSwitch() {
+        rollOut(TWO);
+        List<Optional<Bytes32>> atTheSwitch = new ArrayList<>();
+        host.beforeStep = step -> {
+            if (step.equals("serve " + ONE.hex())) {
+                atTheSwitch.add(before(ONE));
+            }
+        };
+        rollOut(ONE);
+        assertThat(host.served).containsValue(ONE);
+        assertThat(atTheSwitch).containsOnly(Optional.empty());
+        assertThat(before(ONE)).isEmpty();
+        restart("");
+        assertThat(before(ONE)).isEmpty();
+    }
+
+    @Test
+    void aSecondUndoEndsThemTooButTheNextReleaseDoesNot() {
+        rollOut(TWO);
+        rollOut(ONE);
+        rollOut(TWO);
+        assertThat(host.served).containsValue(TWO);
+        assertThat(previous()).isEmpty();
+
+        Bytes32 three = Hashes.sha256(new byte[3]);
+        rollOut(three);
+        assertThat(before(three)).contains(TWO);
+    }
+
+    @Test
+    void anUndoToAReleaseThatTheFollowerHasNeverSeenEndsThem() {
+        host.cycles.put(ONE, 7L);
+        host.cycles.put(TWO, 6L);
+        rollOut(TWO);
         assertThat(previous()).isEmpty();
     }
 

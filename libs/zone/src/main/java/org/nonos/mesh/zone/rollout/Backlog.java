@@ -20,7 +20,8 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * pointing the label at an older capsule.
  *
  * @param waiting the releases in the order in which the label named them; the label names the last one now
- * @param named the capsules that the label has named most recently, by which a step back is recognised
+ * @param named the capsules that the label has named most recently, by which a step back is recognised; a capsule precedes those
+ *     that are older, and those for which it was taken back
  */
 public record Backlog(List<Entry> waiting, List<Bytes32> named) {
     public static final Backlog EMPTY = new Backlog(List.of(), List.of());
@@ -73,6 +74,20 @@ public record Backlog(List<Entry> waiting, List<Bytes32> named) {
                 Stream.concat(Stream.of(release.capsule()), named.stream())
                         .limit(MAX_NAMED)
                         .toList());
+    }
+
+    /** Records that the label has left this release for a capsule that it had named before. */
+    Backlog takingBack(Release left) {
+        return new Backlog(
+                        waiting,
+                        named.stream().filter(it -> !it.equals(left.capsule())).toList())
+                .remembering(left);
+    }
+
+    /** Returns whether a switch between these releases is a step back, as far as the follower has seen. */
+    public boolean isStepBack(Release from, Release to) {
+        int left = named.indexOf(from.capsule());
+        return left >= 0 && left < named.indexOf(to.capsule());
     }
 
     /** Returns the backlog with only those waiting releases that pass the test. */

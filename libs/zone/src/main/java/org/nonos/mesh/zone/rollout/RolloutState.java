@@ -94,6 +94,11 @@ public record RolloutState(
         boolean sameKey = head.zone().equals(seen.zone())
                 && head.version().epoch() == seen.version().epoch();
         Backlog trusted = backlog.keeping(it -> sameKey || it.isSame(named.get()));
+        if (running.isPresent()
+                && backlog.named().contains(named.get().capsule())
+                && backlog.find(named.get()).isEmpty()) {
+            trusted = trusted.takingBack(running.get());
+        }
         return new RolloutState(head, trusted.naming(named.get(), dueAtMillis), running, previous, sinceMillis);
     }
 
