@@ -64,6 +64,8 @@ export async function showRunnable({ capsuleId, name }) {
   const more = kind === 'site' ? { 'over the proxy': `${capsuleId}.capsule.mesh` } : { memory: `${memoryMib} MiB at most` };
   showDialog(name, html`
     <${Facts} of=${{ kind, 'asks for': asks.join(', ') || 'nothing', ...more }} />
+    ${asks.includes('unconfined') && html`<p>This system has no sandbox for programs, so a fault of the WebAssembly engine would expose the node's keys.
+      Go on only if you trust this program.</p>`}
     ${kind === 'program'
       ? html`<${RunForm} capsuleId=${capsuleId} asks=${asks} />`
       : html`<${Action} label="Serve" about=${name} work=${() => serve().then(() => closeDialog())} />`}`);

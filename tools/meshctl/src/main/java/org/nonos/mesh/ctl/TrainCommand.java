@@ -196,7 +196,7 @@ final class TrainCommand implements Callable<Integer> {
     private static void runProgram(Path data) {
         try (NodeClient client = NodeClient.ofDataFolder(data, "")) {
             String id = publish(client, DemoProgram.module(), "hello.wasm");
-            MeshCtl.run(new String[] {"capsule", "run", id, "--data=" + data});
+            MeshCtl.run(new String[] {"capsule", "run", id, "--allow=unconfined", "--data=" + data});
         }
     }
 

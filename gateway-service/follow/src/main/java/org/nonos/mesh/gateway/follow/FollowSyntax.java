@@ -28,7 +28,7 @@ public final class FollowSyntax {
 
     /** A comma belongs to a value in {@code @1,2}, in {@code clock,random} and between the names of proofs. */
     private static final Pattern SEPARATOR =
-            Pattern.compile("(?i)[;\\r\\n]|,(?!\\d|(?:clock|random)\\b|(?:groth16|risc0|sp1|approved):)");
+            Pattern.compile("(?i)[;\\r\\n]|,(?!\\d|(?:clock|random|unconfined)\\b|(?:groth16|risc0|sp1|approved):)");
 
     private static final Pattern PATH = Pattern.compile("/(?:[\\w.~!$&'()*+,;=:@/?-]|%\\p{XDigit}{2}){0,255}");
     private static final Set<String> FLAGS = Set.of("public", "listed", "direct", "live", "report", "replica");
@@ -189,7 +189,9 @@ public final class FollowSyntax {
                 .distinct()
                 .sorted()
                 .toList();
-        require(Set.of("clock", "random").containsAll(allowed), "allow takes clock, random or clock,random");
+        require(
+                Set.of("clock", "random", "unconfined").containsAll(allowed),
+                "allow takes clock, random and unconfined, with commas between them");
         List<String> required = valueOf(PolicyName.among(all("require")))
                 .map(it -> List.of(it.toString()))
                 .orElseGet(() -> valueOf(ProofRequirement.parse(all("require"))).anyOf().stream()

@@ -87,7 +87,13 @@ public final class RunApi {
 
     /** Repeats the run that a receipt attests, and compares. */
     public static Call<RerunJson> rerun(String receiptId) {
+        return rerun(receiptId, "");
+    }
+
+    /** @param allow is {@code unconfined} if the program may run on a system without a sandbox, and otherwise empty */
+    public static Call<RerunJson> rerun(String receiptId, String allow) {
         return Call.post(RerunJson.class, "receipts/{id}/rerun", receiptId)
+                .query("allow", allow, "")
                 .timeout(Call.LONG_TIMEOUT)
                 .repeatable();
     }

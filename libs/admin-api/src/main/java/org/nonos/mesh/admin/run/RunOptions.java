@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How to run a program.
  *
- * @param allow empty, clock, random or clock,random
+ * @param allow any of clock, random and unconfined, with commas between them
  * @param seconds time limit, 1 to 60; null: 60
  * @param steps step limit; null: the node's
  * @param environment each as NAME=value

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.function.Function;
 import org.nonos.mesh.admin.PagedList;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
@@ -21,6 +22,9 @@ import org.nonos.mesh.ctl.client.NodeClient;
 /** What the demo shows of running: one node runs a capsule and attests it, another checks that by running it again. */
 record RunSteps(PrintStream out, Waiting waiting) {
 
+    /** The program is the demo's own or the user's, so it may also run on a system without a sandbox. */
+    private static final String UNCONFINED = "unconfined";
+
     /** For a demo whose file is no program. */
     String publishProgram(DemoNode publisher, DemoNode runner) throws InterruptedException {
         byte[] module = DemoProgram.module();
@@ -36,7 +40,7 @@ record RunSteps(PrintStream out, Waiting waiting) {
     /** Answers the id of the run's record. */
     String runAndCheck(String program, DemoNode runner, DemoNode checker) throws IOException, InterruptedException {
         NodeClient client = runner.client();
-        String run = client.send(RunApi.start(program, new byte[0], RunOptions.DEFAULT))
+        String run = client.send(RunApi.start(program, new byte[0], new RunOptions(List.of(), UNCONFINED, null, null)))
                 .runId();
         client.send(RunApi.await(run));
         try (InputStream output = client.send(RunApi.output(run)).stream()) {
@@ -46,7 +50,7 @@ record RunSteps(PrintStream out, Waiting waiting) {
         String record = receipt.capsuleId();
         awaitKnown(checker, CapsuleApi.list(), CapsuleJson::capsuleId, record);
         awaitKnown(checker, ReceiptApi.list(), ReceiptJson::receiptId, receipt.receiptId());
-        RerunJson check = checker.client().send(RunApi.rerun(receipt.receiptId()));
+        RerunJson check = checker.client().send(RunApi.rerun(receipt.receiptId(), UNCONFINED));
         out.println("  " + check.sentence());
         expect("verdict", check.verdict(), "same");
         return record;

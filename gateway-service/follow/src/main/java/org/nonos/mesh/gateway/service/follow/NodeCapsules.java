@@ -7,7 +7,6 @@ import io.grpc.StatusRuntimeException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +23,7 @@ import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard;
 import org.nonos.mesh.gateway.service.runtime.CapsuleClient;
 import org.nonos.mesh.gateway.service.runtime.FollowedSites;
+import org.nonos.mesh.gateway.service.runtime.Permissions;
 import org.nonos.mesh.gateway.service.runtime.RunningTree;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.local.state.CapsuleView;
@@ -52,7 +52,7 @@ final class NodeCapsules implements CapsuleHost {
             ErrorCodes.RESOURCE_EXHAUSTED,
             ErrorCodes.TRAFFIC_POSTPONED);
 
-    private record Check(Bytes32 capsule, List<String> allowed) {}
+    private record Check(Bytes32 capsule, String allowed) {}
 
     private final CapsuleClient capsules;
     private final FollowedSites sites;
@@ -103,13 +103,15 @@ final class NodeCapsules implements CapsuleHost {
 
     @Override
     public String kindOf(FollowSpec spec, Bytes32 capsule) {
-        return call(() -> kindOf(new Check(capsule, spec.terms().allowed())));
+        String allowed = String.join(",", spec.terms().allowed());
+        return call(() -> kindOf(
+                new Check(capsule, spec.terms().required().isEmpty() ? allowed : Permissions.ofProved(allowed))));
     }
 
     private String kindOf(Check check) {
         String kind = checked.get(check);
         if (kind == null) {
-            kind = sites.check(check.capsule(), String.join(",", check.allowed()));
+            kind = sites.check(check.capsule(), check.allowed());
             checked.put(check, kind);
         }
         return kind;

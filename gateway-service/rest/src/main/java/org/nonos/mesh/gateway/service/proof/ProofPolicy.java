@@ -43,6 +43,11 @@ public final class ProofPolicy {
         this.releases = properties.releases();
     }
 
+    /** Returns whether the node runs only programs whose proof has a name that the operator trusts. */
+    public boolean guardsRunning() {
+        return !forRunning.isEmpty();
+    }
+
     /**
      * Checks a proof that is to be published, before its content is uploaded, and returns its bytes.
      *

@@ -126,6 +126,7 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
                             + " needs \"as\": \"web\" in capsule.json");
         }
         Permissions.require(opened, allowed);
+        sandboxes.requireConfinement(opened, allowed);
         return opened;
     }
 

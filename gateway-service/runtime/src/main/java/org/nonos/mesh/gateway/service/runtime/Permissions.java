@@ -11,14 +11,26 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** What a capsule may have of the real world, once the operator has seen that it asks for it. */
-final class Permissions {
+public final class Permissions {
+    /** This word of {@code allow} lets a program run where no sandbox confines it. */
+    static final String UNCONFINED = "unconfined";
+
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private Permissions() {}
 
+    /** Returns what is allowed to a capsule that has met the operator's requirement of a proof or of approvals. */
+    public static String ofProved(String allowed) {
+        return allowed + "," + UNCONFINED;
+    }
+
+    static List<String> words(String allowed) {
+        return List.of(allowed.toLowerCase(Locale.ROOT).split("[,\\s]+"));
+    }
+
     /** @param allowed words with commas between them */
     static void require(SandboxMessage.Opened capsule, String allowed) {
-        if (!List.of(allowed.toLowerCase(Locale.ROOT).split("[,\\s]+")).containsAll(capsule.asks())) {
+        if (!words(allowed).containsAll(capsule.asks())) {
             String asks = String.join(",", capsule.asks());
             throw CallFailure.conflict(
                     ErrorCodes.NEEDS_PERMISSION,

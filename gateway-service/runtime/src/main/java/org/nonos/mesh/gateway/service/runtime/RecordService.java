@@ -120,7 +120,7 @@ public final class RecordService implements ReceiptCheck {
     }
 
     /** Nobody is blamed for a difference: an engine may be wrong. */
-    public RerunJson check(ByteString receiptId) {
+    public RerunJson check(ByteString receiptId, String allowed) {
         ReceiptView receipt = capsules.state()
                 .receipt(ReceiptRequest.newBuilder().setReceiptId(receiptId).build());
         Bytes32 id = CapsuleClient.id(receipt.getCapsuleId());
@@ -132,7 +132,7 @@ public final class RecordService implements ReceiptCheck {
         }
         try {
             return record(id)
-                    .map(record -> compare(id, record))
+                    .map(record -> compare(id, record, allowed))
                     .orElseGet(() -> cannotTell(
                             id,
                             "The receipt does not name a run record that this release can read. Receipts from"
@@ -151,13 +151,13 @@ public final class RecordService implements ReceiptCheck {
                 : Optional.empty();
     }
 
-    private RerunJson compare(Bytes32 id, RunRecord record) {
+    private RerunJson compare(Bytes32 id, RunRecord record, String allowed) {
         byte[] input = record.inputCapsule().equals(Bytes32.ZERO)
                 ? record.input()
                 : capsules.read(record.inputCapsule(), Invocation.MOST_INPUT_BYTES);
         RunFiles files = inputFiles(record, Invocation.MOST_INPUT_BYTES - input.length);
         ProgramRun run = runs.repeat(
-                record.program(), new SandboxMessage.Run(record.invocation(), input, Engine.QUICKEST, files));
+                record.program(), new SandboxMessage.Run(record.invocation(), input, Engine.QUICKEST, files), allowed);
         if (unfit(run).isPresent()) {
             return cannotTell(
                     id,
@@ -174,8 +174,8 @@ public final class RecordService implements ReceiptCheck {
                     id.hex());
         }
         Engine other = run.ended().orElseThrow().engine() == Engine.INTERPRETER ? Engine.BYTECODE : Engine.INTERPRETER;
-        ProgramRun second =
-                runs.repeat(record.program(), new SandboxMessage.Run(record.invocation(), input, other, files));
+        ProgramRun second = runs.repeat(
+                record.program(), new SandboxMessage.Run(record.invocation(), input, other, files), allowed);
         String opinion = unfit(second)
                 .map(why -> "The interpreter could not double-check the result: " + why + ".")
                 .orElseGet(() -> second.ended().orElseThrow().digest().equals(own)

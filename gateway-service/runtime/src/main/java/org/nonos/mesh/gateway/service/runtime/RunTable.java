@@ -54,6 +54,7 @@ public final class RunTable {
             Bytes32 program, Invocation invocation, byte[] input, RunFiles files, String allowed, Duration patience) {
         return sandboxes.describe(program).map(opened -> {
             Permissions.require(opened, allowed);
+            sandboxes.requireConfinement(opened, allowed);
             return begin(
                     program,
                     opened,
@@ -64,9 +65,11 @@ public final class RunTable {
     }
 
     /** With the clock and seed of a record; blocks until it is over. */
-    ProgramRun repeat(Bytes32 program, SandboxMessage.Run asked) {
-        ProgramRun run =
-                begin(program, sandboxes.describe(program).blockOptional().orElseThrow(), asked, LONGEST);
+    ProgramRun repeat(Bytes32 program, SandboxMessage.Run asked, String allowed) {
+        SandboxMessage.Opened opened =
+                sandboxes.describe(program).blockOptional().orElseThrow();
+        sandboxes.requireConfinement(opened, allowed);
+        ProgramRun run = begin(program, opened, asked, LONGEST);
         run.result().join();
         return run;
     }

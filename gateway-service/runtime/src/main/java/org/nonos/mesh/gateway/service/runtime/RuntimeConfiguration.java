@@ -60,10 +60,11 @@ public class RuntimeConfiguration {
     DoctorCheck gatewaySandboxCheck(RuntimeProperties properties) {
         return () -> properties.runtimeSocket() != null || V8Library.isSupported()
                 ? Optional.empty()
-                : Optional.of(new CheckJson(
-                        "system",
-                        "There is no seccomp filter for this system, and so no V8: only small programs run, and only the WebAssembly engine confines them.",
-                        "Run untrusted capsules only on Linux on x86-64."));
+                : Optional.of(
+                        new CheckJson(
+                                "system",
+                                "There is no seccomp filter for this system, and so no V8: only small programs run, and only the WebAssembly engine confines them.",
+                                "A program without a required proof runs only with --allow unconfined. Run untrusted capsules on Linux on x86-64, or under Compose."));
     }
 
     @Bean
@@ -75,10 +76,12 @@ public class RuntimeConfiguration {
     SandboxPool gatewaySandboxes(
             CapsuleClient capsules,
             RunnerPipe.Origin runners,
+            RuntimeProperties properties,
             Findings gatewayFindings,
             ProofPolicy proofs,
             MeterRegistry registry) {
-        SandboxPool pool = new SandboxPool(capsules, runners, gatewayFindings, proofs);
+        SandboxPool pool =
+                new SandboxPool(capsules, runners, properties.runtimeSocket() != null, gatewayFindings, proofs);
         Gauge.builder("mesh.gateway.sandboxes", pool, SandboxPool::size)
                 .description("Processes that hold a capsule")
                 .register(registry);

@@ -62,11 +62,19 @@ public final class SandboxPool implements AutoCloseable {
 
     private final CapsuleClient capsules;
     private final RunnerPipe.Origin runners;
+    private final boolean inContainer;
     private final Findings findings;
     private final Map<Bytes32, Slot> slots = new HashMap<>();
     private final ProofPolicy proofs;
 
-    SandboxPool(CapsuleClient capsules, RunnerPipe.Origin runners, Findings findings, ProofPolicy proofs) {
+    /** @param inContainer whether the runners have a container of their own, without the node's keys */
+    SandboxPool(
+            CapsuleClient capsules,
+            RunnerPipe.Origin runners,
+            boolean inContainer,
+            Findings findings,
+            ProofPolicy proofs) {
+        this.inContainer = inContainer;
         this.proofs = proofs;
         this.capsules = capsules;
         this.runners = runners;
@@ -82,6 +90,29 @@ public final class SandboxPool implements AutoCloseable {
     public Mono<SandboxMessage.Opened> describe(Bytes32 id) {
         // A sandbox has a copy of its own, which outlasts the one that a denial deletes.
         return capsules.denial(id).flatMap(Mono::error).then(describeAllowed(id));
+    }
+
+    /** Refuses an unproved program that would have the node's rights after one fault of the engine, unless the operator allows that. */
+    void requireConfinement(SandboxMessage.Opened capsule, String allowed) {
+        if (needsConsent(capsule) && !Permissions.words(allowed).contains(Permissions.UNCONFINED)) {
+            throw CallFailure.conflict(
+                    ErrorCodes.NEEDS_PERMISSION,
+                    "This system has no sandbox for programs, so a fault of the WebAssembly engine would expose the node's keys."
+                            + " If you trust this program, add --allow unconfined (in the REST API, ?allow=unconfined)."
+                            + " Otherwise require a proof, or run it under Compose or on Linux on x86-64.");
+        }
+    }
+
+    /** Returns all that the operator must allow before the capsule runs without a proof. */
+    public List<String> permissions(SandboxMessage.Opened capsule) {
+        return Stream.concat(
+                        capsule.asks().stream(),
+                        Stream.of(Permissions.UNCONFINED).filter(_ -> needsConsent(capsule)))
+                .toList();
+    }
+
+    private boolean needsConsent(SandboxMessage.Opened capsule) {
+        return !capsule.confined() && !inContainer && !proofs.guardsRunning();
     }
 
     /** Begins nothing. */

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.capsule.CapsuleKind;
+import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.RunDigest;
 import org.nonos.mesh.capsule.RunFiles;
 import org.nonos.mesh.capsule.SandboxMessage;
@@ -73,6 +74,20 @@ class RunTableTest extends WithFakeRunners {
         assertThat(finish("Random, clock").asked().invocation())
                 .as("a fresh seed")
                 .isNotEqualTo(finish("clock,random").asked().invocation());
+    }
+
+    @Test
+    void withoutASandboxAProgramRunsOnlyWithConsentOrAProof() {
+        opened = new SandboxMessage.Opened(CapsuleKind.PROGRAM, false, false, 1, false);
+        SandboxMessage.Run recorded = new SandboxMessage.Run(PLAIN, new byte[0], Engine.QUICKEST);
+
+        assertRefused(ErrorCodes.NEEDS_PERMISSION, () -> start(0, "clock,random"));
+        assertRefused(ErrorCodes.NEEDS_PERMISSION, () -> runs.repeat(capsule(0), recorded, ""));
+        assertThat(runs.all()).isEmpty();
+
+        assertThat(finish("clock, unconfined").failure()).isEmpty();
+        assertThat(finish(Permissions.ofProved("")).failure()).isEmpty();
+        assertThat(runs.repeat(capsule(0), recorded, "unconfined").failure()).isEmpty();
     }
 
     @Test

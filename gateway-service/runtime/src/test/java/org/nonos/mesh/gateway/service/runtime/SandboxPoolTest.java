@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -65,5 +66,15 @@ class SandboxPoolTest extends WithFakeRunners {
         assertThatThrownBy(() -> use(0)).hasMessage("The capsule cannot be run: it has no module.");
         pool.sweep();
         assertThat(pool.size()).isZero();
+    }
+
+    @Test
+    void aContainerOrARequiredProofTakesThePlaceOfConsent() {
+        SandboxMessage.Opened unconfined = new SandboxMessage.Opened(CapsuleKind.WEB, false, false, 1, false);
+
+        assertRefused(ErrorCodes.NEEDS_PERMISSION, () -> pool.requireConfinement(unconfined, ""));
+        assertThat(pool.permissions(unconfined)).containsExactly("unconfined");
+        newPool(true, List.of()).requireConfinement(unconfined, "");
+        newPool(false, List.of("groth16:" + "a".repeat(64) + "@1,2")).requireConfinement(unconfined, "");
     }
 }

@@ -58,11 +58,16 @@ abstract class WithFakeRunners {
     private final LocalChannels channels = new LocalChannels(transport);
     private final LocalServer server =
             new LocalServer(transport, List.of(new LocalService(Layer.STATE, new EmptyCapsules())));
-    final SandboxPool pool = new SandboxPool(
-            new CapsuleClient(new LayerCalls(channels, _ -> false)),
-            this::startRunner,
-            findings,
-            new ProofPolicy(new ProofProperties(List.of(), null)));
+    final SandboxPool pool = newPool(false, List.of());
+
+    SandboxPool newPool(boolean inContainer, List<String> requiredProofs) {
+        return new SandboxPool(
+                new CapsuleClient(new LayerCalls(channels, _ -> false)),
+                this::startRunner,
+                inContainer,
+                findings,
+                new ProofPolicy(new ProofProperties(requiredProofs, null)));
+    }
 
     private static final class EmptyCapsules extends StateGrpc.StateImplBase {
         @Override

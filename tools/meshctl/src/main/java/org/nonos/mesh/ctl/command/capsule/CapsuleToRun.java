@@ -16,8 +16,9 @@ final class CapsuleToRun {
     @Option(
             names = "--allow",
             paramLabel = "WHAT",
-            description = "Give the program the real clock or real random numbers if it asks for them. Use clock,"
-                    + " random or clock,random.")
+            description =
+                    "With clock or random, give the program the real clock or real random numbers if it asks for them. With unconfined,"
+                            + " run it without a proof although this system has no sandbox. Separate several with commas.")
     String allowed = "";
 
     @Mixin

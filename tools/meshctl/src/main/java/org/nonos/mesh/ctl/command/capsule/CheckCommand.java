@@ -11,6 +11,7 @@ import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Checks an <i>executed</i> receipt. */
@@ -30,6 +31,12 @@ final class CheckCommand implements Callable<Integer> {
     @Parameters(paramLabel = "RECEIPT", description = "The receipt's id.")
     String receipt = "";
 
+    @Option(
+            names = "--allow",
+            paramLabel = "WHAT",
+            description = "With unconfined, run the program although this system has no sandbox.")
+    String allowed = "";
+
     @Override
     public Integer call() {
         try (NodeClient client = node.connect()) {
@@ -38,7 +45,7 @@ final class CheckCommand implements Callable<Integer> {
                     .repeat(
                             RECEIPT_TIMEOUT,
                             e -> e.exitCode() == ExitCode.NOT_FOUND,
-                            () -> client.exchange(RunApi.rerun(receipt.strip())));
+                            () -> client.exchange(RunApi.rerun(receipt.strip(), allowed)));
             RerunJson.Verdict verdict = answer.value().knownVerdict();
             node.show(System.out, answer, rerun -> {
                 System.out.println(rerun.verdict().replace('-', ' ') + ": " + rerun.sentence());

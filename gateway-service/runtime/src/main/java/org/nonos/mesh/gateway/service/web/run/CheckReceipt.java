@@ -7,11 +7,12 @@ import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary = "Repeats the run that an `executed` receipt names, and compares the results. This may"
-                + " take minutes.")
+                + " take minutes. On a system without a sandbox, it needs `allow=unconfined`.")
 final class CheckReceipt {
 
     private final RecordService records;
@@ -21,7 +22,7 @@ final class CheckReceipt {
     }
 
     @PostMapping("/receipts/{id}/rerun")
-    Mono<RerunJson> check(@PathVariable String id) {
-        return Blocking.call(() -> records.check(Params.id(id, "receipt")));
+    Mono<RerunJson> check(@PathVariable String id, @RequestParam(defaultValue = "") String allow) {
+        return Blocking.call(() -> records.check(Params.id(id, "receipt"), allow));
     }
 }

@@ -14,6 +14,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard.Lookup;
+import org.nonos.mesh.gateway.service.runtime.Permissions;
 import org.nonos.mesh.gateway.service.runtime.RunTable;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
@@ -30,7 +31,7 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary = "Runs a program, after fetching it if necessary. The body, of at most 16 MiB, is its"
                 + " input. Give `arg` once for each argument, and `env` as NAME=value once for each"
-                + " variable. `allow` grants `clock`, `random` or `clock,random`. `seconds` is the time"
+                + " variable. `allow` lists `clock`, `random` and `unconfined` with commas; a system without a sandbox needs the last, unless a proof is required. `seconds` is the time"
                 + " limit, from 1 to 60, and `steps` lowers the usual limit of 10^11 steps. `argv0` is the"
                 + " name that the program sees as its own. With `archive`, the body is a tar archive that"
                 + " contains the file `stdin` and the folder `in`.")
@@ -71,6 +72,7 @@ final class StartRun {
         if (argv0.chars().anyMatch(Character::isISOControl)) {
             throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "argv0 must have no control characters.");
         }
+        String allowed = require == null ? allow : Permissions.ofProved(allow);
         Invocation invocation =
                 Invocation.of(argv0, arguments, environment(request)).within(steps);
         return JsonBodies.bytes(request, Invocation.MOST_INPUT_BYTES, "A run's input may be at most 16 MiB.")
@@ -80,7 +82,7 @@ final class StartRun {
                         : Mono.just(new InputArchive(body, RunFiles.NONE)))
                 .delayUntil(_ -> guard.check(id, require, Lookup.UNLISTED))
                 .flatMap(input -> runs.start(
-                        program, invocation, input.stdin(), input.files(), allow, Duration.ofSeconds(seconds)))
+                        program, invocation, input.stdin(), input.files(), allowed, Duration.ofSeconds(seconds)))
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .map(RunMapper::of);
     }

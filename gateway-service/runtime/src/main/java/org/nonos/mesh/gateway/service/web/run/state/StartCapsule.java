@@ -8,6 +8,7 @@ import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard.Lookup;
 import org.nonos.mesh.gateway.service.runtime.HostedCapsules;
+import org.nonos.mesh.gateway.service.runtime.Permissions;
 import org.nonos.mesh.gateway.service.runtime.RunningTree;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
@@ -43,7 +44,8 @@ final class StartCapsule {
             @RequestParam(required = false) @Nullable List<String> require) {
         Bytes32 capsule = Params.capsule(id);
         return guard.check(id, require, Lookup.UNLISTED)
-                .then(Blocking.call(() -> hosted.start(capsule, atNode, allow)))
+                .then(Blocking.call(
+                        () -> hosted.start(capsule, atNode, require == null ? allow : Permissions.ofProved(allow))))
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .flatMap(replaced -> Mono.justOrEmpty(tree.activities().get(capsule))
                         .map(it -> RunningMapper.of(it, tree, replaced)));
