@@ -28,8 +28,8 @@
 {{- $where := printf "follows.entries[%d] (%s)" $index .name -}}
 {{- if hasKey $names .name -}}
 {{- fail (printf "%s repeats an earlier name; a node follows each label once" $where) -}}
-{{- else if and (eq .action "seed") (or .public .allow .probe .listen) -}}
-{{- fail (printf "%s only seeds; public, allow, probe and listen need the action start" $where) -}}
+{{- else if and (eq .action "seed") (or .public (without (.allow | default list) "outside-links") .probe .listen) -}}
+{{- fail (printf "%s only seeds; public, probe, listen and any allow but outside-links need the action start" $where) -}}
 {{- else if and .sidecarPort (or .listen (not .folder)) -}}
 {{- fail (printf "%s has a sidecarPort, so a sidecar serves its files; give it a folder, and leave listen out" $where) -}}
 {{- else if and (or .service .ingress .from) (not (or .listen .sidecarPort)) -}}

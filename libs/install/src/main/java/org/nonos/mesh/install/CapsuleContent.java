@@ -16,10 +16,18 @@ import org.nonos.mesh.protocol.text.ByteSizes;
 import org.nonos.mesh.unpack.Unpacking;
 import org.nonos.mesh.zone.follow.ArchiveNames;
 
-/** Turns a capsule into files. A ZIP file is unpacked unless programs use it as it is, and any other capsule becomes one file. */
-public record CapsuleContent(String name, ArchiveBytes bytes) implements VersionSource {
+/**
+ * Turns a capsule into files. A ZIP file is unpacked unless programs use it as it is, and any other capsule becomes one file.
+ *
+ * @param outsideLinks whether the operator allows symbolic links that lead to nothing within the capsule
+ */
+public record CapsuleContent(String name, ArchiveBytes bytes, boolean outsideLinks) implements VersionSource {
 
     private static final int PIECE_BYTES = 64 * 1024;
+
+    public CapsuleContent(String name, ArchiveBytes bytes) {
+        this(name, bytes, false);
+    }
 
     @Override
     public Optional<List<EntryJson>> entries() {
@@ -45,7 +53,7 @@ public record CapsuleContent(String name, ArchiveBytes bytes) implements Version
 
         if (!ArchiveNames.isUsedAsAFile(name)
                 && (name.toLowerCase(Locale.ROOT).endsWith(".zip") || ZipIndex.isZip(bytes))) {
-            Unpacking unpacking = Unpacking.plan(bytes, true);
+            Unpacking unpacking = Unpacking.plan(bytes, true, outsideLinks, () -> true);
             requireRoom(staging, unpacking.diskBytes());
             if (!staging.unpack(unpacking, _ -> {}).substitutes().isEmpty()) {
                 throw new IOException("its file system cannot hold all names of the version's files");

@@ -141,6 +141,20 @@ final class ArchiveLinks {
         return LinkPaths.below(byPath.navigableKeySet(), folder);
     }
 
+    /** Returns the first link that leads to no file or folder of the archive. On a disk, it could lead to any file of the reader. */
+    Optional<ZipMember> findLeaving() throws IOException {
+        for (String link : targets.keySet()) {
+            if (resolve(link, new ArrayList<>()).isEmpty()) {
+                return Optional.of(Objects.requireNonNull(byPath.get(link)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    String targetOf(ZipMember link) {
+        return Objects.requireNonNull(targets.get(nameOf(link)));
+    }
+
     boolean isEmpty() {
         return targets.isEmpty();
     }

@@ -96,16 +96,18 @@ public final class Unpacking {
         this.links = links;
     }
 
-    /** Plans for a disk that holds links. */
+    /** Plans for a disk that holds links, and refuses links that leave the folder. */
     public static Unpacking plan(ArchiveBytes archive, boolean compressed) throws IOException {
-        return plan(archive, compressed, () -> true);
+        return plan(archive, compressed, false, () -> true);
     }
 
     /**
      * @param compressed whether the user asked to unpack any ZIP; mesh itself compresses nothing, so its archives cannot expand
+     * @param outsideLinks whether the reader allows links that lead to nothing within the archive
      * @throws ZipException with a clause that says why the archive is refused
      */
-    public static Unpacking plan(ArchiveBytes archive, boolean compressed, LinkSupport support) throws IOException {
+    public static Unpacking plan(ArchiveBytes archive, boolean compressed, boolean outsideLinks, LinkSupport support)
+            throws IOException {
         ZipLimits limits = ZipLimits.unpacking(archive.length());
         List<ZipMember> members = index(archive, limits)
                 .members()
@@ -127,7 +129,24 @@ public final class Unpacking {
             }
             previous = member.path();
         }
-        return new Unpacking(archive, members, planLinks(archive, members, support));
+        ArchiveLinks links = planLinks(archive, members, support);
+        if (!outsideLinks) {
+            requireInside(links);
+        }
+        return new Unpacking(archive, members, links);
+    }
+
+    private static void requireInside(ArchiveLinks links) throws IOException {
+        Optional<ZipMember> leaving = links.findLeaving();
+        if (leaving.isPresent()) {
+            throw new Refusal(
+                    leaving.get()
+                            .describe(
+                                    "is a symbolic link to %.200s, which is not in the capsule and could be one of your own files"
+                                            .formatted(links.targetOf(leaving.get())
+                                                    .replaceAll("\\p{C}", " "))),
+                    "if you trust its publisher, add --allow-outside-links, or allow=outside-links to a follow in the node's settings");
+        }
     }
 
     private static long roomFor(ZipMember member, String previous) {

@@ -181,6 +181,7 @@ class DeployIT {
                         work.resolve(zone),
                         "--atomic",
                         "--report",
+                        "--allow-outside-links=" + zone.equals("venv"),
                         "--check",
                         "./run >/dev/null",
                         "--exec",

@@ -93,12 +93,12 @@ final class FakeCapsules implements CapsuleHost {
     }
 
     @Override
-    public void stage(String folder, Bytes32 capsule) {
+    public void stage(String folder, Bytes32 capsule, boolean outsideLinks) {
         throw unexpected();
     }
 
     @Override
-    public void show(String folder, Bytes32 capsule) {
+    public void show(String folder, Bytes32 capsule, boolean outsideLinks) {
         throw unexpected();
     }
 

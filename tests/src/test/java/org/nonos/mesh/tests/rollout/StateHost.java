@@ -209,12 +209,12 @@ final class StateHost implements CapsuleHost {
     }
 
     @Override
-    public void stage(String folder, Bytes32 capsule) {
+    public void stage(String folder, Bytes32 capsule, boolean outsideLinks) {
         throw new AssertionError("The model declares no folder.");
     }
 
     @Override
-    public void show(String folder, Bytes32 capsule) {
+    public void show(String folder, Bytes32 capsule, boolean outsideLinks) {
         throw new AssertionError("The model declares no folder.");
     }
 

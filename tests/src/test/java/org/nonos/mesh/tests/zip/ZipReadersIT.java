@@ -187,7 +187,7 @@ class ZipReadersIT {
     }
 
     private CapsuleVersion version(CapsuleJson capsule, boolean unpack) {
-        return new CapsuleVersion(node.client(), capsule, unpack, () -> {});
+        return new CapsuleVersion(node.client(), capsule, unpack, false, () -> {});
     }
 
     private CapsuleJson publish(byte[] bytes, String name) {
@@ -241,6 +241,27 @@ class ZipReadersIT {
         } else {
             assertThat(read(ZipReader.RUN, program, "latest/page")).contains(CONTENT);
         }
+    }
+
+    @Test
+    void aLinkThatLeavesTheFolderIsCreatedOnlyWithTheReadersConsent() throws IOException {
+        Path app = Files.createDirectories(work.resolve("app"));
+        Files.writeString(app.resolve("page"), CONTENT);
+        Files.createSymbolicLink(app.resolve("private"), Path.of("../own-file"));
+        String id = publishFolder(app, true).capsuleId();
+        Path got = work.resolve("got");
+        Path fetched = work.resolve("fetched");
+
+        assertThat(node.mesh("get", id, "-o", got).refused()).contains("../own-file", "--allow-outside-links");
+        assertThat(node.mesh("capsule", "fetch", id, "-o", fetched).refused()).contains("--allow-outside-links");
+        assertThat(got).doesNotExist();
+        assertThat(fetched).doesNotExist();
+
+        node.mesh("get", id, "-o", got, "--allow-outside-links").done();
+        node.mesh("capsule", "fetch", id, "-o", fetched, "--allow-outside-links")
+                .done();
+        assertThat(got.resolve("private")).isSymbolicLink();
+        assertThat(fetched.resolve("private")).isSymbolicLink();
     }
 
     private CapsuleJson publishFolder(Path folder, boolean keepLinks) {

@@ -66,10 +66,10 @@ public interface CapsuleHost {
     void probe(FollowSpec spec, Bytes32 capsule);
 
     /** Writes a judged capsule into a follow's folder, where no reader sees it yet. It does nothing if the files are there and unedited. */
-    void stage(String folder, Bytes32 capsule);
+    void stage(String folder, Bytes32 capsule, boolean outsideLinks);
 
     /** Switches the folder to a staged capsule. */
-    void show(String folder, Bytes32 capsule);
+    void show(String folder, Bytes32 capsule, boolean outsideLinks);
 
     /** Has the release answer all further requests. If it fails, nothing has changed. */
     void serve(FollowSpec spec, Release release, long sinceMillis);

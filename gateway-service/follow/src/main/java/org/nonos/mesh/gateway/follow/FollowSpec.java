@@ -37,6 +37,13 @@ public record FollowSpec(
      * @param listed whether versions are fetched and offered in public
      */
     public record Terms(boolean serves, boolean atNode, boolean listed, List<String> allowed, List<String> required) {
+        static final String OUTSIDE_LINKS = "outside-links";
+
+        /** Returns whether the follow's folder may get symbolic links that lead to nothing within the release. */
+        boolean allowsOutsideLinks() {
+            return allowed.contains(OUTSIDE_LINKS);
+        }
+
         /** Returns whether a version that is served under the earlier terms may stay at its address without being checked first. */
         boolean admitsAllOf(Terms earlier) {
             return serves == earlier.serves

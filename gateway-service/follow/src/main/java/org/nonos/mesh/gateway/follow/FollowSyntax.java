@@ -27,8 +27,8 @@ import org.nonos.mesh.zone.follow.LabelName;
 public final class FollowSyntax {
 
     /** A comma belongs to a value in {@code @1,2}, in {@code clock,random} and between the names of proofs. */
-    private static final Pattern SEPARATOR =
-            Pattern.compile("(?i)[;\\r\\n]|,(?!\\d|(?:clock|random|unconfined)\\b|(?:groth16|risc0|sp1|approved):)");
+    private static final Pattern SEPARATOR = Pattern.compile(
+            "(?i)[;\\r\\n]|,(?!\\d|(?:clock|random|unconfined|outside-links)\\b|(?:groth16|risc0|sp1|approved):)");
 
     private static final Pattern PATH = Pattern.compile("/(?:[\\w.~!$&'()*+,;=:@/?-]|%\\p{XDigit}{2}){0,255}");
     private static final Set<String> FLAGS = Set.of("public", "listed", "direct", "live", "report", "replica");
@@ -181,7 +181,7 @@ public final class FollowSyntax {
     }
 
     private FollowSpec.Terms terms(boolean serves) {
-        for (String key : List.of("public", "allow", "probe", "listen")) {
+        for (String key : List.of("public", "probe", "listen")) {
             require(serves || !has(key), key + " applies only to start, because a seed runs nothing");
         }
         List<String> allowed = all("allow").stream()
@@ -190,8 +190,12 @@ public final class FollowSyntax {
                 .sorted()
                 .toList();
         require(
-                Set.of("clock", "random", "unconfined").containsAll(allowed),
-                "allow takes clock, random and unconfined, with commas between them");
+                Set.of("clock", "random", "unconfined", FollowSpec.Terms.OUTSIDE_LINKS)
+                        .containsAll(allowed),
+                "allow takes clock, random, unconfined and outside-links, with commas between them");
+        require(
+                serves || allowed.stream().allMatch(FollowSpec.Terms.OUTSIDE_LINKS::equals),
+                "allow applies only to start, except for outside-links, because a seed runs nothing");
         List<String> required = valueOf(PolicyName.among(all("require")))
                 .map(it -> List.of(it.toString()))
                 .orElseGet(() -> valueOf(ProofRequirement.parse(all("require"))).anyOf().stream()

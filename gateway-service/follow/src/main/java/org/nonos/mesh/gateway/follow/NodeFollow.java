@@ -186,7 +186,8 @@ final class NodeFollow extends LabelFollow {
     }
 
     private void stage(Release release) {
-        spec.folder().ifPresent(it -> host.stage(it, release.capsule()));
+        spec.folder()
+                .ifPresent(it -> host.stage(it, release.capsule(), spec.terms().allowsOutsideLinks()));
     }
 
     @Override
@@ -199,7 +200,8 @@ final class NodeFollow extends LabelFollow {
         if (spec.terms().serves()) {
             host.serve(spec, release, sinceMillis);
         }
-        spec.folder().ifPresent(it -> host.show(it, release.capsule()));
+        spec.folder()
+                .ifPresent(it -> host.show(it, release.capsule(), spec.terms().allowsOutsideLinks()));
         activated = true;
     }
 

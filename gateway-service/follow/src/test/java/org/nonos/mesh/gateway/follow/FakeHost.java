@@ -118,12 +118,12 @@ final class FakeHost implements CapsuleHost {
     }
 
     @Override
-    public void stage(String folder, Bytes32 capsule) {
+    public void stage(String folder, Bytes32 capsule, boolean outsideLinks) {
         beforeStep.accept("stage " + capsule.hex());
     }
 
     @Override
-    public void show(String folder, Bytes32 capsule) {
+    public void show(String folder, Bytes32 capsule, boolean outsideLinks) {
         beforeStep.accept("show " + capsule.hex());
     }
 

@@ -140,4 +140,15 @@ class FollowSyntaxTest {
                         () -> FollowSyntax.list(List.of("seed stable.shop folder=/srv/xrequire=approved:1"), it -> it))
                 .hasMessageContaining("put a space");
     }
+
+    @Test
+    void aSeedMayAllowOutsideLinksAndASiteMayAlsoRunUnconfined() {
+        List<FollowSpec> specs = FollowSyntax.list(
+                List.of("seed a.b allow=outside-links folder=/a", "start c.d allow=clock", "unconfined"), it -> it);
+
+        assertThat(specs).map(it -> it.terms().allowsOutsideLinks()).containsExactly(true, false);
+        assertThat(specs.getLast().terms().allowed()).containsExactly("clock", "unconfined");
+        assertThat(FollowSyntax.entry(specs.getFirst().secretWords()).terms())
+                .isEqualTo(specs.getFirst().terms());
+    }
 }

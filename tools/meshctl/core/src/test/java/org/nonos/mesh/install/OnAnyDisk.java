@@ -48,7 +48,7 @@ abstract class OnAnyDisk {
         assertThat(follow(tree, work.resolve("fol")).updated()).isFalse();
         get(tree, work.resolve("get"));
         tree.writeZip(work.resolve("zip"));
-        Archive.unpack(work.resolve("zip"), work.resolve("cap"), false, _ -> {});
+        Archive.unpack(work.resolve("zip"), work.resolve("cap"), false, false, _ -> {});
 
         assertThat(contents(work.resolve("get")))
                 .isEqualTo(contents(work.resolve("fol")))

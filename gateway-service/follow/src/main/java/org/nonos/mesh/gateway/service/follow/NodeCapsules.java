@@ -155,7 +155,7 @@ final class NodeCapsules implements CapsuleHost {
 
     @Override
     public byte[] digestsOf(Bytes32 capsule) {
-        return call(() -> folders.contentOf(capsule).digests());
+        return call(() -> folders.contentOf(capsule, false).digests());
     }
 
     @Override
@@ -199,13 +199,13 @@ final class NodeCapsules implements CapsuleHost {
     }
 
     @Override
-    public void stage(String folder, Bytes32 capsule) {
-        run(() -> folders.stage(folder, capsule));
+    public void stage(String folder, Bytes32 capsule, boolean outsideLinks) {
+        run(() -> folders.stage(folder, capsule, outsideLinks));
     }
 
     @Override
-    public void show(String folder, Bytes32 capsule) {
-        run(() -> folders.show(folder, capsule));
+    public void show(String folder, Bytes32 capsule, boolean outsideLinks) {
+        run(() -> folders.show(folder, capsule, outsideLinks));
     }
 
     @Override

@@ -44,16 +44,16 @@ final class VolumeFolders {
     }
 
     /** Writes a held capsule beside the current version, unless its files are there already. */
-    void stage(String path, Bytes32 capsule) {
-        change(path, folder -> folder.stage(capsule, () -> contentOf(capsule)));
+    void stage(String path, Bytes32 capsule, boolean outsideLinks) {
+        change(path, folder -> folder.stage(capsule, () -> contentOf(capsule, outsideLinks)));
     }
 
     /** Makes a staged capsule the current version. */
-    void show(String path, Bytes32 capsule) {
-        change(path, folder -> folder.show(capsule, () -> contentOf(capsule)));
+    void show(String path, Bytes32 capsule, boolean outsideLinks) {
+        change(path, folder -> folder.show(capsule, () -> contentOf(capsule, outsideLinks)));
     }
 
-    CapsuleContent contentOf(Bytes32 capsule) {
+    CapsuleContent contentOf(Bytes32 capsule, boolean outsideLinks) {
         CapsuleView view = capsules.state().capsule(CapsuleClient.about(capsule));
         return new CapsuleContent(
                 view.getName(),
@@ -62,7 +62,8 @@ final class VolumeFolders {
                                 .substring(0, length)
                                 .copyTo(target, 0),
                         view.getLength(),
-                        WINDOW_BYTES));
+                        WINDOW_BYTES),
+                outsideLinks);
     }
 
     private void change(String path, Change change) {

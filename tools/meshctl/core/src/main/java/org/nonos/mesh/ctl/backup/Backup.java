@@ -170,7 +170,7 @@ public final class Backup {
         }
         try (ScratchFolder scratch = ScratchFolder.in(data)) {
             Path whole = scratch.path().resolve("restoring");
-            Archive.unpack(file, whole, true, progress);
+            Archive.unpack(file, whole, true, false, progress);
             if (!Files.exists(whole.resolve(KEY))) {
                 throw new IOException("it holds no identity");
             }

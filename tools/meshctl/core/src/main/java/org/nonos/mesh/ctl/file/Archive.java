@@ -91,14 +91,19 @@ public final class Archive implements AutoCloseable {
      *
      * @param file from anyone
      * @param secret whether only the owner may read what is in it; such a folder gets no links
+     * @param outsideLinks whether the user allows symbolic links that lead to nothing within the archive
      */
-    public static void unpack(Path file, Path folder, boolean secret, LongConsumer progress) throws IOException {
+    public static void unpack(Path file, Path folder, boolean secret, boolean outsideLinks, LongConsumer progress)
+            throws IOException {
         try (FileChannel channel = FileChannel.open(file);
                 ScratchFolder scratch = ScratchFolder.in(
                         folder.toAbsolutePath().normalize().resolveSibling(".").normalize())) {
             Path part = scratch.path().resolve("unpacked");
             Unpacking.Written written = Unpacking.plan(
-                            BufferedArchive.of(channel), false, () -> !secret && DiskProbe.holdsLinks(scratch.path()))
+                            BufferedArchive.of(channel),
+                            false,
+                            outsideLinks,
+                            () -> !secret && DiskProbe.holdsLinks(scratch.path()))
                     .writeInto(part, DiskProbe.rules(scratch.path(), folder), secret, progress);
             DurableFiles.move(part, folder);
             UnpackNotes.print(written);

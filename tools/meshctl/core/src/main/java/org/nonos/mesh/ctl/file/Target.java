@@ -110,7 +110,7 @@ public final class Target {
     }
 
     /** Unpacked, unless a stream or a ZIP file is wanted. */
-    public void saveFolder(Download download, LongConsumer progress) {
+    public void saveFolder(Download download, boolean outsideLinks, LongConsumer progress) {
         if (isStream() || path.toString().endsWith(".zip")) {
             save(download, progress);
             return;
@@ -118,7 +118,7 @@ public final class Target {
         try (ScratchFolder scratch = ScratchFolder.in(folderOf(path))) {
             Path packed = scratch.file("packed");
             write(download.stream(), packed, progress);
-            Archive.unpack(packed, path, false, progress);
+            Archive.unpack(packed, path, false, outsideLinks, progress);
         } catch (ZipException e) {
             throw withFate(UnpackNotes.failure(e));
         } catch (IOException e) {

@@ -17,9 +17,11 @@ import org.nonos.mesh.unpack.Unpacking;
  * Unpacks a capsule for {@code get} and {@code follow}. It reads ranges of the node's copy, so the disk needs no second copy of the archive.
  *
  * @param requested whether any ZIP archive is allowed, as for a follow or with {@code --unpack}, and not only a published folder
+ * @param outsideLinks whether the user allows symbolic links that lead to nothing within the capsule
  * @param fetch brings the whole capsule to the node, and checks any requirement
  */
-public record CapsuleTree(NodeClient client, CapsuleJson capsule, boolean requested, Runnable fetch) {
+public record CapsuleTree(
+        NodeClient client, CapsuleJson capsule, boolean requested, boolean outsideLinks, Runnable fetch) {
 
     /** Returns whether the capsule's name says that it is a published folder. */
     public static boolean isPublishedFolder(CapsuleJson capsule) {
@@ -39,7 +41,8 @@ public record CapsuleTree(NodeClient client, CapsuleJson capsule, boolean reques
         fetch.run();
         boolean whole = false;
         try {
-            Unpacking unpacking = Unpacking.plan(CapsuleArchives.held(client, capsule), requested, staging::holdsLinks);
+            Unpacking unpacking =
+                    Unpacking.plan(CapsuleArchives.held(client, capsule), requested, outsideLinks, staging::holdsLinks);
             staging.requireSpace(unpacking.diskBytes());
             UnpackNotes.print(staging.unpack(unpacking, progress.apply(unpacking.bytes())));
             whole = true;

@@ -25,9 +25,11 @@ import org.nonos.mesh.zone.follow.ArchiveNames;
  * only on request. Any other capsule becomes the folder's only file.
  *
  * @param unpack whether the capsule must be a ZIP file, whose files become the folder's content
+ * @param outsideLinks whether the user allows symbolic links that lead to nothing within the capsule
  * @param fetch brings the whole capsule to the node, and checks any requirement
  */
-public record CapsuleVersion(NodeClient client, CapsuleJson capsule, boolean unpack, Runnable fetch)
+public record CapsuleVersion(
+        NodeClient client, CapsuleJson capsule, boolean unpack, boolean outsideLinks, Runnable fetch)
         implements VersionSource {
 
     /** Returns whether the capsule is unpacked, so that its files become the folder's content. */
@@ -59,7 +61,7 @@ public record CapsuleVersion(NodeClient client, CapsuleJson capsule, boolean unp
     @Override
     public void download(Part part, Staging staging) throws IOException {
         if (isTree()) {
-            new CapsuleTree(client, capsule, true, fetch).stage(staging, _ -> _ -> {});
+            new CapsuleTree(client, capsule, true, outsideLinks, fetch).stage(staging, _ -> _ -> {});
             return;
         }
         staging.discard();

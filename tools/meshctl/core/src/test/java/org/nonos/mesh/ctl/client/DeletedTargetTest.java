@@ -42,7 +42,7 @@ class DeletedTargetTest {
         deleting.accept(0);
 
         try (Download download = new Download(URI.create("http://localhost/"), twoFiles(), -1, Download.PATIENCE, "")) {
-            assertThatThrownBy(() -> target.saveFolder(download, deleting))
+            assertThatThrownBy(() -> target.saveFolder(download, false, deleting))
                     .isInstanceOf(CtlFailure.class)
                     .hasMessageContaining("the folder " + folder + " was deleted")
                     .hasMessageNotContaining(".mesh-");

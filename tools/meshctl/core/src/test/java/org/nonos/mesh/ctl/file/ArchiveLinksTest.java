@@ -17,6 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
+import org.nonos.mesh.install.CapsuleContent;
+import org.nonos.mesh.install.DeclaredFolder;
+import org.nonos.mesh.platform.file.DiskProbe;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.unpack.Unpacking;
 
 class ArchiveLinksTest {
@@ -66,13 +70,57 @@ class ArchiveLinksTest {
         assertThat(work).isEmptyDirectory();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a>/etc/passwd",
+                "a>..",
+                "d/a>../../x",
+                "d/x=1 d/up>.. a>d/up/../x",
+                "a=1 b>../out/a",
+                "public/a>../.env",
+                "a>b b>a"
+            })
+    void aLinkToNothingInsideNeedsTheReadersConsent(String entries) throws IOException {
+        byte[] zip = zip(entries);
+
+        assertThatThrownBy(() -> Unpacking.plan(ArchiveBytes.of(zip), true))
+                .isInstanceOfSatisfying(
+                        ZipException.class,
+                        it -> assertThat(Unpacking.sentence(it)).contains("--allow-outside-links"));
+        assertThat(describe(unpack(zip, work.resolve("out"), true))).contains(">");
+    }
+
+    @Test
+    void linksWithinTheFolderNeedNoConsent() throws IOException {
+        Unpacking.plan(ArchiveBytes.of(zip("a>b b>d/c d/c=1 d/up>.. e>empty empty/=")), true)
+                .writeInto(work.resolve("out"), DiskProbe.rules(work, work.resolve("out")), false, _ -> {});
+
+        assertThat(describe(work.resolve("out"))).isEqualTo("a>b b>d/c d/c=1 d/up>.. e>empty");
+    }
+
+    @Test
+    void aFolderOfTheNodesSettingsNeedsTheSameConsent() throws Exception {
+        ArchiveBytes archive = ArchiveBytes.of(zip("a=1 b>../../own"));
+        try (DeclaredFolder folder = new DeclaredFolder(work, _ -> {})) {
+            assertThatThrownBy(() -> folder.show(Bytes32.ZERO, () -> new CapsuleContent("app.zip", archive)))
+                    .hasMessageContaining("not in the capsule");
+            assertThat(work.resolve("current")).doesNotExist();
+
+            folder.show(Bytes32.ZERO, () -> new CapsuleContent("app.zip", archive, true));
+
+            assertThat(work.resolve("current/b")).isSymbolicLink();
+        }
+    }
+
     @Test
     void copiesThatBecomeLinksNeedNoRoom() throws IOException {
         String large = "x".repeat(10 * 4_096);
         ArchiveBytes archive = ArchiveBytes.of(zip("a=" + large + " b~a=" + large));
 
-        assertThat(Unpacking.plan(archive, true, () -> true).diskBytes()).isEqualTo(11 * 4_096);
-        assertThat(Unpacking.plan(archive, true, () -> false).diskBytes()).isEqualTo(20 * 4_096);
+        assertThat(Unpacking.plan(archive, true, false, () -> true).diskBytes()).isEqualTo(11 * 4_096);
+        assertThat(Unpacking.plan(archive, true, false, () -> false).diskBytes())
+                .isEqualTo(20 * 4_096);
     }
 
     @Test

@@ -72,7 +72,7 @@ public final class TestTrees {
     }
 
     public static Path unpack(byte[] zip, Path folder, boolean links) throws IOException {
-        UnpackNotes.print(Unpacking.plan(ArchiveBytes.of(zip), true, () -> links)
+        UnpackNotes.print(Unpacking.plan(ArchiveBytes.of(zip), true, true, () -> links)
                 .writeInto(folder, DiskProbe.rules(folder.getParent(), folder), false, _ -> {}));
         return folder;
     }

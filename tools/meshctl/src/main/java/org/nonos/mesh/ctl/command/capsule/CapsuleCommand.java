@@ -153,6 +153,9 @@ public final class CapsuleCommand {
         @Mixin
         DirectFetchOption direct = new DirectFetchOption();
 
+        @Mixin
+        OutsideLinksOption outsideLinks = new OutsideLinksOption();
+
         @Override
         public Integer call() {
             String id = CapsuleIds.resolve(node, capsuleId);
@@ -195,7 +198,7 @@ public final class CapsuleCommand {
         }
 
         /** Returns false if reading has shown the node that its copy is damaged, and the output can be written again. */
-        private static boolean trySave(NodeClient client, String id, Target target, boolean terminal) {
+        private boolean trySave(NodeClient client, String id, Target target, boolean terminal) {
             try {
                 save(client, id, target, terminal);
                 return true;
@@ -237,12 +240,12 @@ public final class CapsuleCommand {
                     : ", reused " + Sizes.bytes(transfer.reusedBytes()) + " of the previous version";
         }
 
-        private static void save(NodeClient client, String id, Target target, boolean terminal) {
+        private void save(NodeClient client, String id, Target target, boolean terminal) {
             ProgressBar bar = new ProgressBar(System.err, terminal, "writing  ");
             try (Download download = client.download(CapsuleApi.content(id))) {
                 bar.expect(download.length());
                 if (download.endsWith(FolderCapsule.ENDING)) {
-                    target.saveFolder(download, bar);
+                    target.saveFolder(download, outsideLinks.isGiven(), bar);
                 } else {
                     target.save(download, bar);
                 }

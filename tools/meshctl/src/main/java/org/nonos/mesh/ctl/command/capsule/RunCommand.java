@@ -150,7 +150,7 @@ final class RunCommand implements Callable<Integer> {
                 InputStream in = client.send(RunApi.files(run.runId())).stream()) {
             Path zip = scratch.path().resolve("out.zip");
             Files.copy(in, zip);
-            Archive.unpack(zip, folder, false, _ -> {});
+            Archive.unpack(zip, folder, false, false, _ -> {});
         } catch (IOException e) {
             throw FileTrouble.writing(folder, e);
         }

@@ -24,7 +24,7 @@ import org.nonos.mesh.platform.file.UnixModes;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code get} for a public capsule: an unlisted fetch, or ranges for one file of a ZIP. */
-record CapsuleGet(NodeClient client, String capsuleId, GetOutput to, RequireOption required) {
+record CapsuleGet(NodeClient client, String capsuleId, GetOutput to, RequireOption required, boolean outsideLinks) {
 
     private static final Duration MANIFEST_TIMEOUT = Duration.ofSeconds(15);
     private static final Pattern ZIP_ENDING = Pattern.compile("(?i)(\\.folder)?\\.zip\\z");
@@ -74,7 +74,7 @@ record CapsuleGet(NodeClient client, String capsuleId, GetOutput to, RequireOpti
                 to.destination(ZIP_ENDING.matcher(capsule.name()).replaceFirst(""), true);
         try (Staging staging = destination.stage();
                 ProgressBar bar = ProgressBar.logging(to.showsBars(), "writing")) {
-            new CapsuleTree(client, capsule, to.unpacks(), this::fetch).stage(staging, bytes -> {
+            new CapsuleTree(client, capsule, to.unpacks(), outsideLinks, this::fetch).stage(staging, bytes -> {
                 bar.expect(bytes);
                 return bar;
             });

@@ -397,6 +397,7 @@ public final class FollowCommand implements Callable<Integer> {
                         target,
                         subject(target, report.isPresent()),
                         terms.unpack(),
+                        updates.outsideLinks.isGiven(),
                         showsBars || node.showsBars());
                 FollowOutput printed = new FollowOutput(
                         Objects.requireNonNullElse(typedOutput, output),

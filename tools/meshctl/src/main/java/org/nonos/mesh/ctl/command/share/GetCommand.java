@@ -13,6 +13,7 @@ import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.command.capsule.OutsideLinksOption;
 import org.nonos.mesh.ctl.command.capsule.RequireOption;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.get.ReadSession;
@@ -76,6 +77,9 @@ public final class GetCommand implements Callable<Integer> {
                     + " its size, whichever is more.")
     boolean unpack;
 
+    @Mixin
+    OutsideLinksOption outsideLinks = new OutsideLinksOption();
+
     @Option(names = "--stale", description = "Accept a version that has expired.")
     boolean stale;
 
@@ -90,7 +94,7 @@ public final class GetCommand implements Callable<Integer> {
             session.chooseDirect(direct.chosen);
             if (target.capsuleId().isPresent()) {
                 session.connect();
-                new CapsuleGet(session.client(), target.capsuleId().get(), to, required)
+                new CapsuleGet(session.client(), target.capsuleId().get(), to, required, outsideLinks.isGiven())
                         .run(target.capsulePath(), whole);
             } else {
                 get(session, target, to);
@@ -108,7 +112,12 @@ public final class GetCommand implements Callable<Integer> {
         ReadJson read = answer.value();
         warn(read);
         if (read.knownKind() == ReadJson.Kind.CAPSULE) {
-            new CapsuleGet(session.client(), Objects.requireNonNull(read.target()), to, required)
+            new CapsuleGet(
+                            session.client(),
+                            Objects.requireNonNull(read.target()),
+                            to,
+                            required,
+                            outsideLinks.isGiven())
                     .run(read.path(), whole);
             return;
         }

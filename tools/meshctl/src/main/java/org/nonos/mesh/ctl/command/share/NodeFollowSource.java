@@ -39,17 +39,24 @@ final class NodeFollowSource implements FollowSource {
     private final WriterRequest.Subject subject;
     private final WriterSession writer;
     private final boolean unpack;
+    private final boolean outsideLinks;
     private List<String> required = List.of();
     private final boolean showsBars;
     private ObjectNode lastAnswer = JsonMapper.shared().createObjectNode();
 
     NodeFollowSource(
-            ReadSession session, ReadTarget target, WriterRequest.Subject subject, boolean unpack, boolean showsBars) {
+            ReadSession session,
+            ReadTarget target,
+            WriterRequest.Subject subject,
+            boolean unpack,
+            boolean outsideLinks,
+            boolean showsBars) {
         this.subject = subject;
         this.writer = new WriterSession(session::newClient);
         this.session = session;
         this.target = target;
         this.unpack = unpack;
+        this.outsideLinks = outsideLinks;
         this.showsBars = showsBars;
     }
 
@@ -95,7 +102,7 @@ final class NodeFollowSource implements FollowSource {
     public CapsuleFiles files(CapsuleJson capsule, Runnable fetch) {
         NodeClient client = session.client();
         AtomicBoolean fetched = new AtomicBoolean();
-        CapsuleVersion version = new CapsuleVersion(client, capsule, unpack, () -> {
+        CapsuleVersion version = new CapsuleVersion(client, capsule, unpack, outsideLinks, () -> {
             // The fetch describes the proof, which is worth reading only once.
             if (!fetched.getAndSet(true)) {
                 new CapsuleFetch(client, capsule.capsuleId(), System.err, RequireOption.of(required))

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.command.capsule.DropRequireOption;
+import org.nonos.mesh.ctl.command.capsule.OutsideLinksOption;
 import org.nonos.mesh.ctl.command.capsule.RequireOption;
 import org.nonos.mesh.ctl.follow.FolderTerms;
 import org.nonos.mesh.ctl.follow.HealthCheck;
@@ -108,6 +109,9 @@ final class UpdateOptions {
     @Option(names = "--unpack", description = "Treat each release as a ZIP file, and install the files in it.")
     boolean unpack;
 
+    @Mixin
+    OutsideLinksOption outsideLinks = new OutsideLinksOption();
+
     @Option(
             names = "--ignore",
             paramLabel = "PATTERN",
@@ -200,6 +204,9 @@ final class UpdateOptions {
         }
         if (unpack) {
             arguments.add("--unpack");
+        }
+        if (outsideLinks.isGiven()) {
+            arguments.add(OutsideLinksOption.NAME);
         }
         return arguments;
     }
