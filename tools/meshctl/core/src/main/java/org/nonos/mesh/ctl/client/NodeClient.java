@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.client;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
@@ -41,7 +42,7 @@ public final class NodeClient implements AutoCloseable {
     private final @Nullable Path data;
 
     public NodeClient(String url, String token) {
-        this(NodeAddress.parse(url), token, null);
+        this(NodeAddress.requirePrivateOrTls(NodeAddress.parse(url), InetAddress::getAllByName), token, null);
     }
 
     private NodeClient(@Nullable URI base, String token, @Nullable Path data) {
