@@ -13,4 +13,16 @@ public final class UserShell {
                 ? new ProcessBuilder(OperatingSystem.windowsFile("cmd.exe"), "/d", "/s", "/c", "\"" + line + "\"")
                 : new ProcessBuilder("/bin/sh", "-c", line);
     }
+
+    /**
+     * Returns a stranger's text as the value of an environment variable. {@code cmd.exe} interprets what {@code %NAME%} expands to, even
+     * between quotes if the value has one, so on Windows its special characters become underscores.
+     */
+    public static String inert(String text) {
+        return OperatingSystem.isWindows() ? inertForCmd(text) : text;
+    }
+
+    static String inertForCmd(String text) {
+        return text.replaceAll("[&|<>^()%!\"\\p{Cntrl}]", "_");
+    }
 }

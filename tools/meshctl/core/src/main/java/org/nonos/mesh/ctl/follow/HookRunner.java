@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.install.FollowedFolder;
+import org.nonos.mesh.platform.process.UserShell;
 import org.nonos.mesh.zone.rollout.Release;
 
 /** Runs a folder's hooks, and keeps reading the label meanwhile, so that a hook which hangs cannot keep a newer version out. */
@@ -131,7 +132,7 @@ final class HookRunner {
                         release.filter(_ -> capsules)
                                 .map(it -> it.capsule().hex())
                                 .orElse(""),
-                "MESH_CAPSULE_NAME", PeerText.plain(details.name()),
-                "MESH_CAPSULE_VERSION", PeerText.plain(details.version()));
+                "MESH_CAPSULE_NAME", UserShell.inert(PeerText.plain(details.name())),
+                "MESH_CAPSULE_VERSION", UserShell.inert(PeerText.plain(details.version())));
     }
 }
