@@ -72,5 +72,5 @@ export const ShareLink = ({ zone, inviting, children }) => html`
     ${zone.state === 'mirrored' && html`<p>This machine may be switched off.</p>`}
     <p>${zone.anonymity}</p>
     ${zone.retainedBytes > 0 && html`
-      <p>${size(zone.retainedBytes)} of deleted content can still be read with the link; <code>mesh share --fresh</code> removes it.</p>`}
+      <p>${size(zone.retainedBytes)} of earlier versions of changed files can still be read with the link; <code>mesh share --fresh</code> removes it.</p>`}
   </div>`;

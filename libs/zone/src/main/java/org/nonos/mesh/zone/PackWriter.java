@@ -19,6 +19,7 @@ final class PackWriter {
     private final RandomGenerator random;
     private final boolean compress;
     private final int maxDataBytes;
+    private int limitBytes;
     private final BitSet usedNumbers = new BitSet();
     private final List<Pack> finished = new ArrayList<>();
     private @Nullable OpenPack open;
@@ -29,6 +30,7 @@ final class PackWriter {
         this.random = random;
         this.compress = compress;
         this.maxDataBytes = maxDataBytes;
+        this.limitBytes = maxDataBytes;
         earlier.forEach(pack -> usedNumbers.set(pack.number()));
     }
 
@@ -59,9 +61,14 @@ final class PackWriter {
         return maxDataBytes;
     }
 
+    /** Ends each pack at this size from now on, if it is below the maximum. */
+    void limitPacksTo(long bytes) {
+        limitBytes = (int) Math.min(bytes, maxDataBytes);
+    }
+
     /** Starts a new pack unless the open one has room for so many bytes. */
     void reserve(int bytes) throws IOException {
-        if (open == null || open.dataBytes() + bytes > maxDataBytes) {
+        if (open == null || open.dataBytes() + bytes > limitBytes) {
             finishPack();
             requireRoomAfter(finished);
             open = new OpenPack(usedNumbers.nextClearBit(0));

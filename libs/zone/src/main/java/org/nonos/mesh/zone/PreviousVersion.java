@@ -18,6 +18,10 @@ final class PreviousVersion {
     private final RandomGenerator random;
     private final Map<Bytes32, Extent> pages = new HashMap<>();
     private final BitSet kept = new BitSet();
+
+    /** Holds the numbers of the entries whose paths the update has no file for. */
+    private final BitSet gone = new BitSet();
+
     private final EntryCursor marking;
     private final EntryCursor merging;
     private String lastKept = "";
@@ -61,6 +65,7 @@ final class PreviousVersion {
     Optional<EntryCursor.Stored> nextKept(Optional<String> limit) throws IOException {
         while (limit.isEmpty() ? merging.hasEntry() : merging.isBefore(limit.get())) {
             boolean wanted = kept.get(merging.number());
+            gone.set(merging.number(), !wanted);
             EntryCursor.Stored stored = merging.take();
             if (wanted) {
                 return Optional.of(stored);
@@ -69,9 +74,38 @@ final class PreviousVersion {
         return Optional.empty();
     }
 
-    /** The entry that one of this path replaces, once {@link #nextKept} has given all before it. */
-    Optional<EntryCursor.Stored> replace(String path) throws IOException {
-        return merging.isAt(path) ? Optional.of(merging.take()) : Optional.empty();
+    /** The entry that this one replaces, once {@link #nextKept} has given all before it. */
+    Optional<EntryCursor.Stored> replace(ZoneEntry entry) throws IOException {
+        if (!merging.isAt(entry.path())) {
+            return Optional.empty();
+        }
+        gone.set(merging.number(), entry.kind() == ZoneEntry.Kind.FOLDER);
+        return Optional.of(merging.take());
+    }
+
+    /** Returns whether the finished update removes a file. A file whose whole content lives on under another path was only moved. */
+    boolean losesFile(PackCoverage update) throws IOException {
+        for (EntryCursor each = new EntryCursor(index); each.number() < gone.length(); ) {
+            boolean missing = gone.get(each.number());
+            EntryCursor.Stored old = each.take();
+            if (missing && old.entry().kind() != ZoneEntry.Kind.FOLDER && !livesOn(old, update)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean livesOn(EntryCursor.Stored file, PackCoverage update) throws IOException {
+        long bytes = file.entry().bytes();
+        for (long done = 0; done < bytes; ) {
+            Extent extent = index.extentAt(file.start() + done, bytes - done);
+            if (!update.covers(extent)) {
+                return false;
+            }
+            done += extent.length();
+        }
+        // An empty file may have had content in an earlier version.
+        return bytes > 0;
     }
 
     Optional<Extent> findPage(byte[] page) {

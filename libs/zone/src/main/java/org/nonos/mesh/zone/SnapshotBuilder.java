@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Completes a version whose files are written: rewrites the packs that are not worth keeping, and writes the index. */
@@ -14,6 +15,11 @@ final class SnapshotBuilder {
 
     /** Leaves room for the open pack, and for one more into which the index may overflow. */
     private static final int MAX_CLOSED_PACKS = Snapshot.MAX_PACKS - 2;
+
+    /** A removal divides what it rewrites into about this many packs, so that the next removal rewrites only a few of them. */
+    private static final int PURGED_PACKS = 16;
+
+    private static final int MIN_PURGED_PACK_BYTES = 4 << 20;
 
     private final PackWriter packs;
     private final Optional<PreviousVersion> previous;
@@ -42,6 +48,7 @@ final class SnapshotBuilder {
 
     ZoneWriter.Result build(boolean singleFile, String folderName) throws IOException {
         if (previous.isPresent()) {
+            purgeRemovedFiles(previous.get());
             compact(previous.get().index.packs);
         }
         List<IndexPage> extentPages = writeExtentPages();
@@ -65,6 +72,21 @@ final class SnapshotBuilder {
                         location),
                 root,
                 attributes);
+    }
+
+    /**
+     * Every reader gets the keys of whole packs. A removed file's earlier versions and its name may lie in any unused part of a pack, so
+     * only the packs without such a part stay.
+     */
+    private void purgeRemovedFiles(PreviousVersion before) throws IOException {
+        PackCoverage used = new PackCoverage(
+                Stream.of(extents.stream(), entryPages.stream().map(IndexPage::location), attributes.locations())
+                        .flatMap(Function.identity()));
+        if (before.losesFile(used)) {
+            packs.limitPacksTo(Math.max(MIN_PURGED_PACK_BYTES, IndexRoot.end(entryPages) / PURGED_PACKS));
+            rewrite(kept.stream().filter(pack -> !used.covers(pack)).toList(), before.index.packs);
+            packs.limitPacksTo(packs.maxDataBytes());
+        }
     }
 
     private void compact(PackReader reader) throws IOException {

@@ -16,7 +16,8 @@ public final class ZoneWriter {
     /**
      * @param snapshot the previous one if nothing changed
      * @param addedBytes the size of the new packs
-     * @param retainedBytes stored bytes of earlier versions that this one does not use, but that its readers can decrypt
+     * @param retainedBytes stored bytes of earlier versions that this one does not use, but that its readers can decrypt; there are
+     *     none after an update that removes a file
      */
     public record Result(Snapshot snapshot, long addedBytes, long retainedBytes) {}
 
@@ -56,7 +57,7 @@ public final class ZoneWriter {
         return new ZoneWriter(Optional.empty(), sink, random, true, Pack.MAX_DATA_BYTES);
     }
 
-    /** Neither compresses nor reuses: sizes do not depend on what the files contain, and nothing deleted stays readable. */
+    /** Neither compresses nor reuses: sizes do not depend on what the files contain, and no earlier version stays readable. */
     public static ZoneWriter fresh(PackSink sink, RandomGenerator random) {
         return new ZoneWriter(Optional.empty(), sink, random, false, Pack.MAX_DATA_BYTES);
     }
@@ -130,8 +131,7 @@ public final class ZoneWriter {
 
     /** Returns the previous entry of that path if it has the same content. */
     private Optional<EntryCursor.Stored> writeContent(ZoneEntry entry, InputStream in) throws IOException {
-        Optional<EntryCursor.Stored> old =
-                previous.isPresent() ? previous.get().replace(entry.path()) : Optional.empty();
+        Optional<EntryCursor.Stored> old = previous.isPresent() ? previous.get().replace(entry) : Optional.empty();
         PieceIndex pieces =
                 previous.isPresent() && entry.bytes() > 0 ? previous.get().pieces() : null;
         long read = pieces == null

@@ -198,7 +198,7 @@ class ZoneFilesTest {
     }
 
     @Test
-    void deletedBytesAreReportedUntilTheirPackIsUnderHalfUsed() throws IOException {
+    void overwrittenBytesAreReportedUntilTheirPackIsUnderHalfUsed() throws IOException {
         files.putAll(Map.of(
                 "a", TestZone.noise(100_000, 1), "b", TestZone.noise(100_000, 2), "c", TestZone.noise(100_000, 3)));
         ZoneWriter.Result first = create();
@@ -207,12 +207,78 @@ class ZoneFilesTest {
         assertThat(second.snapshot().packs()).containsAll(first.snapshot().packs());
         assertThat(second.retainedBytes()).isBetween(100_000L, 100_200L);
 
-        files.remove("b");
+        files.put("b", files.get("c"));
         ZoneWriter.Result third = update(second);
         assertThat(third.snapshot().packs())
                 .hasSize(1)
                 .doesNotContainAnyElementsOf(second.snapshot().packs());
         assertThat(third.retainedBytes()).isZero();
+    }
+
+    /** Returns all that a holder of the version's keys can decrypt. The packs must not be compressed. */
+    private String plaintextOf(ZoneWriter.Result version) throws IOException {
+        FileIndex index = packs.open(version).index;
+        StringBuilder all = new StringBuilder();
+        for (Pack pack : index.allPacks()) {
+            all.append(new String(index.packs.read(Extent.plain(pack.number(), 0, pack.dataBytes())), UTF_8));
+        }
+        return all.toString();
+    }
+
+    private ZoneWriter.Result updateUncompressed(ZoneWriter.Result previous) throws IOException {
+        return share(new ZoneWriter(
+                Optional.of(new PreviousVersion(packs.open(previous), random)), packs, random, false, 70_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"salary 2", ""})
+    void aRemovedFileLeavesNeitherItsNameNorAnyOfItsVersions(String lastContent) throws IOException {
+        files.putAll(Map.of("large", text(300_000, 1), "pay.csv", "salary 1".getBytes(UTF_8)));
+        ZoneWriter.Result first = share(new ZoneWriter(Optional.empty(), packs, random, false, 70_000));
+        files.putAll(Map.of("later", text(20_000, 2), "pay.csv", lastContent.getBytes(UTF_8)));
+        ZoneWriter.Result second = updateUncompressed(first);
+        assertThat(plaintextOf(second)).contains("salary 1", "pay.csv");
+
+        files.remove("pay.csv");
+        ZoneWriter.Result third = updateUncompressed(second);
+
+        assertThat(plaintextOf(third)).doesNotContain("salary", "pay.csv");
+        assertThat(third.retainedBytes()).isZero();
+        assertThat(third.snapshot().packs())
+                .containsAll(first.snapshot().packs().subList(0, 4));
+    }
+
+    @Test
+    void oneRemovedByteInACompressedBlockRewritesItsPack() throws IOException {
+        files.putAll(Map.of("a", new byte[30_000], "b", new byte[] {1}, "c", TestZone.noise(200_000, 1)));
+        ZoneWriter.Result first = share(new ZoneWriter(Optional.empty(), packs, random, true, 70_000));
+        files.remove("b");
+
+        assertThat(update(first).snapshot().packs())
+                .doesNotContain(first.snapshot().packs().getFirst())
+                .contains(first.snapshot().packs().get(1));
+    }
+
+    @Test
+    void aRenameRewritesNothing() throws IOException {
+        files.putAll(Map.of("a", text(100_000, 1), "b", text(100_000, 2)));
+        ZoneWriter.Result first = create();
+        files.put("c", files.remove("a"));
+
+        assertThat(update(first).snapshot().packs())
+                .containsAll(first.snapshot().packs());
+    }
+
+    @Test
+    @Tag("slow")
+    void aSecondRemovalRewritesOnlyAPartOfALargeShare() throws IOException {
+        IntStream.range(0, 30).forEach(i -> files.put("f" + (10 + i), TestZone.noise(1 << 20, i)));
+        ZoneWriter.Result first = create();
+        files.remove("f20");
+        ZoneWriter.Result second = update(first);
+        files.remove("f11");
+
+        assertThat(update(second).addedBytes()).isLessThan(8 << 20);
     }
 
     @Test

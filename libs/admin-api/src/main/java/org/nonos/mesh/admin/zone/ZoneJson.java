@@ -17,7 +17,7 @@ import org.nonos.mesh.admin.JsonEnums;
  *     unavailable, expired, withdrawn, or waiting (readers get the version before, until a mirror takes this one)
  * @param entries files and folders
  * @param addedBytes what the last version added to the stored packs
- * @param retainedBytes deleted content that readers can still decrypt
+ * @param retainedBytes earlier versions of changed files that readers can still decrypt
  * @param mirrors the nodes that had this version at the last check
  * @param directories how many nodes took the head
  * @param sentBytes of {@code totalBytes}, to the mirror that is being uploaded to

@@ -115,7 +115,7 @@ final class ShareOutcome {
                 + ZoneText.time(zone.expiresAtMillis()));
         if (zone.retainedBytes() > 0) {
             System.err.println(Sizes.bytes(zone.retainedBytes())
-                    + " of earlier versions can still be decrypted with the link; --fresh removes it");
+                    + " of earlier versions of changed files can still be decrypted with the link; --fresh removes it");
         }
         System.err.println(
                 serves
