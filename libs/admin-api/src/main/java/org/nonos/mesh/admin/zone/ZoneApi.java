@@ -111,6 +111,11 @@ public final class ZoneApi {
         return Call.post(ZoneJson.class, "zones/{zone}/withdraw", zone).timeout(Call.LONG_TIMEOUT);
     }
 
+    /** Allows shared files and releases in one zone, whose link then opens both. */
+    public static Call<ZoneJson> combine(String zone) {
+        return Call.post(ZoneJson.class, "zones/{zone}/combine", zone);
+    }
+
     /** Lets the present version last so long from now; null: as long as before. */
     public static Call<ZoneJson> renew(String zone, @Nullable Long seconds) {
         return Call.post(ZoneJson.class, "zones/{zone}/renew", zone)

@@ -173,6 +173,23 @@ public final class ZoneCommand {
     }
 
     @Command(
+            name = "combine",
+            mixinStandardHelpOptions = true,
+            description = "Allows shared files and releases in one zone, whose link then opens both.")
+    int combine(@Mixin NodeOptions node, @Parameters(paramLabel = "ZONE", description = ZONE) String zone) {
+        return node.withNode(_ -> {
+            try (NodeClient client = node.connect()) {
+                node.show(
+                        System.out,
+                        client.exchange(ZoneApi.combine(id(node, zone))),
+                        _ -> System.out.println("the zone may now have both shared files and releases;"
+                                + " whoever has its link can read all of them"));
+            }
+            return ExitCode.OK;
+        });
+    }
+
+    @Command(
             name = "renew",
             mixinStandardHelpOptions = true,
             description = "Extends the lifetime of a zone's current version.")

@@ -219,6 +219,13 @@ public final class OwnerService {
         return placed(owner.renew(typed.requireOwned(zone), lifetimeMillis));
     }
 
+    /** Allows shared files and releases in one zone. */
+    public View combine(String zone) {
+        Bytes32 hash = typed.requireOwned(zone).hash();
+        store.combined().allow(hash);
+        return require(hash);
+    }
+
     public View withdraw(String zone) {
         return placed(owner.withdraw(typed.requireOwned(zone)));
     }

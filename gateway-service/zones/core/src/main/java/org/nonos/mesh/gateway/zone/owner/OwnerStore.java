@@ -49,6 +49,7 @@ public final class OwnerStore {
     private final RowTable<RootKey> roots;
     private final RowTable<ZoneNotes> notes;
     private final RowTable<ZoneSource> sources;
+    private final CombinedZones combined;
     private final ZoneHistory history;
     private final PackStore packs;
     private final TicketTable tickets;
@@ -68,6 +69,7 @@ public final class OwnerStore {
                         in -> RowFormat.stored(RootKey.decode(in.bytes(in.remaining())))));
         this.notes = tables.open("notes", ZoneNotes.FORMAT);
         this.sources = tables.open("sources", ZoneSource.FORMAT);
+        this.combined = new CombinedZones(tables);
         this.history = history;
         this.packs = packs;
         this.tickets = tickets;
@@ -147,6 +149,10 @@ public final class OwnerStore {
 
     LabelIndex labels() {
         return labels;
+    }
+
+    public CombinedZones combined() {
+        return combined;
     }
 
     public PackStore packs() {
@@ -386,6 +392,7 @@ public final class OwnerStore {
     synchronized void remove(Bytes32 zone) {
         roots.remove(zone);
         notes.remove(zone);
+        combined.forget(zone);
         table.remove(zone);
         labels.remove(zone);
         deleteUnused(zone);

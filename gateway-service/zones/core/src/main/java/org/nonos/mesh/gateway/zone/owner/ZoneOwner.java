@@ -114,6 +114,7 @@ public final class ZoneOwner {
         hostIfUnmirrored(target, request);
         Optional<HeadAnswers> found = heads.lookUp(zone);
         heads.requireWritable(zone, attempt.overwrites());
+        store.find(zone).ifPresent(store.combined()::requireAcceptsFiles);
         found.filter(_ -> !request.fresh())
                 .ifPresent(answers ->
                         parts.mirrors().fetchPacks(store.require(zone).head(), answers));
@@ -247,9 +248,10 @@ public final class ZoneOwner {
         }
     }
 
-    /** Refuses a zone that is known to be withdrawn or written elsewhere. It asks no other node. */
+    /** Refuses a release in a zone that is known to be withdrawn, written elsewhere, or for shared files. It asks no other node. */
     public void requireWritable(OwnedZone zone) {
         heads.requireWritable(zone.hash(), false);
+        store.combined().requireAcceptsReleases(zone);
     }
 
     /** @param value empty removes the label */
@@ -271,6 +273,9 @@ public final class ZoneOwner {
                 }
                 value.ifPresent(it -> labels.put(label, it));
             });
+            if (CombinedZones.hasRelease(labels.values())) {
+                store.find(target.zone()).ifPresent(store.combined()::requireAcceptsReleases);
+            }
             heads.publish(
                     target,
                     before.with(new ZoneContent(
