@@ -1,7 +1,7 @@
 import { html } from '../libraries.js';
 import { ConfirmedAction } from '../ui/confirmed-action.js';
 import { usePaging } from '../ui/paging.js';
-import { SECRET } from './selection.js';
+import { GIT_IGNORED, SECRET } from './selection.js';
 
 /** @param {{omitted: import('./selection.js').Selection['omitted'], onIncludeSecrets: () => void, id?: string, noun?: string}} props */
 export function Omissions({ omitted, onIncludeSecrets, id = 'omitted', noun = 'share' }) {
@@ -13,7 +13,7 @@ export function Omissions({ omitted, onIncludeSecrets, id = 'omitted', noun = 's
   return omitted.length > 0 && html`
     <div id=${id} class="omitted note warn" role="status">
       <div><strong>Left out</strong><ul>${rows}</ul>${more}</div>
-      ${omitted.some(({ reason }) => reason === SECRET) && html`
+      ${omitted.some(({ reason }) => reason === SECRET || reason === GIT_IGNORED) && html`
         <${ConfirmedAction} label="Include secrets" about="in this ${noun}" work=${onIncludeSecrets}
           consequence="These files may hold passwords or private keys. Everyone who can read the ${noun} could use them." />`}
     </div>`;

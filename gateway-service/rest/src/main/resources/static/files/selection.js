@@ -12,9 +12,10 @@ import { tar } from './tar.js';
 /** @typedef {Entry & {node: TreeNode, ignoreFiles: Entry[], head?: File}} Candidate with the ignore files that apply, outermost first */
 
 export const SECRET = 'may be secret';
-const IGNORE_FILE = '.meshignore';
+export const GIT_IGNORED = 'Git ignores it';
+const IGNORE_FILES = ['.gitignore', '.meshignore'];
 /** @type {Record<string, string>} */
-const REASONS = { git: 'version control', mesh: 'a working folder of mesh', meshignore: `listed in ${IGNORE_FILE}`, secret: SECRET };
+const REASONS = { git: 'version control', mesh: 'a working folder of mesh', meshignore: 'listed in .meshignore', gitignore: GIT_IGNORED, secret: SECRET };
 const MAX_ENTRIES = 100_000;
 const BATCH_ENTRIES = 128;
 const HEAD_BYTES = 64 * 1024;
@@ -54,10 +55,11 @@ async function readHead(node, maxBytes) {
  * @returns {Promise<Candidate[]>}
  */
 async function candidatesIn(children, prefix, inherited) {
-  const own = children.find(node => node.name === IGNORE_FILE);
-  const path = prefix + IGNORE_FILE;
-  const read = own && 'open' in own && await readHead(own, MAX_IGNORE_FILE_BYTES + 1).catch(unreadable(path));
-  const ignoreFiles = read ? [...inherited, { path, file: read.head }] : inherited;
+  const ignoreFiles = [...inherited];
+  for (const own of children.filter(node => IGNORE_FILES.includes(node.name))) {
+    const path = prefix + own.name;
+    if ('open' in own) ignoreFiles.push({ path, file: (await readHead(own, MAX_IGNORE_FILE_BYTES + 1).catch(unreadable(path))).head });
+  }
   return children.map(node => ({ node, ignoreFiles, ...'list' in node ? { path: `${prefix}${node.name}/` } : { path: prefix + node.name, head: UNREAD } }));
 }
 

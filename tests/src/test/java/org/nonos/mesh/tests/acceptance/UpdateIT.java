@@ -96,7 +96,8 @@ class UpdateIT {
     void timesAndPrivateModesSurviveAndFollowTheOwners() throws IOException {
         Files.setPosixFilePermissions(write("d/private", "1"), PosixFilePermissions.fromString("rw-------"));
         write("open", "1");
-        share();
+        assertThat(share()).contains("leaving out d/private (only its owner can read it");
+        share("--include-secrets");
         mesh.node(2).mesh("get", link, "-o", copy).done();
         assertThat(mode("d/private")).isEqualTo("rw-------");
         assertThat(Files.getLastModifiedTime(copy.resolve("open"))).isEqualTo(IN_2019);
@@ -105,12 +106,12 @@ class UpdateIT {
         Files.setPosixFilePermissions(source.resolve("d"), PosixFilePermissions.fromString("rwx------"));
         Files.setPosixFilePermissions(source.resolve("open"), PosixFilePermissions.fromString("rw-------"));
         Files.setLastModifiedTime(source.resolve("d/private"), FileTime.fromMillis(5_000));
-        share();
+        share("--include-secrets");
         follow();
         assertThat(List.of(mode("d"), mode("open"))).containsExactly("rwx------", "rw-------");
         assertThat(Files.getLastModifiedTime(copy.resolve("d/private"))).isEqualTo(FileTime.fromMillis(5_000));
 
-        share("--no-times");
+        share("--no-times", "--include-secrets");
         mesh.node(2).mesh("get", link, "-o", copy, "--force").done();
         assertThat(Files.getLastModifiedTime(copy.resolve("open"))).isGreaterThan(IN_2019);
     }

@@ -6,6 +6,7 @@ public enum Exclusion {
     WORKING_FOLDER("mesh"),
     EXCLUDE_OPTION("exclude"),
     IGNORE_FILE("meshignore"),
+    GIT_IGNORED("gitignore"),
     SECRET("secret");
 
     private final String code;

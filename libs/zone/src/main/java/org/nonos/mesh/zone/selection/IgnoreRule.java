@@ -35,7 +35,8 @@ final class IgnoreRule {
             throw failure("has more than " + MAX_STARS + " wildcards; use fewer");
         }
         this.pattern = parse(composed(line));
-        if (!line.isBlank()
+        if (exclusion != Exclusion.GIT_IGNORED
+                && !line.isBlank()
                 && !line.startsWith("#")
                 && (pattern.isEmpty() || line.startsWith("./") || line.startsWith(".\\"))) {
             throw failure("can match nothing; write it as in .gitignore, such as /build, drafts/ or *.log");

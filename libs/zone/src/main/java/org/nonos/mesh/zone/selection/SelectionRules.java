@@ -3,6 +3,7 @@ package org.nonos.mesh.zone.selection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.nonos.mesh.protocol.text.SavedText;
@@ -15,6 +16,8 @@ import org.nonos.mesh.protocol.wire.Decoded;
 public final class SelectionRules {
     public static final String IGNORE_FILE = ".meshignore";
     public static final int MAX_IGNORE_FILE_BYTES = 1 << 20;
+
+    private static final Set<String> VERSION_CONTROL = Set.of(".git", ".hg", ".svn", ".bzr", ".jj");
 
     /** They hold private downloads, and lists of what was read. */
     private static final Pattern WORKING_FOLDER = Pattern.compile("\\.mesh-(get|follow|scratch)-[0-9a-f]+");
@@ -47,15 +50,17 @@ public final class SelectionRules {
      * @throws PatternException if the file cannot be understood, since it may protect something
      */
     public SelectionRules enter(String prefix, String fileName, byte[] ignoreFile) {
-        List<String> lines = text(fileName, ignoreFile).lines().toList();
-        List<IgnoreRule> rules = IntStream.range(0, lines.size())
-                .filter(i -> !lines.get(i).isBlank())
-                .mapToObj(
-                        i -> new IgnoreRule(Exclusion.IGNORE_FILE, fileName + ", line " + (i + 1) + ":", lines.get(i)))
-                .toList();
         List<Scope> all = new ArrayList<>(scopes);
-        all.add(1, new Scope(IgnoreRule.composed(prefix), rules));
+        all.add(1, new Scope(IgnoreRule.composed(prefix), parse(Exclusion.IGNORE_FILE, fileName, ignoreFile)));
         return new SelectionRules(all, includeSecrets);
+    }
+
+    static List<IgnoreRule> parse(Exclusion exclusion, String fileName, byte[] ignoreFile) {
+        List<String> lines = text(fileName, ignoreFile).lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(i -> !lines.get(i).isBlank())
+                .mapToObj(i -> new IgnoreRule(exclusion, fileName + ", line " + (i + 1) + ":", lines.get(i)))
+                .toList();
     }
 
     /** Returns the same patterns, without the rule that leaves out files whose names look secret. */
@@ -83,7 +88,7 @@ public final class SelectionRules {
      */
     public Optional<Exclusion> exclusion(String path, String location, boolean folder) {
         List<String> names = List.of(("/" + location).split("/", -1)).reversed();
-        if (names.getFirst().equals(".git")) {
+        if (VERSION_CONTROL.contains(names.getFirst())) {
             return Optional.of(Exclusion.GIT);
         }
         if (WORKING_FOLDER.matcher(names.getFirst()).matches()) {
@@ -99,6 +104,13 @@ public final class SelectionRules {
             throw nearMisses.getFirst();
         }
         return exclusion;
+    }
+
+    /** Returns whether a pattern with an exclamation mark asks for this entry. That overrides .gitignore and the entry's mode. */
+    public boolean asksFor(String path, boolean folder) {
+        return decidingRule(IgnoreRule.composed(path), folder, new ArrayList<>())
+                .filter(IgnoreRule::isNegated)
+                .isPresent();
     }
 
     private Optional<IgnoreRule> decidingRule(String path, boolean folder, List<PatternException> nearMisses) {

@@ -48,6 +48,13 @@ import org.nonos.mesh.zone.selection.SelectionRules;
  */
 public final class FolderSelection {
 
+    /** Says where the files go. Those that stay on this machine are not judged by {@link PrivateEntries}. */
+    enum Use {
+        LOCAL,
+        CAPSULE,
+        SHARE
+    }
+
     /** Links to folders that hold links can multiply a small folder without end. */
     private static final int MAX_LINKED_ENTRIES = 1 << 20;
 
@@ -66,6 +73,8 @@ public final class FolderSelection {
 
     /** This is the real path of the folder that is being walked. */
     private Path root = Path.of("");
+
+    private Optional<PrivateEntries> privateEntries = Optional.empty();
 
     private final SecretFilter secrets;
 
@@ -88,18 +97,27 @@ public final class FolderSelection {
         this.keepLinks = rules.keepLinks();
     }
 
+    private void beginAt(Path path, Use use, boolean includeSecrets) throws IOException {
+        root = path.toRealPath();
+        privateEntries = use == Use.LOCAL || includeSecrets
+                ? Optional.empty()
+                : Optional.of(new PrivateEntries(root, use == Use.SHARE));
+    }
+
     /**
+     * Selects files for a use on this machine.
+     *
      * @param excludes gitignore patterns, which take priority over those of .meshignore files
      * @param includeSecrets whether other programs' well-known secret files go along
      * @throws CtlFailure for a link that cannot be followed within the folder, a device or a bad name that is not excluded,
      *     and for a bad pattern
      */
     public static FolderSelection of(Path folder, List<String> excludes, boolean includeSecrets) throws IOException {
-        return of(folder, new PackingRules(excludes, includeSecrets), false);
+        return of(folder, new PackingRules(excludes, includeSecrets), Use.LOCAL, false);
     }
 
     /** @param watching see {@link ReadPolicy#watching} */
-    static FolderSelection of(Path folder, PackingRules rules, boolean watching) throws IOException {
+    static FolderSelection of(Path folder, PackingRules rules, Use use, boolean watching) throws IOException {
         if (NodeSecrets.isDataFolder(folder)) {
             throw new CheckFailure(
                     ExitCode.FAILED,
@@ -107,7 +125,7 @@ public final class FolderSelection {
                             + "; mesh backup makes a private copy of it");
         }
         FolderSelection selection = new FolderSelection(rules, watching);
-        selection.root = folder.toRealPath();
+        selection.beginAt(folder, use, rules.includeSecrets());
         selection.walk(selection.root, "", selection.options, List.of());
         selection.followLinks();
         rules.excludes().forEach(pattern -> selection.refuseShellPath(folder, pattern));
@@ -139,7 +157,7 @@ public final class FolderSelection {
                                 + " have the same name; rename one, or share the folders that hold them");
             }
             selection.attempt(name, absolute, () -> {
-                selection.root = path.toRealPath();
+                selection.beginAt(path, Use.SHARE, includeSecrets);
                 selection.visit(name, selection.root, enter(selection.options, parent, ""), List.of());
             });
             selection.followLinks();
@@ -238,6 +256,9 @@ public final class FolderSelection {
         boolean isFolder = !isStoredLink(path) && Files.isDirectory(path);
         Optional<Omission> omission =
                 omission(path, name, isFolder, rules).or(() -> Optional.ofNullable(omittedPaths.get(path)));
+        if (omission.isEmpty() && followed.isEmpty()) {
+            omission = asPrivate(path, name, isFolder, rules);
+        }
         if (omission.isEmpty()) {
             add(name, path, rules, followed);
             return;
@@ -246,6 +267,20 @@ public final class FolderSelection {
         if (followed.isEmpty()) {
             omittedPaths.put(path, omission.get());
         }
+    }
+
+    /** A stored link has no content, and a data folder has a refusal of its own. */
+    private Optional<Omission> asPrivate(Path path, String name, boolean folder, SelectionRules rules)
+            throws IOException {
+        if (privateEntries.isEmpty() || isStoredLink(path)) {
+            return Optional.empty();
+        }
+        return privateEntries
+                .get()
+                .omission(path)
+                .filter(_ -> !isIncluded(path, folder)
+                        && !rules.asksFor(name, folder)
+                        && !(folder && NodeSecrets.isDataFolder(path)));
     }
 
     private void add(String name, Path path, SelectionRules rules, List<Path> followed) throws IOException {
@@ -392,7 +427,7 @@ public final class FolderSelection {
         }
     }
 
-    private static <T> T checked(Supplier<T> usesPatterns) {
+    static <T> T checked(Supplier<T> usesPatterns) {
         try {
             return usesPatterns.get();
         } catch (PatternException e) {

@@ -10,6 +10,8 @@ public enum Omission {
     EXCLUDE_OPTION(Exclusion.EXCLUDE_OPTION, "--exclude"),
     IGNORE_FILE(Exclusion.IGNORE_FILE, SelectionRules.IGNORE_FILE),
     LOCK_FILE("lock-file", "a lock or swap file"),
+    GIT_IGNORED(Exclusion.GIT_IGNORED, "Git ignores it; --include-secrets includes it"),
+    OWNER_ONLY("owner-only", "only its owner can read it; --include-secrets includes it"),
     SECRET(Exclusion.SECRET, "may be secret; --include-secrets includes it");
 
     /** For JSON. */
@@ -24,6 +26,11 @@ public enum Omission {
     Omission(String code, String reason) {
         this.code = code;
         this.reason = reason;
+    }
+
+    /** Returns whether the command has chosen this omission to protect the user, who may not expect it. */
+    boolean isPrecaution() {
+        return this == SECRET || this == GIT_IGNORED || this == OWNER_ONLY;
     }
 
     static Omission of(Exclusion exclusion) {

@@ -44,11 +44,13 @@ public record Preview(
 
     /** For a real publication: lists what the user did not ask to leave out, and counts the rest. */
     public static void printOmitted(SortedMap<String, Omission> omitted, PrintStream out) {
-        if (omitted.containsValue(Omission.GIT)) {
-            out.println("leaving out .git");
-        }
+        omitted.keySet().stream()
+                .filter(it -> omitted.get(it) == Omission.GIT)
+                .map(it -> it.replaceAll("^.*/(?=.)|/$", ""))
+                .distinct()
+                .forEach(it -> out.println("leaving out " + PeerText.plain(it)));
         omitted.forEach((file, why) -> {
-            if (why == Omission.SECRET || why == Omission.LOCK_FILE) {
+            if (why.isPrecaution() || why == Omission.LOCK_FILE) {
                 out.println("leaving out " + describe(file, why));
             }
         });

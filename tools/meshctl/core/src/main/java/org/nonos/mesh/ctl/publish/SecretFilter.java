@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.view.PeerText;
@@ -76,9 +77,16 @@ final class SecretFilter {
         return version != null ? version : FileVersion.of(file);
     }
 
+    private static String cause(@Nullable Omission why) {
+        if (why == Omission.GIT_IGNORED) {
+            return " (Git ignores it)";
+        }
+        return why == Omission.OWNER_ONLY ? " (only its owner can read it)" : "";
+    }
+
     static void refuseOmissions(SortedMap<String, Omission> omitted) {
         List<String> names = omitted.keySet().stream()
-                .filter(it -> omitted.get(it) == Omission.SECRET)
+                .filter(it -> omitted.getOrDefault(it, Omission.GIT).isPrecaution())
                 .toList();
         if (!names.isEmpty()) {
             throw new CtlFailure(
@@ -87,7 +95,7 @@ final class SecretFilter {
                             + " out with --exclude PATTERN or .meshignore, or make it public with --include PATTERN:"
                             + names.stream()
                                     .limit(MAX_LISTED)
-                                    .map(it -> "\n  " + PeerText.plain(it))
+                                    .map(it -> "\n  " + PeerText.plain(it) + cause(omitted.get(it)))
                                     .collect(Collectors.joining())
                             + (names.size() > MAX_LISTED ? "\n  and " + (names.size() - MAX_LISTED) + " more" : ""));
         }

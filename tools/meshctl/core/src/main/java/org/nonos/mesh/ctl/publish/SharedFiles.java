@@ -69,7 +69,11 @@ public final class SharedFiles implements AutoCloseable {
             List<Path> paths, List<String> excludes, boolean includeSecrets, Source.Checks checks, ReadPolicy policy)
             throws IOException {
         FolderSelection selection = paths.size() == 1
-                ? FolderSelection.of(paths.getFirst(), new PackingRules(excludes, includeSecrets), policy.watching())
+                ? FolderSelection.of(
+                        paths.getFirst(),
+                        new PackingRules(excludes, includeSecrets),
+                        FolderSelection.Use.SHARE,
+                        policy.watching())
                 : FolderSelection.ofSeveral(paths, excludes, includeSecrets, policy.watching());
         selection.warnOfUnmatchedExcludes(System.err);
         selection.warnOfNames();

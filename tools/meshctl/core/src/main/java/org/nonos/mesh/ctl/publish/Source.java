@@ -114,7 +114,7 @@ public final class Source implements AutoCloseable {
 
     /** Does the same, but the body may leave out the files that the cache knows, in which case the source has a {@link #base}. */
     public static Source ofFolder(Path path, PackingRules rules, Checks checks, ReleaseCache cache) throws IOException {
-        FolderSelection selection = FolderSelection.of(path, rules, false);
+        FolderSelection selection = FolderSelection.of(path, rules, FolderSelection.Use.CAPSULE, false);
         selection.warnOfUnmatchedExcludes(System.err);
         selection.warnOfNames();
         checks.room()

@@ -28,8 +28,9 @@ public final class ContentOptions {
 
     @Option(
             names = "--include-secrets",
-            description = "Include files that usually contain secrets, such as .env and private keys. A node's own"
-                    + " keys and tokens are always refused.")
+            description =
+                    "Include files that usually contain secrets, such as .env, private keys, and files that Git ignores or that only their owner can read. A node's own"
+                            + " keys and tokens are always refused.")
     boolean includeSecrets;
 
     @Option(

@@ -104,7 +104,7 @@ public final class ShareCommand implements Callable<Integer> {
     @Option(
             names = "--fresh",
             description = "Encrypt all files again, without compression or reuse of stored content, so that"
-                    + " deleted files cannot be read from the new version.")
+                    + " earlier versions of changed files cannot be read with the link.")
     boolean fresh;
 
     @Option(names = "--force", description = "Update the zone even if that removes all or nearly all of its files.")
@@ -154,8 +154,9 @@ public final class ShareCommand implements Callable<Integer> {
 
     @Option(
             names = "--include-secrets",
-            description = "Include files that usually contain secrets, such as .env and private keys. A node's own"
-                    + " keys and tokens are always refused.")
+            description =
+                    "Include files that usually contain secrets, such as .env, private keys, and files that Git ignores or that only their owner can read. A node's own"
+                            + " keys and tokens are always refused.")
     boolean includeSecrets;
 
     @Option(names = "--dry-run", description = "List what would be shared, and share nothing.")

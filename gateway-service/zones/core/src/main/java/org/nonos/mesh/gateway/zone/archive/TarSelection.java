@@ -7,10 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.zone.selection.CredentialFiles;
 import org.nonos.mesh.zone.selection.Exclusion;
+import org.nonos.mesh.zone.selection.GitIgnores;
 import org.nonos.mesh.zone.selection.PatternException;
 import org.nonos.mesh.zone.selection.SelectionRules;
 
@@ -21,6 +23,8 @@ public final class TarSelection {
     private static final int MAX_PATTERN_BYTES = 2 * SelectionRules.MAX_IGNORE_FILE_BYTES;
 
     private final Map<String, SelectionRules> rulesByPrefix = new HashMap<>();
+    private final Map<String, byte[]> gitFilesByPrefix = new HashMap<>();
+    private final Map<String, GitIgnores.Patterns> gitPatternsByPrefix = new HashMap<>();
     private final SelectionRules defaults;
     private final String rootName;
     private final boolean includeSecrets;
@@ -63,22 +67,50 @@ public final class TarSelection {
     private Optional<Exclusion> judge(String path, boolean folder, InputStream content) throws IOException {
         String prefix = path.substring(0, path.lastIndexOf('/') + 1);
         String name = path.substring(prefix.length());
-        boolean hasPatterns = !folder && name.equals(SelectionRules.IGNORE_FILE);
+        boolean ofGit = name.equals(GitIgnores.FILE);
+        boolean hasPatterns = !folder && (ofGit || name.equals(SelectionRules.IGNORE_FILE));
         byte[] head =
                 content.readNBytes(hasPatterns ? SelectionRules.MAX_IGNORE_FILE_BYTES + 1 : CredentialFiles.HEAD_BYTES);
         if (hasPatterns) {
             patternBytes += head.length;
             if (patternBytes > MAX_PATTERN_BYTES) {
-                throw refusal("The .meshignore files have more than 2 MiB together; use mesh share.");
+                throw refusal("The .meshignore and .gitignore files have more than 2 MiB together; use mesh share.");
             }
-            rulesByPrefix.put(prefix, rulesIn(prefix).enter(prefix, path, head));
+            if (ofGit) {
+                gitFilesByPrefix.put(prefix, head);
+            } else {
+                rulesByPrefix.put(prefix, rulesIn(prefix).enter(prefix, path, head));
+            }
         }
         boolean secret = !folder
                 && !includeSecrets
                 && CredentialFiles.isSecret(name, CredentialFiles.isPrivateKey(head, head.length));
-        return rulesIn(prefix)
-                .exclusion(path, rootName + "/" + path, folder)
-                .or(() -> secret ? Optional.of(Exclusion.SECRET) : Optional.empty());
+        SelectionRules rules = rulesIn(prefix);
+        return rules.exclusion(path, rootName + "/" + path, folder)
+                .or(() -> secret ? Optional.of(Exclusion.SECRET) : Optional.empty())
+                .or(() ->
+                        !includeSecrets && gitIgnoresIn(prefix).withholds(name, folder) && !rules.asksFor(path, folder)
+                                ? Optional.of(Exclusion.GIT_IGNORED)
+                                : Optional.empty());
+    }
+
+    private GitIgnores gitIgnoresIn(String prefix) {
+        GitIgnores git = GitIgnores.NONE.enter(rootName, gitPatternsOf(""));
+        for (int start = 0; start < prefix.length() && !gitFilesByPrefix.isEmpty(); ) {
+            int end = prefix.indexOf('/', start);
+            git = git.enter(prefix.substring(start, end), gitPatternsOf(prefix.substring(0, end + 1)));
+            start = end + 1;
+        }
+        return git;
+    }
+
+    /** A file inside a build is never parsed, so its mistakes stop nothing. */
+    private Supplier<GitIgnores.Patterns> gitPatternsOf(String prefix) {
+        byte[] file = gitFilesByPrefix.get(prefix);
+        return () -> file == null
+                ? GitIgnores.Patterns.NONE
+                : gitPatternsByPrefix.computeIfAbsent(
+                        prefix, _ -> GitIgnores.Patterns.NONE.and(prefix + GitIgnores.FILE, file));
     }
 
     private SelectionRules rulesIn(String prefix) {

@@ -75,6 +75,14 @@ class TarSelectionTest {
     }
 
     @Test
+    void whatGitIgnoresIsLeftOutUnlessItIsABuild() throws IOException {
+        String[] entries = {".gitignore=*.yml\ndist\ndata", "a/b.yml", "dist/", "dist/b.yml", "data/", "a/c"};
+        assertThat(leftOut("", false, entries))
+                .isEqualTo(Map.of("a/b.yml", Exclusion.GIT_IGNORED, "data/", Exclusion.GIT_IGNORED));
+        assertThat(leftOut("", true, entries)).isEmpty();
+    }
+
+    @Test
     void aRequestIsBounded() {
         String[] many = Collections.nCopies(TarSelection.MAX_ENTRIES + 1, "a").toArray(String[]::new);
         assertThatThrownBy(() -> leftOut("", false, many)).hasMessageContaining("at most 4,096 paths");

@@ -23,7 +23,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary = "Returns which of up to 4,096 entries of a tar archive `mesh share` would leave out, and"
-                + " stores nothing. The first 64 KiB of each file are enough. The .meshignore files must"
+                + " stores nothing. The first 64 KiB of each file are enough. The .meshignore and .gitignore files must"
                 + " be complete and come first, those of outer folders before those of inner ones. If a"
                 + " folder is left out, so is everything in it. The form-encoded header `Mesh-Title` names"
                 + " the folder that contains the entries.")
