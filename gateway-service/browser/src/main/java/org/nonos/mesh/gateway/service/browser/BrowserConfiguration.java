@@ -13,14 +13,17 @@ import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
 /** Wires names for browsers and for the SOCKS port. */
 @GatewayFeature
+@EnableConfigurationProperties(BrowserProperties.class)
 public class BrowserConfiguration {
 
     @Bean
     LocalWebServer gatewayLocalWebServer(
+            BrowserProperties properties,
             SiteServer server,
             NodeRoles roles,
             ZoneDisk disk,
@@ -43,6 +46,7 @@ public class BrowserConfiguration {
                     previous.getIfAvailable(() -> AdjacentSites.NONE),
                     new ServiceProxy(socksPort));
         };
-        return new LocalWebServer(server, routers, () -> socks.getObject().port());
+        return new LocalWebServer(
+                server, routers, () -> socks.getObject().port(), new Callers(properties.socksNamesForAll()));
     }
 }

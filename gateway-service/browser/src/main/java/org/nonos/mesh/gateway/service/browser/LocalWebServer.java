@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
@@ -36,16 +38,18 @@ public final class LocalWebServer implements LocalNames, AutoCloseable {
     private final SiteServer server;
     private final IntFunction<SiteRouter> routers;
     private final IntSupplier socksPort;
+    private final Callers callers;
     private @Nullable Started started;
 
     /**
      * @param routers is given the SOCKS port
      * @param socksPort 0 while nothing listens there
      */
-    LocalWebServer(SiteServer server, IntFunction<SiteRouter> routers, IntSupplier socksPort) {
+    LocalWebServer(SiteServer server, IntFunction<SiteRouter> routers, IntSupplier socksPort, Callers callers) {
         this.server = server;
         this.routers = routers;
         this.socksPort = socksPort;
+        this.callers = callers;
     }
 
     private synchronized Started started() {
@@ -72,9 +76,9 @@ public final class LocalWebServer implements LocalNames, AutoCloseable {
         boolean direct = exchange.port() == socksPort.getAsInt() || exchange.port() == webPort();
         try {
             if (host.endsWith(SiteRouter.LOCALHOST)) {
-                started().router().route(exchange, SiteRouter.LOCALHOST);
+                started().router().route(exchange, SiteRouter.LOCALHOST, callers);
             } else if (host.endsWith(SiteRouter.MESH) && !direct) {
-                started().router().route(exchange, SiteRouter.MESH);
+                started().router().route(exchange, SiteRouter.MESH, callers);
             } else if (THIS_MACHINE.contains(host)) {
                 describePort(exchange);
             } else {
@@ -115,7 +119,10 @@ public final class LocalWebServer implements LocalNames, AutoCloseable {
     }
 
     @Override
-    public Optional<String> addressOf(String host) {
+    public Optional<String> addressOf(String host, BooleanSupplier isOwnAccount) {
+        if (!callers.mayUse(host.substring(0, host.length() - SiteRouter.MESH.length()), isOwnAccount)) {
+            return Optional.empty();
+        }
         try {
             return started().router().names().locate(host).target() instanceof SiteTarget.Service service
                     ? Optional.of(service.address())
@@ -127,7 +134,11 @@ public final class LocalWebServer implements LocalNames, AutoCloseable {
     }
 
     @Override
-    public int webPort() {
+    public Socket connectToWeb(BooleanSupplier isOwnAccount) throws IOException {
+        return callers.connect(webPort(), isOwnAccount);
+    }
+
+    int webPort() {
         return started().listener().port();
     }
 

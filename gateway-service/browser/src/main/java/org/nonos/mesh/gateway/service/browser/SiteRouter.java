@@ -38,7 +38,7 @@ record SiteRouter(
     }
 
     /** @param suffix of the request's host: {@link #LOCALHOST} or {@link #MESH} */
-    void route(Exchange exchange, String suffix) throws IOException {
+    void route(Exchange exchange, String suffix, Callers callers) throws IOException {
         String name = exchange.host().substring(0, exchange.host().length() - suffix.length());
         Matcher link = LINK.matcher(exchange.target());
         if (link.matches()) {
@@ -48,10 +48,12 @@ record SiteRouter(
             Initiator.admitToAlias(exchange);
             serveAlias(name, exchange, suffix);
         } else if (suffix.equals(MESH) && name.endsWith(SiteNames.CAPSULE_SUFFIX)) {
+            callers.requireMayUse(name, exchange);
             Site site = capsules.view(((SiteTarget.Capsule) names.locate(name).target()).id());
             SitePolicy.openToMesh(exchange);
             new StaticFiles(site, exchange).serve();
         } else {
+            callers.requireMayUse(name, exchange);
             Optional<String> wanted = Initiator.admitToName(exchange);
             if (wanted.isPresent()) {
                 enter(

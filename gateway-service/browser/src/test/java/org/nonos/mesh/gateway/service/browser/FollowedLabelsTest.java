@@ -108,7 +108,7 @@ class FollowedLabelsTest extends WithWebServer {
     void thePublisherCannotLeadPastTheFollowWithAServiceOrADelegation() throws IOException {
         follow(Optional.of(ACCEPTED));
         publisher.setLabel("shop", "stable", ServiceAddress.of(Bytes32.ZERO).text());
-        assertThat(server.addressOf("stable.shop.mesh")).isEmpty();
+        assertThat(server.addressOf("stable.shop.mesh", () -> true)).isEmpty();
 
         publisher.setLabel("side", "www", REFUSED);
         publisher.setLabel("shop", "stable", "side");

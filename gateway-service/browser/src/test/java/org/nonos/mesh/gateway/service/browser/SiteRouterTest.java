@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -18,6 +19,36 @@ class SiteRouterTest extends WithWebServer {
         assertThat(ask("blog.mesh", "GET /f").body()).isEqualTo("first");
         assertThat(ask("blog.localhost", "GET /f?q").header("Location"))
                 .isEqualTo("http://" + aliasOf("blog") + "/f?q");
+    }
+
+    @Test
+    void anotherAccountGetsNothingByNameOrIdAndCannotTellWhichNamesExist() throws IOException {
+        String id = "0".repeat(64);
+        List<String> names = List.of("blog", "unknown", "stable.blog", "_".repeat(60) + "blog", id, id + ".capsule");
+        for (String name : names) {
+            for (String host : List.of(name + ".mesh", name + ".localhost")) {
+                assertThat(ask(server.connectToWeb(() -> false), host, "GET /f").status())
+                        .as(host)
+                        .isEqualTo(403);
+                assertThat(ask(new Socket("127.0.0.1", server.webPort()), host, "GET /f")
+                                .status())
+                        .as(host + " past the SOCKS port")
+                        .isEqualTo(403);
+            }
+        }
+    }
+
+    @Test
+    void anotherAccountCanUseAnAliasOrALink() throws IOException {
+        String link = mesh.add().share("news", "today".getBytes(UTF_8));
+        String address = link.replaceAll("^mesh:|[+/?].*", "");
+
+        assertThat(ask(server.connectToWeb(() -> false), aliasOf("blog"), "GET /f")
+                        .body())
+                .isEqualTo("first");
+        assertThat(ask(server.connectToWeb(() -> false), address + ".mesh", "GET /f")
+                        .body())
+                .isEqualTo("today");
     }
 
     @Test

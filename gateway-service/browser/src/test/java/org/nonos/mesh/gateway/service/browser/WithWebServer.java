@@ -92,7 +92,8 @@ abstract class WithWebServer {
         server = new LocalWebServer(
                 new SiteServer(new SimpleMeterRegistry().counter("requests")),
                 port -> new SiteRouter(names, aliases, zones, OneFile::new, AdjacentSites.NONE, new ServiceProxy(port)),
-                () -> SOCKS_PORT);
+                () -> SOCKS_PORT,
+                new Callers(false));
     }
 
     @AfterEach
@@ -106,9 +107,13 @@ abstract class WithWebServer {
 
     /** @param request method and target */
     Answer ask(String host, String request, String... headers) throws IOException {
+        return ask(server.connectToWeb(() -> true), host, request, headers);
+    }
+
+    Answer ask(Socket socket, String host, String request, String... headers) throws IOException {
         String head = request + " HTTP/1.0\r\nHost: " + host + "\r\n"
                 + Stream.of(headers).map(it -> it + "\r\n").collect(Collectors.joining()) + "\r\n";
-        try (Socket socket = new Socket("127.0.0.1", server.webPort())) {
+        try (socket) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write(head.getBytes(UTF_8));
             return new Answer(new String(socket.getInputStream().readAllBytes(), UTF_8));

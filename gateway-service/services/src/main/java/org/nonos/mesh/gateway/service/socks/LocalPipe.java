@@ -6,7 +6,7 @@ import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.gateway.service.stream.LocalConnection;
 
-/** Joins a program's connection with a port of this machine, until either end is done. */
+/** Joins a program's connection with one to the web server, until either end is done. */
 final class LocalPipe {
     /** The web server ends connections that are idle or stalled; a download may take days. */
     private static final long LONGEST_NANOS = TimeUnit.DAYS.toNanos(30);
@@ -15,8 +15,8 @@ final class LocalPipe {
 
     private LocalPipe() {}
 
-    static void run(LocalConnection program, int port) throws IOException {
-        try (Socket server = new Socket(SocksServer.ADDRESS, port)) {
+    static void run(LocalConnection program, Socket server) throws IOException {
+        try (server) {
             server.setTcpNoDelay(true);
             Thread.startVirtualThread(() -> {
                 try (server) {

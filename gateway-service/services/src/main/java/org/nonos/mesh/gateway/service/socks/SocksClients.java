@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.platform.net.DefaultRouter;
 
-/** Who may use the SOCKS port. It has no password, and opens every zone that the node has a name for. */
+/** Who may use the SOCKS port. It has no password, so {@link LocalNames} decides who may use the node's names. */
 public enum SocksClients {
     THIS_MACHINE,
 

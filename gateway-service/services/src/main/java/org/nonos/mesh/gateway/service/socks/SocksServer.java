@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ import org.nonos.mesh.gateway.service.stream.LocalConnection;
 import org.nonos.mesh.gateway.service.stream.StreamEnd;
 import org.nonos.mesh.gateway.service.stream.TcpBridge;
 import org.nonos.mesh.gateway.stream.ServiceLimits;
+import org.nonos.mesh.platform.net.LoopbackCaller;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -143,21 +145,42 @@ public final class SocksServer implements AutoCloseable {
         }
         LocalConnection connection = new LocalConnection(channel);
         open.add(connection);
-        Thread.ofVirtual().name("mesh-gateway-socks-connection").start(() -> serve(connection));
+        BooleanSupplier isOwnAccount = new AccountCheck(channel.remoteAddress(), channel.localAddress());
+        Thread.ofVirtual().name("mesh-gateway-socks-connection").start(() -> serve(connection, isOwnAccount));
     }
 
-    private void serve(LocalConnection connection) {
+    /** Asks the system only when a name is used, and remembers its answer for the connection. */
+    private static final class AccountCheck implements BooleanSupplier {
+        private final InetSocketAddress client;
+        private final InetSocketAddress server;
+        private @Nullable Boolean own;
+
+        AccountCheck(InetSocketAddress client, InetSocketAddress server) {
+            this.client = client;
+            this.server = server;
+        }
+
+        @Override
+        public synchronized boolean getAsBoolean() {
+            if (own == null) {
+                own = LoopbackCaller.isOwnAccount(client, server);
+            }
+            return own;
+        }
+    }
+
+    private void serve(LocalConnection connection, BooleanSupplier isOwnAccount) {
         try (connection) {
             try {
                 long deadlineNanos = in(limits.socksHandshakeMillis());
                 if (localNames.isPresent()
                         && FirstBytes.of(connection, deadlineNanos).isHttp()) {
-                    LocalPipe.run(connection, localNames.get().webPort());
+                    LocalPipe.run(connection, localNames.get().connectToWeb(isOwnAccount));
                     return;
                 }
                 SocksRequest request = SocksRequest.read(connection.input(deadlineNanos), connection.output());
                 requests.incrementAndGet();
-                connect(connection, request);
+                connect(connection, request, isOwnAccount);
             } catch (SocksRequest.Refused e) {
                 refusals.accept(e.code());
                 strays.refused(e.reason(), address(), e.asked());
@@ -195,7 +218,8 @@ public final class SocksServer implements AutoCloseable {
         return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    private void connect(LocalConnection connection, SocksRequest request) throws IOException {
+    private void connect(LocalConnection connection, SocksRequest request, BooleanSupplier isOwnAccount)
+            throws IOException {
         String host = TypedText.word(request.host()).toLowerCase(Locale.ROOT);
         if (!host.endsWith(SUFFIX)) {
             throw new SocksRequest.Refused(
@@ -207,25 +231,31 @@ public final class SocksServer implements AutoCloseable {
             bridge(connection, request, address(host), replies);
         } else if (request.port() == SSH_PORT
                 || (request.port() != HTTP_PORT && !request.isolation().isEmpty())) {
-            String address = names.addressOf(host)
+            String address = names.addressOf(host, isOwnAccount)
                     .orElseThrow(() -> new SocksRequest.Refused(
                             SocksRefusal.UNREACHABLE, replies.apply(SocksReply.HOST_UNREACHABLE)));
             bridge(connection, request, address, replies);
         } else {
             connection.output().write(replies.apply(SocksReply.SUCCEEDED));
-            connectByFirstBytes(connection, request, host, names);
+            connectByFirstBytes(connection, request, host, names, isOwnAccount);
         }
     }
 
     /** Any web page can make a browser ask for a name, so nothing is resolved until the program has shown that it is no browser. */
-    private void connectByFirstBytes(LocalConnection connection, SocksRequest request, String host, LocalNames names)
+    private void connectByFirstBytes(
+            LocalConnection connection,
+            SocksRequest request,
+            String host,
+            LocalNames names,
+            BooleanSupplier isOwnAccount)
             throws IOException {
         FirstBytes first = FirstBytes.of(connection, in(limits.reachMillis()));
         if (first == FirstBytes.TLS) {
             throw new SocksRequest.Refused(SocksRefusal.TLS_TO_NAME, SocksRequest.TLS_ALERT);
         }
-        Optional<String> address =
-                first == FirstBytes.HTTP || first == FirstBytes.OTHER ? names.addressOf(host) : Optional.empty();
+        Optional<String> address = first == FirstBytes.HTTP || first == FirstBytes.OTHER
+                ? names.addressOf(host, isOwnAccount)
+                : Optional.empty();
         if (address.isPresent()) {
             bridge(
                     connection,
@@ -236,7 +266,7 @@ public final class SocksServer implements AutoCloseable {
                                     "502 No web server answered at this name; try again when its host is online")
                             : new byte[0]);
         } else if (first.isHttp()) {
-            LocalPipe.run(connection, names.webPort());
+            LocalPipe.run(connection, names.connectToWeb(isOwnAccount));
         } else if (first == FirstBytes.OTHER) {
             throw new SocksRequest.Refused(SocksRefusal.UNREACHABLE, new byte[0]);
         }
