@@ -76,7 +76,9 @@ class RollingIT {
         while (ports.size() <= SERVERS) {
             ports.add(FreePorts.tcp());
         }
-        try (TestMesh mesh = TestMesh.of(SERVERS + 1).start();
+        try (TestMesh mesh = TestMesh.of(SERVERS + 1)
+                        .settings("--mesh.gateway.metrics-show-names=true")
+                        .start();
                 ScheduledExecutorService visitor = Executors.newSingleThreadScheduledExecutor()) {
             mesh.awaitLinked();
             publisher = mesh.node(1);

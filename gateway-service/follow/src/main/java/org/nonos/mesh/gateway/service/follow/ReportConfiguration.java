@@ -1,10 +1,12 @@
 package org.nonos.mesh.gateway.service.follow;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.config.MeterFilter;
 import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowReporter;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
+import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.signal.FreshReports;
 import org.nonos.mesh.gateway.signal.SignalSender;
 import org.nonos.mesh.gateway.zone.ZoneContext;
@@ -13,11 +15,22 @@ import org.nonos.mesh.gateway.zone.node.ReleaseService;
 import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.gateway.zone.node.RolloutOutcomes;
 import org.nonos.mesh.platform.HostName;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
 /** Wires the reports of followers. */
 @GatewayFeature
+@EnableConfigurationProperties(MetricNameProperties.class)
 public class ReportConfiguration {
+    /** The registry is made before the identity, so the filter asks for that only when it needs it. */
+    @Bean
+    MeterFilter gatewayMetricPseudonyms(MetricNameProperties properties, ObjectProvider<IdentityCustody> identity) {
+        return properties.metricsShowNames()
+                ? new MeterFilter() {}
+                : new MetricPseudonyms(() -> identity.getObject().key().deriveSecret("metric-name"));
+    }
+
     @Bean
     ReportService gatewayReports(NodeRoles roles) {
         return new ReportService(roles);
