@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.platform.process.Processes;
+import org.nonos.mesh.platform.process.UnprivilegedShell;
 import org.nonos.mesh.platform.process.UserShell;
 import org.nonos.mesh.protocol.text.Durations;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -33,7 +34,19 @@ public record ShellHook(String command, Optional<Duration> timeout, boolean quie
 
     @Override
     public void run(Run run) throws IOException, InterruptedException {
-        ProcessBuilder builder = UserShell.command(command)
+        Optional<UnprivilegedShell> shell = CheckAccount.shellFor(command, run);
+        try {
+            run(run, shell);
+        } finally {
+            if (shell.isPresent()) {
+                shell.get().close();
+            }
+        }
+    }
+
+    private void run(Run run, Optional<UnprivilegedShell> shell) throws IOException, InterruptedException {
+        ProcessBuilder builder = shell.map(it -> it.command(command))
+                .orElseGet(() -> UserShell.command(command))
                 .redirectOutput(quiet ? ProcessBuilder.Redirect.DISCARD : ProcessBuilder.Redirect.INHERIT)
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().putAll(run.variables());
@@ -42,7 +55,10 @@ public record ShellHook(String command, Optional<Duration> timeout, boolean quie
         output.ifPresent(it -> it.collect(builder));
         Runnable copy = () -> output.filter(_ -> !quiet).ifPresent(it -> it.copyTo(System.out));
         Process process = builder.start();
-        Thread onExit = new Thread(() -> Processes.stopTree(process.toHandle(), STOP_TIMEOUT));
+        Thread onExit = new Thread(() -> {
+            Processes.stopTree(process.toHandle(), STOP_TIMEOUT);
+            shell.ifPresent(ShellHook::closeAtExit);
+        });
         Optional<String> problem;
         try {
             Runtime.getRuntime().addShutdownHook(onExit);
@@ -56,7 +72,16 @@ public record ShellHook(String command, Optional<Duration> timeout, boolean quie
             Files.deleteIfExists(run.processFile());
         }
         if (problem.isPresent()) {
+            shell.ifPresent(_ -> System.err.println(CheckAccount.NOTE));
             throw new HookFailure(problem.get() + output.map(HookOutput::clause).orElse(""));
+        }
+    }
+
+    private static void closeAtExit(UnprivilegedShell shell) {
+        try {
+            shell.close();
+        } catch (IOException _) {
+            // The release was not installed, and the next run stages it again.
         }
     }
 
