@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.command.site;
 
+import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.zone.SiteApi;
@@ -9,6 +10,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.command.capsule.CapsuleFetch;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.platform.desktop.Browser;
+import org.nonos.mesh.platform.desktop.SecretUrl;
 import org.nonos.mesh.protocol.text.TypedId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +41,7 @@ public final class OpenCommand implements Callable<Integer> {
     boolean stale;
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         try (NodeClient client = node.connect()) {
             TypedId.parse(target.split("/", 2)[0])
                     .asOptional()
@@ -48,7 +50,9 @@ public final class OpenCommand implements Callable<Integer> {
             node.show(System.out, site, it -> System.out.println(it.url()));
             Browser browser = Browser.ofThisSystem();
             browser.localhostHint().ifPresent(hint -> System.err.println("note: " + hint));
-            if (!print && !node.json && !browser.open(site.value().url())) {
+            if (!print
+                    && !node.json
+                    && !SecretUrl.openWithoutWaiting(browser, site.value().url())) {
                 System.err.println(
                         "no browser was started; open this URL in one on the node's machine, or name one in $BROWSER");
             }
