@@ -180,7 +180,7 @@ final class CircuitBuilder {
                         "handle", Long.toString(circuit.handle),
                         "hops", Integer.toString(path.hops().size()),
                         "path", names(path),
-                        "anonymity", path.anonymity())));
+                        "anonymity", path.label())));
         return Optional.of(new BuildOutcome.Built(circuit.finished(clocks.steadyMillis()), circuit.request));
     }
 

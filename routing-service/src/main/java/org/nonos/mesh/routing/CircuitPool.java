@@ -13,6 +13,7 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.routing.path.FullPaths;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathRequest;
 import org.nonos.mesh.routing.path.PathSelection;
@@ -24,23 +25,36 @@ final class CircuitPool {
     /** A draining circuit without streams is destroyed after this: its user had time to open one. */
     private static final long DRAIN_GRACE_MILLIS = 10_000;
 
+    /** The streams of a short circuit may take this long to end once a longer path exists. Their users then ask for a new circuit. */
+    private static final long REPLACE_GRACE_MILLIS = 5_000;
+
     private final RoutingLimits limits;
+    private final FullPaths fullPaths;
     private final PathSelection paths;
     private final SpareDemand spares;
     private final RelayEvidence evidence;
     private final BuildPace pace;
     private final Map<Long, OriginCircuit> byHandle = new TreeMap<>();
 
-    CircuitPool(RoutingLimits limits, PathSelection paths, SpareDemand spares, RelayEvidence evidence, BuildPace pace) {
+    CircuitPool(
+            RoutingLimits limits,
+            PathSelection paths,
+            FullPaths fullPaths,
+            SpareDemand spares,
+            RelayEvidence evidence,
+            BuildPace pace) {
         this.pace = pace;
         this.limits = limits;
         this.paths = paths;
+        this.fullPaths = fullPaths;
         this.spares = spares;
         this.evidence = evidence;
     }
 
-    void add(OriginCircuit circuit, CircuitPurpose purpose) {
+    /** @param hopsOffered how many hops the longest path had when this one was drawn, or 0 if that is not known */
+    void add(OriginCircuit circuit, CircuitPurpose purpose, int hopsOffered) {
         circuit.purpose = purpose;
+        circuit.hopsOffered = Math.max(circuit.path.hops().size(), hopsOffered);
         byHandle.put(circuit.handle, circuit);
     }
 
@@ -78,6 +92,8 @@ final class CircuitPool {
                 .filter(circuit -> !isOld(circuit, clocks))
                 .filter(circuit -> circuit.traffic == null || circuit.traffic == request.traffic())
                 .filter(circuit -> serves.test(circuit.path))
+                .filter(circuit ->
+                        !circuit.path.isShort() || !fullPaths.forbidsShortPath(request, purpose, clocks.wallMillis()))
                 .min(Comparator.comparing((OriginCircuit circuit) -> circuit.path, Path.BY_ANONYMITY)
                         .thenComparingLong(circuit -> circuit.createdAtMillis))
                 .filter(circuit -> !paths.isOutdone(circuit.path, clocks.wallMillis()))
@@ -202,6 +218,7 @@ final class CircuitPool {
                 case CircuitState.Lent _, CircuitState.Draining _ -> oldAtMillis;
             };
             due = Math.min(due, Math.min(own, circuit.firstAnswer.dueAtMillis()));
+            due = Math.min(due, circuit.replaceAtMillis);
         }
         return due;
     }
@@ -210,6 +227,10 @@ final class CircuitPool {
         long steadyMillis = clocks.steadyMillis();
         if (circuit.ageMillis(steadyMillis) >= limits.circuitLifeMillis()) {
             destroy(circuit, "lifetime", out);
+            return;
+        }
+        if (circuit.path.isShort() && isDueForReplacement(circuit, clocks)) {
+            destroy(circuit, "outdone", out);
             return;
         }
         long graceMillis = pace.stretch(FirstAnswer.TIMEOUT_MILLIS, steadyMillis) - FirstAnswer.TIMEOUT_MILLIS;
@@ -235,6 +256,17 @@ final class CircuitPool {
                 }
             }
         }
+    }
+
+    /** A longer path that existed when the circuit was drawn did not suit its request, and would not suit the next either. */
+    private boolean isDueForReplacement(OriginCircuit circuit, Clocks clocks) {
+        if (fullPaths.hopsOffered(circuit.path.destination(), circuit.purpose, clocks.wallMillis())
+                <= circuit.hopsOffered) {
+            circuit.replaceAtMillis = Long.MAX_VALUE;
+            return false;
+        }
+        circuit.replaceAtMillis = Math.min(circuit.replaceAtMillis, clocks.steadyMillis() + REPLACE_GRACE_MILLIS);
+        return circuit.isIdle() || clocks.steadyMillis() >= circuit.replaceAtMillis;
     }
 
     /** Its successor is built ahead. */

@@ -6,11 +6,14 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.routing.path.PathPolicy;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
 
 /** Why there is no circuit, in words for the operator. */
 final class CircuitRefusals {
+
+    static final String SHORT_PATH = "short-path";
 
     private final NodeId self;
     private final Nodes nodes;
@@ -60,6 +63,14 @@ final class CircuitRefusals {
         String last = request.lastFailure();
         if (!lineUp) {
             return Decoded.refused("gateway-away", "routing is not connected to the gateway");
+        }
+        if (request.hasOnlyShortPath()) {
+            return Decoded.refused(
+                    SHORT_PATH,
+                    "the only path to " + name
+                            + " has fewer than two relays, and this node has known a full path; wait for"
+                            + " the missing nodes, or accept less anonymity with " + PathPolicy.ALLOW_SHORTENING
+                            + "=true");
         }
         if (last.equals("no-path")) {
             return Decoded.refused(

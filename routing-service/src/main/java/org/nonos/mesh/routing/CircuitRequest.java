@@ -22,6 +22,9 @@ final class CircuitRequest {
     final Set<NodeId> failedAt = new HashSet<>();
     int attempts;
 
+    /** How many hops the longest path had when a short one was last drawn for it. */
+    int hopsOffered;
+
     /** Whether it waits up to {@link RoutingLimits#longestAcquireMillis}, for dead links to time out. */
     boolean prolonged;
 
@@ -50,9 +53,14 @@ final class CircuitRequest {
         lastFailure = reason;
     }
 
+    /** Returns whether the only path is shorter than one that this node has known. */
+    boolean hasOnlyShortPath() {
+        return !building && lastFailure.equals(CircuitRefusals.SHORT_PATH);
+    }
+
     /** The mesh, as it is known, has no path for it. */
     boolean hasNoPath() {
-        return !building && lastFailure.equals("no-path");
+        return hasOnlyShortPath() || (!building && lastFailure.equals("no-path"));
     }
 
     String lastFailure() {

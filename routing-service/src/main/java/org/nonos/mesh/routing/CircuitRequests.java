@@ -13,6 +13,7 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.routing.path.FullPaths;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathRequest;
 import org.nonos.mesh.routing.path.PathSelection;
@@ -34,6 +35,7 @@ final class CircuitRequests {
     private final RoutingLimits limits;
     private final CircuitRefusals refusals;
     private final PathSelection paths;
+    private final FullPaths fullPaths;
     private final FareMarket market;
     private final CircuitPool pool;
     private final CircuitBuilder builder;
@@ -44,11 +46,13 @@ final class CircuitRequests {
     private boolean lineUp;
     private long tickDueAtMillis = Long.MAX_VALUE;
     private long bypassedUntilMillis = Long.MIN_VALUE;
+    private long refusingUntilMillis = Long.MIN_VALUE;
 
     CircuitRequests(
             RoutingLimits limits,
             CircuitRefusals refusals,
             PathSelection paths,
+            FullPaths fullPaths,
             FareMarket market,
             CircuitPool pool,
             CircuitBuilder builder,
@@ -60,6 +64,7 @@ final class CircuitRequests {
         this.limits = limits;
         this.refusals = refusals;
         this.paths = paths;
+        this.fullPaths = fullPaths;
         this.market = market;
         this.pool = pool;
         this.builder = builder;
@@ -131,6 +136,14 @@ final class CircuitRequests {
         Optional<Path> path =
                 paths.choose(request.path, request.purpose, fare.order().fare(), request.failedAt, present(), clocks);
         boolean patient = clocks.steadyMillis() < request.patientUntilMillis;
+        if (wouldHideLess(request, path, clocks)) {
+            request.failed(CircuitRefusals.SHORT_PATH);
+            if (!patient) {
+                refusingUntilMillis = clocks.steadyMillis() + limits.circuitLifeMillis();
+                pause(request, clocks);
+            }
+            return;
+        }
         if (path.isEmpty()
                 && paths.isSelf(request.path.destination())
                 && paths.isSmallMesh()
@@ -151,6 +164,10 @@ final class CircuitRequests {
                 || (hasTimeToSpare && paths.awaitsDestinationsList(path.get(), clocks))) {
             return;
         }
+        if (path.get().isShort()) {
+            request.hopsOffered =
+                    fullPaths.hopsOffered(request.path.destination(), request.purpose, clocks.wallMillis());
+        }
         request.attempts++;
 
         request.building = true;
@@ -158,6 +175,20 @@ final class CircuitRequests {
                 ? paths.spread(path.get(), request.path, request.failedAt, announcedLegs(), clocks)
                 : path.get();
         settle(start(request, chosen, fare, clocks, out), clocks, out);
+    }
+
+    /** A host that meets a visitor at its own node without a circuit answers so soon that the visitor can tell. */
+    private boolean wouldHideLess(CircuitRequest request, Optional<Path> path, Clocks clocks) {
+        boolean isShort = path.map(Path::isShort)
+                .orElseGet(() -> request.purpose == CircuitPurpose.SERVICE_RENDEZVOUS
+                        && paths.isSelf(request.path.destination())
+                        && paths.isSmallMesh());
+        return isShort && fullPaths.forbidsShortPath(request.path, request.purpose, clocks.wallMillis());
+    }
+
+    /** Returns whether a request has been held back for a short path within a circuit's lifetime, and no full path was built since. */
+    boolean refusesShortPaths(long steadyMillis) {
+        return steadyMillis < refusingUntilMillis;
     }
 
     private Optional<BuildOutcome> start(
@@ -249,10 +280,15 @@ final class CircuitRequests {
             case BuildOutcome.Built built -> {
                 if (built.circuit().path.hops().size() >= Path.FULL_HOPS) {
                     pool.dropOutdone(clocks, out);
+                    refusingUntilMillis = Long.MIN_VALUE;
                 }
+                outcome.request()
+                        .ifPresent(asked ->
+                                fullPaths.built(built.circuit().path, asked.purpose, asked.path, clocks.wallMillis()));
                 pool.add(
                         built.circuit(),
-                        outcome.request().map(asked -> asked.purpose).orElse(CircuitPurpose.GENERAL));
+                        outcome.request().map(asked -> asked.purpose).orElse(CircuitPurpose.GENERAL),
+                        outcome.request().map(asked -> asked.hopsOffered).orElse(0));
                 if (paths.isSelf(built.circuit().path.destination())) {
                     bypassedUntilMillis = Long.MIN_VALUE;
                 }

@@ -26,6 +26,12 @@ final class OriginCircuit {
     /** How much of its use has become evidence. */
     long observedMebibytes;
 
+    /** For a short circuit, the hops of the longest path when it was drawn, or its own if they are more. */
+    int hopsOffered;
+
+    /** When a short circuit has to make way for a longer path. */
+    long replaceAtMillis = Long.MAX_VALUE;
+
     /** Whether it has been counted for its relays. */
     boolean hasHeld;
 

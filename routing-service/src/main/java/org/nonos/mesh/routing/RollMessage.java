@@ -11,7 +11,7 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.topology.Roll;
 
-/** What linked peers say to each other of the roll: frames of routing's layer. */
+/** What linked peers say to each other of the roll and of link-states: frames of routing's layer. */
 public sealed interface RollMessage {
 
     /** The frame's message number. */
@@ -227,6 +227,41 @@ public sealed interface RollMessage {
         }
     }
 
+    /** Asks for the link-states that the peer holds; no payload. */
+    record AskLinkStates() implements RollMessage {
+        static final int NUMBER = 13;
+
+        @Override
+        public int number() {
+            return NUMBER;
+        }
+
+        @Override
+        public byte[] encode() {
+            return new byte[0];
+        }
+    }
+
+    /** A part of the answer: {@code (length u16 | link-state)*}, at most {@value #MAX_STATES}. */
+    record LinkStates(List<byte[]> states) implements RollMessage {
+        static final int NUMBER = 14;
+
+        /** So many of the longest link-states fit into a frame. */
+        static final int MAX_STATES = 32;
+
+        @Override
+        public int number() {
+            return NUMBER;
+        }
+
+        @Override
+        public byte[] encode() {
+            ByteWriter out = new ByteWriter();
+            states.forEach(state -> out.u16(state.length).bytes(state));
+            return out.toArray();
+        }
+    }
+
     /** Refuses "unknown-message" for numbers that a later version may use. */
     static Decoded<RollMessage> decode(int number, byte[] payload) {
         ByteReader in = new ByteReader(payload);
@@ -270,6 +305,14 @@ public sealed interface RollMessage {
                         .limit(Math.min(payload.length / Long.BYTES, Summary.MAX_FINGERPRINTS))
                         .toList();
                 yield in.finish(() -> new Summary(fingerprints));
+            }
+            case AskLinkStates.NUMBER -> in.finish(AskLinkStates::new);
+            case LinkStates.NUMBER -> {
+                List<byte[]> states = new ArrayList<>();
+                while (!in.failed() && in.remaining() > 0 && states.size() < LinkStates.MAX_STATES) {
+                    states.add(in.bytes(in.u16()));
+                }
+                yield in.finish(() -> new LinkStates(states));
             }
             default -> Decoded.refused("unknown-message", "routing message " + number);
         };

@@ -37,6 +37,7 @@ final class RollSide {
     private final RollReader reader;
     private final RollResponder responder;
     private final PeerRecords records;
+    private final LinkStateExchange linkStates;
     private final RollLinePublisher publisher;
     private final AddressChecker checker;
     private final Recommendations recommendations;
@@ -45,9 +46,17 @@ final class RollSide {
     private boolean checking;
     private long guardsWaitUntilMillis = Long.MAX_VALUE;
 
-    RollSide(NodeId self, Roll roll, Nodes nodes, PeerRecords records, RelayDialler dialler, RandomGenerator random) {
+    RollSide(
+            NodeId self,
+            Roll roll,
+            Nodes nodes,
+            PeerRecords records,
+            LinkStateExchange linkStates,
+            RelayDialler dialler,
+            RandomGenerator random) {
         this.witnesses = new Witnesses(roll, nodes, dialler, random);
         this.records = records;
+        this.linkStates = linkStates;
         this.self = self;
         this.roll = roll;
         this.nodes = nodes;
@@ -259,6 +268,9 @@ final class RollSide {
                 witnesses.askedBy(peer, salt, clocks.steadyMillis(), out);
             case Decoded.Ok<RollMessage>(RollMessage.Summary(List<Long> fingerprints)) ->
                 witnesses.toldBy(peer, fingerprints, clocks.steadyMillis());
+            case Decoded.Ok<RollMessage>(RollMessage.AskLinkStates()) -> linkStates.askedBy(frame.peer(), clocks, out);
+            case Decoded.Ok<RollMessage>(RollMessage.LinkStates(List<byte[]> states)) ->
+                linkStates.toldBy(frame.peer(), states, clocks, out);
             case Decoded.Ok<RollMessage>(RollMessage.AskProven()) ->
                 recommendations.askedBy(peer, clocks.steadyMillis(), out);
             case Decoded.Ok<RollMessage>(RollMessage.Proven(List<byte[]> lines)) ->

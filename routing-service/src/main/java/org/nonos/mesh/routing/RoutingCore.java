@@ -21,9 +21,9 @@ import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RadiusRule;
-import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.BlockingGuards;
 import org.nonos.mesh.routing.path.DoorChoice;
+import org.nonos.mesh.routing.path.FullPaths;
 import org.nonos.mesh.routing.path.GuardPolicy;
 import org.nonos.mesh.routing.path.GuardShortage;
 import org.nonos.mesh.routing.path.Guards;
@@ -53,8 +53,14 @@ import org.nonos.mesh.routing.topology.ZoneNodes;
 public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect> {
 
     /** Those whose rows the core is given at its start. */
-    public static final List<String> TABLES =
-            List.of(Guards.TABLE, Vanguards.TABLE, FirstSeen.TABLE, Roll.TABLE, ProvenAddresses.TABLE, DoorTable.TABLE);
+    public static final List<String> TABLES = List.of(
+            Guards.TABLE,
+            Vanguards.TABLE,
+            FirstSeen.TABLE,
+            Roll.TABLE,
+            ProvenAddresses.TABLE,
+            DoorTable.TABLE,
+            FullPaths.TABLE);
 
     /** What has no deadline of its own, such as expiry and the retry of guards, is looked after this often. */
     private static final long UPKEEP_MILLIS = 120_000;
@@ -63,7 +69,6 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
 
     private final UpkeepTimer timer = new UpkeepTimer();
     private final PathPolicy policy;
-    private final NodeId self;
     private final Nodes nodes;
     private final TopologyTable topology;
     private final LinkStatePublisher publisher;
@@ -81,6 +86,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private final Guards guards;
     private final BlockingGuards blocking;
     private final Vanguards vanguards;
+    private final FullPaths fullPaths;
+    private final LinkStateExchange linkStates;
     private final GuardShortage shortage;
     private final StorerNews storers;
     private final NeighbourLinks neighbours;
@@ -109,7 +116,6 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             CircuitHandshake handshake,
             int keyBytes,
             RandomGenerator random) {
-        this.self = self;
         this.policy = policy;
         this.nodes = new Nodes(self, limits.maxNodes());
         this.topology = new TopologyTable(limits.maxNodes());
@@ -123,7 +129,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         this.presence = new Presence(nodes, roll, topology, policy.smallMeshNodes());
         this.probes = new RelayProbes(nodes, dialler, random);
         this.records = new PeerRecords(nodes, dialler, limits);
-        this.rollSide = new RollSide(self, roll, nodes, records, dialler, random);
+        this.linkStates = new LinkStateExchange(nodes, topology, publisher);
+        this.rollSide = new RollSide(self, roll, nodes, records, linkStates, dialler, random);
         this.weights = new Weights(policy, nodes, topology);
         this.guards = new Guards(guardPolicy, policy, nodes, seen, weights, random);
         this.blocking = new BlockingGuards(guards);
@@ -134,6 +141,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
 
         PathChooser chooser = new PathChooser(self, nodes, topology, policy, weights, blocking, random);
         this.vanguards = new Vanguards(chooser, random);
+        this.fullPaths = new FullPaths(chooser, policy);
         stored.forEach(this::restore);
         // Handles begin anywhere, so that the gateway cannot mistake one of a former run for one of this.
         long firstHandle = random.nextLong() >>> 2;
@@ -144,13 +152,14 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         PathSelection paths = new PathSelection(nodes, topology, chooser, blocking, suspects, vanguards);
         this.market = new FareMarket(chooser);
         this.pace = new BuildPace(limits);
-        this.pool = new CircuitPool(limits, paths, spares, evidence, pace);
+        this.pool = new CircuitPool(limits, paths, fullPaths, spares, evidence, pace);
         CircuitBuilder builder =
                 new CircuitBuilder(nodes, evidence, vanguards, handshake, anchors, keyBytes, pace, firstHandle);
         this.circuits = new CircuitRequests(
                 limits,
                 new CircuitRefusals(self, nodes),
                 paths,
+                fullPaths,
                 market,
                 pool,
                 builder,
@@ -158,7 +167,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 new CircuitStems(limits.idleMillis(), random),
                 pace);
         this.sets = new LegSets(circuits, pool, new TransferPaths(chooser), limits.maxWaiting());
-        this.report = new RoutingReport(nodes, topology, guards, blocking, pool, builder, circuits);
+        this.report = new RoutingReport(nodes, topology, guards, blocking, pool, builder, circuits, fullPaths);
     }
 
     private void restore(Write row) {
@@ -175,6 +184,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             vanguards.restore(row.key(), value);
         } else if (value != null && row.table().equals(FirstSeen.TABLE)) {
             seen.restore(row.key(), value);
+        } else if (value != null && row.table().equals(FullPaths.TABLE)) {
+            fullPaths.restore(row.key(), value);
         }
     }
 
@@ -279,6 +290,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 blocking.linkChanged(up.peer());
                 dialler.linked(up.peer());
                 records.linked(up.peer(), out);
+                linkStates.linked(up.peer(), out);
                 publisher.linksChanged(clocks.steadyMillis());
             }
             case RoutingInput.LinkDown down -> {
@@ -306,7 +318,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.RecordGone gone -> nodes.recordGone(gone.node());
             case RoutingInput.TrustChanged trust -> nodes.trust(trust.node(), trust.verdict(), trust.score());
             case RoutingInput.TallyChanged(var score) -> nodes.tally(score.node(), score.earned(), score.doubted());
-            case RoutingInput.LinkStateIn in -> linkState(in.encoded(), clocks, out);
+            case RoutingInput.LinkStateIn in ->
+                linkStates.take(in.encoded(), clocks).ifPresent(code -> out.add(new RoutingEffect.Refused(code)));
             case RoutingInput.LinkStateSigned signed -> signed(signed.state(), clocks, out);
             case RoutingInput.LinkStateUnpublished ignored -> publisher.again(clocks.steadyMillis());
             case RoutingInput.CreateIn create -> {
@@ -402,6 +415,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
 
         List<Write> writes = new ArrayList<>(guards.changes(nowMillis));
         writes.addAll(vanguards.changes(nowMillis));
+        writes.addAll(fullPaths.changes(nowMillis));
         writes.addAll(seen.changes(nowMillis));
         writes.addAll(rollSide.changes());
         writes.addAll(nodes.doors().changes());
@@ -430,21 +444,6 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                             .filter(node -> !node.lacksVerification())
                             .isPresent()) {
                 seen.saw(record.node(), nowMillis);
-            }
-        }
-    }
-
-    private void linkState(byte[] encoded, Clocks clocks, Effects<RoutingEffect> out) {
-        switch (LinkState.decode(encoded)) {
-            case Decoded.Refused<LinkState>(String code, String ignored) -> out.add(new RoutingEffect.Refused(code));
-            case Decoded.Ok<LinkState>(LinkState state) -> {
-                if (state.issuer().equals(self)) {
-                    publisher.heardOwn(state.sequence(), clocks.steadyMillis());
-                } else {
-                    boolean known = nodes.find(state.issuer()).isPresent();
-                    topology.offer(state, known, clocks.wallMillis())
-                            .ifPresent(code -> out.add(new RoutingEffect.Refused(code)));
-                }
             }
         }
     }

@@ -9,6 +9,9 @@ import org.nonos.mesh.routing.path.BlockingGuards.Blocker;
  * @param nodesKnown nodes that can be hops, ourselves included
  * @param reduced whether a circuit that stands hides less than it should
  * @param anonymity of the weakest circuit that stands, or what circuits would be like
+ * @param hasFullPath whether a full path leads to any node
+ * @param knewFullPath whether this node remembers a full path, which it does not shorten
+ * @param refusesShortPaths whether a request was lately refused because its path would have been shortened
  * @param recentBuilds of the last builds, at most 20
  * @param recentFailures how many of these failed
  */
@@ -25,6 +28,9 @@ public record RoutingFacts(
         int waiting,
         boolean reduced,
         String anonymity,
+        boolean hasFullPath,
+        boolean knewFullPath,
+        boolean refusesShortPaths,
         int recentBuilds,
         int recentFailures,
         GuardFacts guards) {
@@ -38,6 +44,6 @@ public record RoutingFacts(
         static final GuardFacts NONE = new GuardFacts(0, 0, 100, List.of());
     }
 
-    public static final RoutingFacts NONE =
-            new RoutingFacts(false, false, 1, 0, 0, 0, 0, 0, 0, 0, false, "no circuit yet", 0, 0, GuardFacts.NONE);
+    public static final RoutingFacts NONE = new RoutingFacts(
+            false, false, 1, 0, 0, 0, 0, 0, 0, 0, false, "no circuit yet", false, false, false, 0, 0, GuardFacts.NONE);
 }

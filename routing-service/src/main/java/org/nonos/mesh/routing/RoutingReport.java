@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.routing.path.BlockingGuards;
+import org.nonos.mesh.routing.path.FullPaths;
 import org.nonos.mesh.routing.path.Guards;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathChooser;
@@ -24,6 +25,7 @@ final class RoutingReport {
     private final CircuitPool pool;
     private final CircuitBuilder builder;
     private final CircuitRequests requests;
+    private final FullPaths fullPaths;
 
     RoutingReport(
             Nodes nodes,
@@ -32,7 +34,9 @@ final class RoutingReport {
             BlockingGuards blocking,
             CircuitPool pool,
             CircuitBuilder builder,
-            CircuitRequests requests) {
+            CircuitRequests requests,
+            FullPaths fullPaths) {
+        this.fullPaths = fullPaths;
         this.nodes = nodes;
         this.topology = topology;
         this.guards = guards;
@@ -75,7 +79,10 @@ final class RoutingReport {
                 bypassed || weakest.filter(Path::reduced).isPresent(),
                 bypassed
                         ? "reduced anonymity: no circuit leads back to this node"
-                        : weakest.map(Path::anonymity).orElseGet(() -> prospect(nodesKnown)),
+                        : weakest.map(Path::label).orElseGet(() -> prospect(nodesKnown)),
+                fullPaths.hasAny(nowMillis),
+                fullPaths.knewAny(),
+                requests.refusesShortPaths(clocks.steadyMillis()),
                 builder.history().builds(),
                 builder.history().failures(),
                 new RoutingFacts.GuardFacts(

@@ -47,6 +47,7 @@ final class MiniMesh {
     static final ProofCycles CYCLES = ProofCycles.ofSeconds(60);
     static final RoutingLimits LIMITS = RoutingLimits.DEFAULT;
 
+    static final PathPolicy SHORTENING = new PathPolicy(0.75, 20, 65_536, 0.25, 0.25, 0.05, 0.15, 24, true);
     private static final long EPOCH_MILLIS = 1_800_000_000_000L;
 
     private final VirtualTime time = new VirtualTime();
@@ -81,6 +82,10 @@ final class MiniMesh {
 
     /** @param stored what node 0 persisted before */
     MiniMesh(int size, long seed, List<Write> stored) {
+        this(size, seed, stored, PathPolicy.DEFAULT);
+    }
+
+    MiniMesh(int size, long seed, List<Write> stored, PathPolicy policy) {
         Random random = new Random(seed);
         for (int node = 0; node < size; node++) {
 
@@ -90,7 +95,7 @@ final class MiniMesh {
             keys.put(node, OnionKeys.of(id(node), secret));
             seen.put(node, new ArrayList<>());
             hosts.put(node, new SimulatedHost(time, EPOCH_MILLIS));
-            start(node, core(node, random, seed, node == 0 ? stored : List.of()));
+            start(node, core(node, random, seed, node == 0 ? stored : List.of(), policy));
         }
         loops.keySet().forEach(node -> {
             give(node, new RoutingInput.OnionKeysReady(keys.get(node)));
@@ -149,12 +154,16 @@ final class MiniMesh {
     }
 
     static RoutingCore core(int node, Random keys, long seed, List<Write> stored) {
+        return core(node, keys, seed, stored, PathPolicy.DEFAULT);
+    }
+
+    static RoutingCore core(int node, Random keys, long seed, List<Write> stored, PathPolicy policy) {
         return new RoutingCore(
                 id(node),
                 new Realm("test"),
                 CYCLES,
                 LIMITS,
-                PathPolicy.DEFAULT,
+                policy,
                 GuardPolicy.DEFAULT,
                 RadiusRule.ALWAYS_ZERO,
                 stored,
@@ -220,6 +229,12 @@ final class MiniMesh {
                 loops.keySet().stream()
                         .filter(other -> other != node)
                         .forEach(other -> send(other, new RoutingInput.LinkStateIn(publish.encoded())));
+            case RoutingEffect.Send(NodeId peer, RollMessage message)
+            when message instanceof RollMessage.AskLinkStates || message instanceof RollMessage.LinkStates ->
+                loops.keySet().stream()
+                        .filter(other -> id(other).equals(peer))
+                        .forEach(other ->
+                                send(other, new RoutingInput.FrameIn(id(node), message.number(), message.encode())));
             case RoutingEffect.CreateOrigin create ->
                 request(node, create.handle(), node, create.firstHop(), create.handshake(), 0);
             case RoutingEffect.ExtendOrigin extend ->

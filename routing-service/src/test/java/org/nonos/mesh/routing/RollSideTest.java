@@ -18,6 +18,7 @@ import org.nonos.mesh.protocol.topology.DoorList;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Roll;
+import org.nonos.mesh.routing.topology.TopologyTable;
 import org.nonos.mesh.simulation.SimulatedHost;
 import org.nonos.mesh.simulation.VirtualTime;
 
@@ -42,11 +43,16 @@ class RollSideTest {
             key = key(number);
             nodes = new Nodes(key.nodeId(), 10_000);
             roll = new Roll(new Realm("test"), nodes, 10_000);
+            TopologyTable topology = new TopologyTable(10_000);
             side = new RollSide(
                     key.nodeId(),
                     roll,
                     nodes,
                     new PeerRecords(nodes, new RelayDialler(nodes), RoutingLimits.DEFAULT),
+                    new LinkStateExchange(
+                            nodes,
+                            topology,
+                            new LinkStatePublisher(RoutingLimits.DEFAULT, MiniMesh.CYCLES, nodes, topology)),
                     new RelayDialler(nodes),
                     new Random(number));
         }

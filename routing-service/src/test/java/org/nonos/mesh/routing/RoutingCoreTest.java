@@ -285,7 +285,7 @@ class RoutingCoreTest {
         LentCircuit direct = mesh.acquire(1, 4, Set.of(id(1), id(2), id(3)));
         mesh.acquire(2, 3, Set.of());
         mesh.pass(2_000);
-        assertThat(mesh.facts(0).anonymity()).isEqualTo("reduced anonymity: no relay between");
+        assertThat(mesh.facts(0).anonymity()).isEqualTo("reduced anonymity: too few links, no relay");
 
         mesh.give(0, new RoutingInput.Release(direct.handle(), CircuitOutcome.WORKED));
         mesh.acquire(3, 2, Set.of());

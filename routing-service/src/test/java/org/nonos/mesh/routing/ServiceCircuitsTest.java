@@ -343,6 +343,8 @@ class ServiceCircuitsTest {
 
     @Test
     void aStarHasNoCircuitBackAndSaysSoUntilItHasOne() {
+        // The star is made from a complete mesh, whose full paths the node would otherwise insist on.
+        mesh = new MiniMesh(6, SEED, List.of(), MiniMesh.SHORTENING);
         unlink((a, b) -> a != 1 && b != 1);
 
         ask(0, CircuitPurpose.SERVICE_RENDEZVOUS);

@@ -48,6 +48,19 @@ public record Path(List<NodeId> hops, boolean reduced, String anonymity) {
         return anonymity.equals(DIRECT);
     }
 
+    /** Returns whether the path has fewer hops than a full one, although the user has not asked for that. */
+    public boolean isShort() {
+        return !isDirect() && hops.size() < FULL_HOPS;
+    }
+
+    /** Describes the path for people. One that hides less than it should also says how many relays it has. */
+    public String label() {
+        int relays = hops.size() - 1;
+        return !reduced || isDirect()
+                ? anonymity
+                : anonymity + ", " + (relays == 0 ? "no relay" : Plurals.count(relays, "relay"));
+    }
+
     /** A full path, with more hops. */
     public Path followedBy(List<NodeId> tail) {
         List<NodeId> all = Stream.concat(hops.stream(), tail.stream()).toList();

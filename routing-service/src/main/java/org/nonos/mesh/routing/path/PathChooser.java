@@ -27,7 +27,7 @@ import org.nonos.mesh.routing.topology.TopologyTable;
  *
  * <p>What else serves, in this order, and each says so: hops that share an introducer, or a network; in a small mesh
  * also a first hop that is no guard, then two hops, then one. In a large mesh none of these serve, for there a
- * destination could bring them about by choosing whom it links with.
+ * destination could bring them about by choosing whom it links with. {@link FullPaths} decides whether a short path is used.
  */
 public final class PathChooser {
 
@@ -141,9 +141,7 @@ public final class PathChooser {
     }
 
     private Path shortened(List<NodeId> hops) {
-        String why = nodesKnown() <= FEW_NODES
-                ? known(nodesKnown())
-                : hops.size() == 1 ? "no relay between" : "one relay only";
+        String why = nodesKnown() <= FEW_NODES ? known(nodesKnown()) : "too few links";
         return new Path(hops, true, "reduced anonymity: " + why);
     }
 

@@ -13,6 +13,7 @@ package org.nonos.mesh.routing.path;
  * @param branchShare most that one branch of introducers may have, where there are enough branches; 0.15
  * @param smallMeshNodes in a mesh of fewer nodes shorter paths, and first hops that are no kept guards, serve and say
  *     so; in a larger one there is no path then; 24
+ * @param allowShortening whether a short path also serves where this node has known a full one; false
  */
 public record PathPolicy(
         double bandwidthExponent,
@@ -22,9 +23,12 @@ public record PathPolicy(
         double unbiasedMiddleShare,
         double nodeShare,
         double branchShare,
-        int smallMeshNodes) {
+        int smallMeshNodes,
+        boolean allowShortening) {
 
-    public static final PathPolicy DEFAULT = new PathPolicy(0.75, 20, 65_536, 0.25, 0.25, 0.05, 0.15, 24);
+    public static final PathPolicy DEFAULT = new PathPolicy(0.75, 20, 65_536, 0.25, 0.25, 0.05, 0.15, 24, false);
+
+    public static final String ALLOW_SHORTENING = "mesh.routing.path.allow-shortening";
 
     public PathPolicy {
         require("bandwidth-exponent", bandwidthExponent, 0, 1);

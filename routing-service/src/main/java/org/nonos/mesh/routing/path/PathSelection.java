@@ -197,7 +197,7 @@ public final class PathSelection {
     /** The path is short, and a full one may soon be known. */
     public boolean isWorthWaiting(Path path, Clocks clocks) {
         long nowMillis = clocks.wallMillis();
-        return isShort(path)
+        return path.isShort()
                 && (awaitsLinkStates(nowMillis) || hasUnlistedLinks(nowMillis) || endsAtNewcomer(path, clocks));
     }
 
@@ -205,15 +205,11 @@ public final class PathSelection {
     public boolean awaitsDestinationsList(Path path, Clocks clocks) {
         long nowMillis = clocks.wallMillis();
         NodeId last = path.destination();
-        return isShort(path)
+        return path.isShort()
                 && endsAtNewcomer(path, clocks)
                 && nodes.linkedMembers()
                         .anyMatch(peer -> topology.names(peer.id(), last, nowMillis)
                                 && !topology.names(last, peer.id(), nowMillis));
-    }
-
-    private static boolean isShort(Path path) {
-        return !path.isDirect() && path.hops().size() < Path.FULL_HOPS;
     }
 
     /** This node has peers enough for a full path, and one of them has not published a list since its link came up. */

@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.routing.RoutingFacts;
 import org.nonos.mesh.routing.path.BlockingGuards.Blocker;
 import org.nonos.mesh.routing.path.PathChooser;
+import org.nonos.mesh.routing.path.PathPolicy;
 
 /** What the operator should know of routing, by the facts. */
 final class RoutingFindings {
@@ -58,6 +59,14 @@ final class RoutingFindings {
                                 + ", and circuits protect you less than they would with three relays in different networks.",
                         "This improves as nodes from more networks join. Until then, assume that a relay can"
                                 + " tell which requests are yours."));
+        findings.when(
+                facts.refusesShortPaths(),
+                Finding.warning(
+                        "ROUTING-NO-FULL-PATH",
+                        "This node has known a full path, so it refuses circuits with fewer than two relays.",
+                        "Bring the missing nodes back. If the mesh has shrunk for good, set "
+                                + PathPolicy.ALLOW_SHORTENING
+                                + "=true and restart the node; other nodes can then tell which requests are yours."));
         int worst = facts.guards().worstCompletionPercent();
         findings.when(
                 worst < GUARD_NOTICE_PERCENT,

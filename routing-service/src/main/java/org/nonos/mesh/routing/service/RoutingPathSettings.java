@@ -12,7 +12,8 @@ public record RoutingPathSettings(
         @DefaultValue("0.25") double unbiasedMiddleShare,
         @DefaultValue("0.05") double nodeShare,
         @DefaultValue("0.15") double branchShare,
-        @DefaultValue("24") int smallMeshNodes) {
+        @DefaultValue("24") int smallMeshNodes,
+        @DefaultValue("false") boolean allowShortening) {
 
     PathPolicy toPolicy() {
         return new PathPolicy(
@@ -23,6 +24,7 @@ public record RoutingPathSettings(
                 unbiasedMiddleShare,
                 nodeShare,
                 branchShare,
-                smallMeshNodes);
+                smallMeshNodes,
+                allowShortening);
     }
 }

@@ -17,6 +17,7 @@ import org.nonos.mesh.local.routing.AcquireRequest;
 import org.nonos.mesh.local.routing.AcquireResponse;
 import org.nonos.mesh.local.routing.AcquireSetRequest;
 import org.nonos.mesh.local.routing.AcquireSetResponse;
+import org.nonos.mesh.local.routing.AnonymityView;
 import org.nonos.mesh.local.routing.CircuitView;
 import org.nonos.mesh.local.routing.CircuitsResponse;
 import org.nonos.mesh.local.routing.EdgeView;
@@ -46,6 +47,7 @@ import org.nonos.mesh.routing.RoutingFacts;
 import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.routing.path.FareOffer;
 import org.nonos.mesh.routing.path.Path;
+import org.nonos.mesh.routing.path.PathChooser;
 import org.nonos.mesh.routing.topology.TopologyTable;
 import org.nonos.mesh.routing.topology.ZoneNode;
 
@@ -208,7 +210,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                 .setHandle(lent.handle())
                 .addAllPath(path.hops().stream().map(PlaneClient::bytes).toList())
                 .setReducedAnonymity(path.reduced())
-                .setAnonymity(path.anonymity())
+                .setAnonymity(path.label())
                 .setDrainAtMillis(lent.drainAtMillis())
                 .setEndsAtMillis(lent.endsAtMillis())
                 .setFare(lent.fare().text())
@@ -249,6 +251,18 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                                         .map(RoutingRpc::view)
                                         .toList())
                                 .build()));
+    }
+
+    @Override
+    public void anonymity(Empty request, StreamObserver<AnonymityView> observer) {
+        RoutingFacts facts = runtime.facts();
+        answer(
+                observer,
+                AnonymityView.newBuilder()
+                        .setNodes(facts.nodesKnown())
+                        .setExpectsFullPaths(facts.hasFullPath() || facts.knewFullPath())
+                        .setHidesHosts(facts.hasFullPath() && facts.nodesKnown() > PathChooser.FEW_NODES)
+                        .build());
     }
 
     @Override
@@ -339,7 +353,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                 .setBytesOut(circuit.bytesOut())
                 .setOpenStreams(circuit.openStreams())
                 .setReducedAnonymity(circuit.path().reduced())
-                .setAnonymity(circuit.path().anonymity())
+                .setAnonymity(circuit.path().label())
                 .setProven(circuit.proven())
                 .setFare(circuit.fare())
                 .setPaidHops(circuit.paidHops())

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
 
@@ -20,6 +21,9 @@ public final class TopologyTable {
 
     /** All set in an edge's rate that comes from a probe. The format, which earlier releases read, has no flag for it. */
     public static final long PROBED_BITS = 0x3ff;
+
+    /** The reason for refusing a list that is no newer than the one that is held. */
+    public static final String OLD = "link-state-old";
 
     private final int limit;
     private final Map<NodeId, Entry> byIssuer = new LinkedHashMap<>();
@@ -58,7 +62,7 @@ public final class TopologyTable {
         }
         Entry before = byIssuer.get(state.issuer());
         if (before != null && before.state.sequence() >= state.sequence()) {
-            return Optional.of("link-state-old");
+            return Optional.of(OLD);
         }
         if (before == null && byIssuer.size() >= limit && !(known && evictUnknown())) {
             return Optional.of("topology-full");
@@ -110,6 +114,13 @@ public final class TopologyTable {
 
     public int size() {
         return byIssuer.size();
+    }
+
+    /** Returns the lists that are valid now. */
+    public Stream<LinkState> fresh(long nowMillis) {
+        return byIssuer.values().stream()
+                .filter(entry -> entry.fresh(nowMillis))
+                .map(Entry::state);
     }
 
     /** Whether a list of this node is there and valid. */

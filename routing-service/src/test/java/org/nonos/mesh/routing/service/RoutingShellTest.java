@@ -102,7 +102,7 @@ class RoutingShellTest {
         AcquireResponse response = acquire(StandInMesh.id(3).toArray());
         assertThat(response.getPathList()).hasSize(3).endsWith(bytes(3)).doesNotHaveDuplicates();
         assertThat(response.getReducedAnonymity()).isTrue();
-        assertThat(response.getAnonymity()).isEqualTo("reduced anonymity: 4 nodes known");
+        assertThat(response.getAnonymity()).isEqualTo("reduced anonymity: 4 nodes known, 2 relays");
         assertThat(mesh.installedHops(response.getHandle())).isEqualTo(3);
         assertThat(mesh.ready(response.getHandle())).isTrue();
         stub().releaseCircuit(ReleaseRequest.newBuilder()

@@ -155,6 +155,8 @@ final class LayerTargets {
                         encoder.apply(new RollMessage.Digest(9)),
                         encoder.apply(new RollMessage.AskRecord()),
                         encoder.apply(new RollMessage.Proven(List.of(Samples.bytes(128, 96)))),
+                        encoder.apply(new RollMessage.AskLinkStates()),
+                        encoder.apply(new RollMessage.LinkStates(List.of(Samples.bytes(128, 96)))),
                         encoder.apply(new RollMessage.AskDialBack(9)),
                         encoder.apply(new RollMessage.DialledBack(new Endpoint("192.0.2.1", 9))),
                         encoder.apply(new RollMessage.Summary(List.of(7L, 9L))),

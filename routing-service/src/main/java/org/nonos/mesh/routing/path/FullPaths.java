@@ -1,0 +1,176 @@
+package org.nonos.mesh.routing.path;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.stream.Stream;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.routing.topology.Nodes;
+import org.nonos.mesh.routing.topology.Relay;
+
+/**
+ * Remembers the full paths that this node has known, so that it does not fall back to shorter ones. Otherwise whoever can stop
+ * relays, or cut this node's links, could watch its circuits arrive without a relay.
+ *
+ * <p>The memory is kept for each destination, because a sparse mesh may never have offered a full path to some of its nodes, such as
+ * a laptop's only peer. The rows follow from the mesh's edges, and do not show where circuits have led.
+ */
+public final class FullPaths {
+
+    public static final String TABLE = "fullpaths";
+
+    private static final int MAX_DESTINATIONS = 256;
+
+    /** A mesh that is small only for lack of hubs can have any number of nodes. */
+    private static final int MAX_SURVEYED = 64;
+
+    private static final byte SOME_DESTINATIONS = 1;
+    private static final byte ALL_DESTINATIONS = 2;
+
+    private final PathChooser chooser;
+    private final Nodes nodes;
+    private final boolean allowShortening;
+    private final SequencedSet<NodeId> destinations = new LinkedHashSet<>();
+    private final List<Write> unsaved = new ArrayList<>();
+
+    /** Is 0 until a full path has been known. The row with this node's own id holds it. */
+    private byte extent;
+
+    public FullPaths(PathChooser chooser, PathPolicy policy) {
+        this.chooser = chooser;
+        this.nodes = chooser.nodes();
+        this.allowShortening = policy.allowShortening();
+    }
+
+    /** Reads a row of {@link #TABLE}. A user who allows shorter paths has also told the node to forget the full ones. */
+    public void restore(byte[] key, byte[] value) {
+        if (allowShortening || key.length != Bytes32.LENGTH || value.length != 1) {
+            unsaved.add(Write.delete(TABLE, key));
+        } else if (NodeId.of(key).equals(nodes.own().id())) {
+            extent = value[0];
+        } else {
+            destinations.add(NodeId.of(key));
+        }
+    }
+
+    /** Notes a circuit that this node has built. */
+    public void built(Path path, CircuitPurpose purpose, PathRequest request, long nowMillis) {
+        // A path that passes this node again has three hops even among three nodes.
+        if (!path.isShort() && !namesOrigin(purpose, request) && hasAny(nowMillis)) {
+            extend(chooser.isSmallMesh() ? SOME_DESTINATIONS : ALL_DESTINATIONS);
+        }
+    }
+
+    /**
+     * Notes the full paths that exist now, and returns what has to be stored. Among four nodes only a circuit begins the memory, so that
+     * a passer-by leaves an idle mesh of three as it was.
+     */
+    public List<Write> changes(long nowMillis) {
+        if (!allowShortening
+                && extent != ALL_DESTINATIONS
+                && (extent != 0 || nodes.meshSize() > PathChooser.FEW_NODES)) {
+            surveyed()
+                    .filter(node -> !destinations.contains(node) && hasFullPath(node, nowMillis))
+                    .toList()
+                    .forEach(this::remember);
+        }
+        List<Write> writes = List.copyOf(unsaved);
+        unsaved.clear();
+        return writes;
+    }
+
+    private void remember(NodeId destination) {
+        extend(SOME_DESTINATIONS);
+        destinations.add(destination);
+        unsaved.add(Write.put(TABLE, destination.toArray(), new byte[] {SOME_DESTINATIONS}));
+        if (destinations.size() > MAX_DESTINATIONS) {
+            unsaved.add(Write.delete(TABLE, destinations.removeFirst().toArray()));
+        }
+    }
+
+    private void extend(byte wider) {
+        if (!allowShortening && wider > extent) {
+            extent = wider;
+            unsaved.add(Write.put(TABLE, nodes.own().id().toArray(), new byte[] {wider}));
+        }
+    }
+
+    /** Returns whether this node refuses a path of fewer than three hops for the request. */
+    public boolean forbidsShortPath(PathRequest request, CircuitPurpose purpose, long nowMillis) {
+        return extent != 0
+                && !namesOrigin(purpose, request)
+                && (extent == ALL_DESTINATIONS
+                        || mayPassOrigin(purpose)
+                        || destinations.contains(request.destination())
+                        || !hasAny(nowMillis));
+    }
+
+    /** Returns how many hops the longest path to the node would have now, counting no further than a full path. */
+    public int hopsOffered(NodeId destination, CircuitPurpose purpose, long nowMillis) {
+        if (!chooser.isSmallMesh()
+                || (mayPassOrigin(purpose) ? hasAny(nowMillis) : hasFullPath(destination, nowMillis))) {
+            return Path.FULL_HOPS;
+        }
+        return relaysBeside(destination, nowMillis).anyMatch(Relay::linked) ? 2 : 1;
+    }
+
+    /** Returns whether this node remembers any full path. */
+    public boolean knewAny() {
+        return extent != 0;
+    }
+
+    /** Returns whether a full path leads to any node now. */
+    public boolean hasAny(long nowMillis) {
+        return !chooser.isSmallMesh() || surveyed().anyMatch(node -> hasFullPath(node, nowMillis));
+    }
+
+    /** The peer of a reconciliation can tell who asks, whatever the path, and a direct circuit is the user's own choice. */
+    private static boolean namesOrigin(CircuitPurpose purpose, PathRequest request) {
+        return purpose == CircuitPurpose.DIRECT
+                || (purpose == CircuitPurpose.GENERAL && request.traffic() == Traffic.SINGLE);
+    }
+
+    /** Such circuits can go on from the end of any full path, so a destination cannot shorten them by choosing its links. */
+    private static boolean mayPassOrigin(CircuitPurpose purpose) {
+        return switch (purpose) {
+            case SERVICE_RENDEZVOUS, SERVICE_INTRODUCTION, CLIENT_INTRODUCTION, DIRECTORY -> true;
+            case GENERAL, CLIENT_RENDEZVOUS, MIRROR, DIRECT -> false;
+        };
+    }
+
+    private Stream<NodeId> surveyed() {
+        return nodes.all().stream()
+                .filter(node -> node.hasOnionKey() && node.isPresent() && PathChooser.canServe(node))
+                .limit(MAX_SURVEYED)
+                .map(Relay::id);
+    }
+
+    /** Looks for three or four hops over edges, as {@link PathDraw} does, but draws nothing. */
+    private boolean hasFullPath(NodeId destination, long nowMillis) {
+        return leadsBack(List.of(destination), Path.FULL_HOPS, nowMillis)
+                || leadsBack(List.of(destination), Path.FULL_HOPS + 1, nowMillis);
+    }
+
+    /** Returns whether relays can be put before these hops until there are so many, and the first is a peer. */
+    private boolean leadsBack(List<NodeId> tail, int hops, long nowMillis) {
+        return relaysBeside(tail.getFirst(), nowMillis)
+                .filter(relay -> !tail.contains(relay.id()))
+                .anyMatch(relay -> tail.size() + 1 == hops
+                        ? relay.linked()
+                        : leadsBack(
+                                Stream.concat(Stream.of(relay.id()), tail.stream())
+                                        .toList(),
+                                hops,
+                                nowMillis));
+    }
+
+    private Stream<Relay> relaysBeside(NodeId node, long nowMillis) {
+        return chooser.topology().neighbours(node, nowMillis).stream()
+                .flatMap(id -> nodes.find(id).stream())
+                .filter(relay -> relay.hasOnionKey() && chooser.canRelay(relay));
+    }
+}
