@@ -258,6 +258,15 @@ public final class ErrorCodes {
     /** 507: a limit of a layer is reached, or the disk is full. */
     public static final String RESOURCE_EXHAUSTED = "resource-exhausted";
 
+    /**
+     * 429: the receipt should be anonymous, and cannot be just now; the header {@code Retry-After} says after how many seconds to try
+     * again.
+     */
+    public static final String RECEIPT_NOT_ANONYMOUS = "receipt-not-anonymous";
+
+    /** 409: the mesh has too few nodes or links to hide the host of a hidden service. */
+    public static final String HOST_NOT_HIDDEN = "host-not-hidden";
+
     /** 409: a follow's download needs more than is left of the monthly traffic limit, so it waits. */
     public static final String TRAFFIC_POSTPONED = "traffic-postponed";
 

@@ -190,6 +190,11 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         return restorer.restore(table, key, value);
     }
 
+    /** Gives the core the node's secret that hides the running capsules in its root. It must come before {@link #restore}. */
+    public void keyRunningTree(Bytes32 secret) {
+        catalogue.running().keyWith(secret);
+    }
+
     @Override
     public void step(StateInput input, Clocks clocks, Effects<StateEffect> out) {
         if (!(input instanceof Question)) {

@@ -288,6 +288,8 @@ public class StateServiceTest {
     void aReceiptIsMadeAtTheOperatorsWishAndOutlivesARestart() throws Exception {
         ByteString id =
                 publish(first, "attested", "", new byte[] {1}).getCapsule().getCapsuleId();
+        // No trust layer runs here.
+        first.runtime.ringsChanged();
         MadeReceipt made = first.state()
                 .makeReceipt(MakeReceiptRequest.newBuilder()
                         .setCapsuleId(id)
@@ -397,6 +399,30 @@ public class StateServiceTest {
         await(() -> first.state().status(Empty.getDefaultInstance()).getFindingsList().stream()
                 .anyMatch(finding -> finding.getCode().equals("STATE-CHUNK-DAMAGED")));
         assertThat(capsule(first, id).getHeld()).isFalse();
+    }
+
+    @Test
+    void aPeerCannotConfirmARunningCapsuleFromTheRoot() {
+        ByteString id = ByteString.copyFrom(new byte[32]);
+        RunningCapsule report = RunningCapsule.newBuilder()
+                .setCapsuleId(id)
+                .setDigest(id)
+                .setSinceMillis(5)
+                .build();
+        first.state().reportRunning(report);
+        second.state().reportRunning(report);
+        ByteString root = first.state().roots(Empty.getDefaultInstance()).getRunningRoot();
+
+        assertThat(second.state().roots(Empty.getDefaultInstance()).getRunningRoot())
+                .isNotEqualTo(root);
+        first.stop();
+        first.start();
+        await(() -> first.runtime.isUp());
+        assertThat(first.state().roots(Empty.getDefaultInstance()).getRunningRoot())
+                .isEqualTo(root);
+        first.state().removeRunning(CapsuleRequest.newBuilder().setCapsuleId(id).build());
+        second.state()
+                .removeRunning(CapsuleRequest.newBuilder().setCapsuleId(id).build());
     }
 
     @Test

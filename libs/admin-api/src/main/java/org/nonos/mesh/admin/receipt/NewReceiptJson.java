@@ -6,6 +6,16 @@ import org.jspecify.annotations.Nullable;
  * Request to make a receipt.
  *
  * @param kind executed, published, relayed or seeded
+ * @param anonymous true insists on an anonymous receipt, and false asks for one that names the node; by default, a ring's member gets
+ *     an anonymous one
  */
 public record NewReceiptJson(
-        @Nullable String capsuleId, @Nullable String kind) {}
+        @Nullable String capsuleId,
+        @Nullable String kind,
+        @Nullable Boolean anonymous) {
+
+    /** Creates a request for a receipt that is anonymous if the node is a member of a ring. */
+    public NewReceiptJson(@Nullable String capsuleId, @Nullable String kind) {
+        this(capsuleId, kind, null);
+    }
+}

@@ -25,7 +25,12 @@ public final class ReceiptApi {
 
     /** Attests that the node executed, published, relayed or seeded a capsule. */
     public static Call<MadeReceiptJson> prove(String capsuleId, String kind) {
-        return Call.post(MadeReceiptJson.class, "receipts").json(new NewReceiptJson(capsuleId, kind));
+        return prove(new NewReceiptJson(capsuleId, kind));
+    }
+
+    /** Does the same, and can also ask for a named receipt or insist on an anonymous one. */
+    public static Call<MadeReceiptJson> prove(NewReceiptJson receipt) {
+        return Call.post(MadeReceiptJson.class, "receipts").json(receipt);
     }
 
     /** Verifies a receipt given in hexadecimal digits; stores nothing. */

@@ -19,6 +19,11 @@ public interface SlotStore {
      */
     OptionalInt take(long cycle, Bytes32 what, int from, int slots);
 
+    /** Returns whether this key is known to have taken a slot, in any cycle. */
+    default boolean hasBeenUsed() {
+        return false;
+    }
+
     /** The store's disk does not take it, for now. */
     class SlotStoreUnavailableException extends RuntimeException {
 

@@ -12,25 +12,41 @@ import java.util.Optional;
  *
  * @param code is for programs, and consists of lower-case ASCII words with dashes
  * @param sentence is for people, and its wording may change
+ * @param retryAfterSeconds says when the same call may succeed, and is 0 if the layer cannot tell
  */
-public record LayerRefusal(String code, String sentence) {
+public record LayerRefusal(String code, String sentence, int retryAfterSeconds) {
+
+    /** The state layer refuses with this code a receipt that should be anonymous, and cannot be just now. */
+    public static final String NOT_ANONYMOUS = "not-anonymous";
+
+    private static final Metadata.Key<String> RETRY_AFTER =
+            Metadata.Key.of("mesh-retry-after", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final Metadata.Key<String> CODE =
             Metadata.Key.of("mesh-refusal-code", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** Creates a refusal that names no time for another attempt. */
+    public LayerRefusal(String code, String sentence) {
+        this(code, sentence, 0);
+    }
 
     /** Returns the refusal that a call has failed with, or nothing if it has failed in another way. */
     public static Optional<LayerRefusal> in(Throwable failure) {
         String sentence =
                 Objects.requireNonNullElse(Status.fromThrowable(failure).getDescription(), "");
         return Optional.ofNullable(Status.trailersFromThrowable(failure))
-                .map(trailers -> trailers.get(CODE))
-                .map(code -> new LayerRefusal(code, sentence));
+                .flatMap(trailers -> Optional.ofNullable(trailers.get(CODE))
+                        .map(code -> new LayerRefusal(
+                                code,
+                                sentence,
+                                Integer.parseInt(Objects.requireNonNullElse(trailers.get(RETRY_AFTER), "0")))));
     }
 
     /** Returns the error with which the refusing layer ends the call. */
     public StatusRuntimeException as(Status status) {
         Metadata trailers = new Metadata();
         trailers.put(CODE, code);
+        trailers.put(RETRY_AFTER, Integer.toString(retryAfterSeconds));
         return status.withDescription(sentence).asRuntimeException(trailers);
     }
 }

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.api.Running;
 import org.nonos.mesh.state.tree.PrefixTree;
 
@@ -16,8 +17,15 @@ public final class RunningTable {
     private final TreeMap<Bytes32, Running> capsules = new TreeMap<>();
     private final PrefixTree tree = new PrefixTree("running");
 
+    private Bytes32 secret = Bytes32.ZERO;
+
     RunningTable(int most) {
         this.most = most;
+    }
+
+    /** Sets the key of the tree's values, before any capsule is added. Peers see the root, and could otherwise confirm a guess. */
+    public void keyWith(Bytes32 nodeSecret) {
+        secret = nodeSecret;
     }
 
     /** False when there are too many. */
@@ -31,7 +39,13 @@ public final class RunningTable {
         }
         capsules.put(capsule.capsuleId(), capsule);
         if (!capsule.hidden()) {
-            tree.put(capsule.capsuleId(), capsule.digest());
+            tree.put(
+                    capsule.capsuleId(),
+                    Hashes.domain(
+                            "running-entry",
+                            secret.toArray(),
+                            capsule.capsuleId().toArray(),
+                            capsule.digest().toArray()));
         }
         writes.add(Tables.running(capsule));
         return true;

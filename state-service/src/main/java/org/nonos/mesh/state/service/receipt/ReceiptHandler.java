@@ -1,9 +1,12 @@
 package org.nonos.mesh.state.service.receipt;
 
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.ReceiptVerdict;
 import org.nonos.mesh.local.state.ReceiptView;
@@ -28,14 +31,16 @@ public final class ReceiptHandler {
     private final ReceiptService receipts;
     private final CoreCalls core;
     private final NodeId self;
+    private final LongSupplier millisToNextCycle;
 
-    public ReceiptHandler(ReceiptService receipts, CoreCalls core, NodeId self) {
+    public ReceiptHandler(ReceiptService receipts, CoreCalls core, NodeId self, LongSupplier millisToNextCycle) {
+        this.millisToNextCycle = millisToNextCycle;
         this.receipts = receipts;
         this.core = core;
         this.self = self;
     }
 
-    public MadeReceipt make(Bytes32 capsuleId, String kindName) {
+    public MadeReceipt make(Bytes32 capsuleId, String kindName, Naming naming) {
         ReceiptKind kind = Stream.of(ReceiptKind.values())
                 .filter(known -> known != ReceiptKind.PROVED)
                 .filter(known -> known.name().toLowerCase(Locale.ROOT).equals(kindName))
@@ -46,26 +51,48 @@ public final class ReceiptHandler {
         CapsuleInfo capsule = core.request(ask -> new StateInput.AskCapsule(capsuleId, ask));
         RootsInfo roots = core.ask(StateInput.AskRoots::new);
         long began = System.nanoTime();
-        ReceiptFacts made = prove(kind, capsule.manifest(), roots);
+        ReceiptFacts made = prove(kind, capsule.manifest(), roots, naming);
         long micros = (System.nanoTime() - began) / NANOS_PER_MICRO;
-        ReceiptFacts kept = core.request(ask -> new StateInput.Attest(made, ask));
+        ReceiptFacts kept = keep(made);
         return MadeReceipt.newBuilder()
                 .setReceipt(StateViews.explained(kept))
                 .setProvingMicros(micros)
                 .build();
     }
 
-    private ReceiptFacts prove(ReceiptKind kind, Manifest manifest, RootsInfo roots) {
-        boolean own = manifest.description().publisher().equals(self);
-        long cycle = roots.roots().cycle();
+    private ReceiptFacts keep(ReceiptFacts made) {
         try {
-            return (own
-                            ? receipts.issue(kind, manifest.capsuleId(), cycle, roots.anchor())
-                            : receipts.issueAboutOthers(kind, manifest.capsuleId(), cycle, roots.anchor()))
+            return core.request(ask -> new StateInput.Attest(made, ask));
+        } catch (StatusRuntimeException e) {
+            if (made.prover().isEmpty() && e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {
+                throw notAnonymous("this node has no room for it until other nodes have taken its earlier ones");
+            }
+            throw e;
+        }
+    }
+
+    private StatusRuntimeException notAnonymous(String reason) {
+        int seconds = (int) Math.ceilDiv(millisToNextCycle.getAsLong(), 1_000);
+        return new LayerRefusal(
+                        LayerRefusal.NOT_ANONYMOUS,
+                        "The receipt cannot be anonymous, because " + reason + ". Try again in " + seconds
+                                + " s, or ask for a receipt that names this node (mesh receipt prove --named).",
+                        seconds)
+                .as(Status.RESOURCE_EXHAUSTED);
+    }
+
+    private ReceiptFacts prove(ReceiptKind kind, Manifest manifest, RootsInfo roots, Naming asked) {
+        boolean own = manifest.description().publisher().equals(self);
+        // The manifest names its publisher anyway.
+        Naming naming = asked == Naming.USUAL && own && kind == ReceiptKind.PUBLISHED ? Naming.NAMED : asked;
+        try {
+            return receipts.issue(kind, manifest.capsuleId(), roots.roots().cycle(), roots.anchor(), naming)
                     .orElseThrow(() -> Status.FAILED_PRECONDITION
                             .withDescription("This node cannot make receipts"
                                     + receipts.problem().map(why -> ": " + why).orElse(" yet."))
                             .asRuntimeException());
+        } catch (NotAnonymousException e) {
+            throw notAnonymous(String.valueOf(e.getMessage()));
         } catch (Signer.SigningUnavailableException e) {
             throw Status.UNAVAILABLE
                     .withDescription("The gateway does not answer, so nothing can be signed; try again.")

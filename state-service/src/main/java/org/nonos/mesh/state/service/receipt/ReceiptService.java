@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * Makes this node's receipts and verifies everyone's. Where the curve library does not load it does neither.
  *
  * <p>Receipts are made as a member of the chosen ring's tree where Groth16 is on and a ceremony's key accepted; else as one
- * of the ring's keys; and under this node's name while there is no such ring, or when the cycle's slots are used up. Those
- * of its own publications are always under its name.
+ * of the ring's keys; and under this node's name only on request, or if it has never had such a ring. Those
+ * of its own publications are under its name.
  */
 public final class ReceiptService {
 
@@ -52,6 +52,7 @@ public final class ReceiptService {
     private final ReceiptIssuer.@Nullable Systems systems;
     private final @Nullable ReceiptProofs proofs;
     private volatile @Nullable ReceiptIssuer issuer;
+    private volatile boolean ringsKnown;
 
     /**
      * @param rings as trust accepts them
@@ -100,42 +101,72 @@ public final class ReceiptService {
         }
     }
 
+    /** Notes that trust has said which rings there are. Until then, this node cannot know whether it is a member of one. */
+    public void ringsKnown() {
+        ringsKnown = true;
+    }
+
     /**
-     * Empty where receipts cannot be made. May take half a second, one receipt at a time: not for a core's thread.
+     * Makes a receipt that the node wants by itself. Empty where receipts cannot be made, or where this one would have to name a ring's
+     * member. May take half a second, one receipt at a time: not for a core's thread.
      *
      * <p>One of kind <em>published</em> is for this node's own publications, whose manifest names it anyway. Under its name
      * it verifies everywhere and for ever; over a ring it would be worth what each node thinks of that ring, for a day.
      */
-    public synchronized Optional<ReceiptFacts> issue(ReceiptKind kind, Bytes32 capsuleId, long cycle, Bytes32 anchor) {
-        return issue(new Wish(kind, capsuleId, cycle, lifetimeCycles, anchor), kind == ReceiptKind.PUBLISHED);
+    public Optional<ReceiptFacts> issue(ReceiptKind kind, Bytes32 capsuleId, long cycle, Bytes32 anchor) {
+        try {
+            return issue(kind, capsuleId, cycle, anchor, kind == ReceiptKind.PUBLISHED ? Naming.NAMED : Naming.USUAL);
+        } catch (NotAnonymousException e) {
+            LOG.debug("a receipt is left out, because {}", e.getMessage());
+            return Optional.empty();
+        }
     }
 
-    /** The same about a capsule of somebody else: hidden, whatever it says, wherever this node can hide. */
-    synchronized Optional<ReceiptFacts> issueAboutOthers(
-            ReceiptKind kind, Bytes32 capsuleId, long cycle, Bytes32 anchor) {
-        return issue(new Wish(kind, capsuleId, cycle, lifetimeCycles, anchor), false);
-    }
-
-    private Optional<ReceiptFacts> issue(Wish wish, boolean named) {
+    /**
+     * Makes a receipt that the operator has asked for. Empty where receipts cannot be made.
+     *
+     * @throws NotAnonymousException if the receipt should be anonymous, and cannot be just now
+     */
+    synchronized Optional<ReceiptFacts> issue(
+            ReceiptKind kind, Bytes32 capsuleId, long cycle, Bytes32 anchor, Naming naming) {
         ReceiptIssuer ready = issuer;
         if (ready == null || proofs == null) {
             return Optional.empty();
         }
-        Receipt receipt = named ? ready.issueNamed(wish) : issue(ready, wish);
+        Wish wish = new Wish(kind, capsuleId, cycle, lifetimeCycles, anchor);
+        Receipt receipt = naming == Naming.NAMED
+                ? ready.issueNamed(wish)
+                : anonymous(ready, wish).orElseGet(() -> outsideRings(ready, wish, naming));
         return Optional.of(proofs.facts(receipt, receipt.encode()));
     }
 
-    /** A manifest and a holder record name their maker anyway: without a slot, a named receipt gives nothing away. */
-    private Receipt issue(ReceiptIssuer ready, Wish wish) {
+    /** Returns nothing if this node is in no ring. */
+    private Optional<Receipt> anonymous(ReceiptIssuer ready, Wish wish) {
         try {
-            return switch (asMember(ready, wish).orElseGet(() -> ready.issue(wish, rings.chosen()))) {
-                case Issue.Made(Receipt receipt) -> receipt;
-                case Issue.SlotsUsedUp _ -> ready.issueNamed(wish);
-            };
+            return asMember(ready, wish)
+                    .or(() -> rings.chosen()
+                            .filter(ring -> ring.placeOf(ready.commitment()).isPresent())
+                            .map(ring -> ready.issue(wish, Optional.of(ring))))
+                    .map(issue -> switch (issue) {
+                        case Issue.Made(Receipt receipt) -> receipt;
+                        case Issue.SlotsUsedUp _ ->
+                            throw new NotAnonymousException("this node has no slot left in this proof cycle");
+                    });
         } catch (SlotStore.SlotStoreUnavailableException e) {
-            LOG.warn("a receipt is made under this node's name: {}", e.getMessage());
-            return ready.issueNamed(wish);
+            LOG.warn("an anonymous receipt cannot be made: {}", e.getMessage());
+            throw new NotAnonymousException("this node cannot write its slot to the disk");
         }
+    }
+
+    /** A node that has made anonymous receipts is expected to go on so, also while it is between two rings. */
+    private Receipt outsideRings(ReceiptIssuer ready, Wish wish, Naming naming) {
+        if (!ringsKnown) {
+            throw new NotAnonymousException("the trust layer has not yet said which rings there are");
+        }
+        if (naming == Naming.ANONYMOUS || slots.hasBeenUsed()) {
+            throw new NotAnonymousException("this node is in no ring at present");
+        }
+        return ready.issueNamed(wish);
     }
 
     private Optional<Issue> asMember(ReceiptIssuer ready, Wish wish) {

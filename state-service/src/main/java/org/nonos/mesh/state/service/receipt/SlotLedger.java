@@ -78,6 +78,11 @@ public final class SlotLedger implements SlotStore {
         return OptionalInt.empty();
     }
 
+    @Override
+    public synchronized boolean hasBeenUsed() {
+        return used.values().stream().flatMap(slots -> slots.keySet().stream()).anyMatch(slot -> slot != UNKNOWN);
+    }
+
     /** In one transaction with the forgetting of what is too old. */
     private void write(long cycle, int slot, Bytes32 what) {
         List<Write> writes = new ArrayList<>(List.of(Tables.slot(cycle, slot, what)));

@@ -71,6 +71,7 @@ import org.nonos.mesh.state.api.StorageInfo;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
 import org.nonos.mesh.state.service.call.CoreCalls;
 import org.nonos.mesh.state.service.call.StateViews;
+import org.nonos.mesh.state.service.receipt.Naming;
 import org.nonos.mesh.state.service.runtime.StateEngine;
 import org.nonos.mesh.state.service.runtime.StateRuntime;
 import org.nonos.mesh.state.service.storage.ContentRoom;
@@ -357,7 +358,9 @@ public final class StateRpc extends StateGrpc.StateImplBase {
 
     @Override
     public void makeReceipt(MakeReceiptRequest request, StreamObserver<MadeReceipt> answer) {
-        reply(answer, () -> runtime.engine().receipts().make(id(request.getCapsuleId()), request.getKind()));
+        Naming naming =
+                !request.hasAnonymous() ? Naming.USUAL : request.getAnonymous() ? Naming.ANONYMOUS : Naming.NAMED;
+        reply(answer, () -> runtime.engine().receipts().make(id(request.getCapsuleId()), request.getKind(), naming));
     }
 
     @Override

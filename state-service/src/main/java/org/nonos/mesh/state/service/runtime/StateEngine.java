@@ -81,6 +81,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
             StateProperties properties,
             StateStorage storage,
             Signer signer,
+            Bytes32 runningSecret,
             ReceiptService receipts,
             LocalChannels channels,
             GatewayAttachment gateway,
@@ -101,6 +102,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 new PatientRows(parts.storage().records(), parts.findings().all(), Duration.ofMillis(RETRY_MILLIS)),
                 new SecureRandom(),
                 parts.clock().getAsLong());
+        core.keyRunningTree(parts.runningSecret());
         parts.findings().recordsDamaged(parts.storage().restore(core));
         String name = Layer.STATE.id();
         loop = new LayerLoop<>(
@@ -151,8 +153,11 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 parts.refusals(),
                 () -> room.announcedBytes(() -> calls.ask(StateInput.AskListed::new)),
                 timer);
-        receiptHandler =
-                new ReceiptHandler(parts.receipts(), calls, parts.signer().nodeId());
+        receiptHandler = new ReceiptHandler(
+                parts.receipts(),
+                calls,
+                parts.signer().nodeId(),
+                () -> parts.mesh().cycles().millisToNext(parts.clock().getAsLong()));
         publisher = new Publisher(
                 parts.signer(), parts.receipts(), parts.storage().content(), parts.metrics(), calls, timing, limits);
         ownPatches = new OwnPatches(calls, parts.signer().nodeId());

@@ -32,6 +32,8 @@ import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.service.health.StateFindings;
 import org.nonos.mesh.state.service.health.StateMetrics;
@@ -150,12 +152,14 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
         NodeId self = signer.nodeId();
         byte[] secret = signer.deriveSecret("proof-key");
         receipts.unlock(secret, signer);
+        Bytes32 runningSecret = Hashes.domain("running-root", secret);
         Arrays.fill(secret, (byte) 0);
         StateEngine fresh = new StateEngine(new StateEngine.Parts(
                 mesh,
                 properties,
                 storage,
                 signer,
+                runningSecret,
                 receipts,
                 channels,
                 gateway,
@@ -206,6 +210,7 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
 
     /** Receipts that did not verify may do so now. */
     public void ringsChanged() {
+        receipts.ringsKnown();
         StateEngine running = engine;
         if (running != null) {
             running.tell(new StateInput.MoreVerifies());

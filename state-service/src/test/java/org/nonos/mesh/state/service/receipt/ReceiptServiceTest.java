@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.service.receipt;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -56,7 +57,7 @@ class ReceiptServiceTest {
     }
 
     @Test
-    void isOneOfARingWhenItsKeyIsInTheChosenOneAndNamedAgainWithoutASlot() {
+    void isOneOfARingWhenItsKeyIsInTheChosenOne() {
         chooseRing();
         ReceiptService receipts = receipts((_, _, _, _) -> OptionalInt.of(2));
         ReceiptFacts receipt = issue(receipts, 1);
@@ -65,12 +66,49 @@ class ReceiptServiceTest {
         assertThat(receipt.slot()).isPresent();
         assertThat(receipt.anchor()).isEqualTo(Bytes32.ZERO);
         assertThat(receipts.checker().check(receipt.encoded(), CYCLE)).isEqualTo(new Checked.Good(receipt));
-        assertThat(issue(receipts((_, _, _, _) -> OptionalInt.empty()), 1).prover())
-                .contains(KEY.nodeId());
+    }
+
+    @Test
+    void aMemberWithoutASlotIsNamedOnlyOnRequest() {
+        chooseRing();
         SlotStore broken = (_, _, _, _) -> {
             throw new SlotStore.SlotStoreUnavailableException("full", new IllegalStateException());
         };
-        assertThat(issue(receipts(broken), 1).prover()).contains(KEY.nodeId());
+        for (SlotStore slots : List.of(broken, (_, _, _, _) -> OptionalInt.empty())) {
+            ReceiptService receipts = receipts(slots);
+            assertThatThrownBy(() -> issue(receipts, Naming.USUAL)).isInstanceOf(NotAnonymousException.class);
+            assertThat(receipts.issue(ReceiptKind.SEEDED, Bytes32.ZERO, CYCLE, Bytes32.ZERO))
+                    .isEmpty();
+            assertThat(issue(receipts, Naming.NAMED).prover()).contains(KEY.nodeId());
+        }
+    }
+
+    @Test
+    void aNodeWithoutARingIsNotNamedIfItInsistsOrMayBeAMember() {
+        SlotStore unused = (_, _, from, _) -> OptionalInt.of(from);
+        assertThatThrownBy(() -> issue(receipts(unused), Naming.ANONYMOUS)).hasMessageContaining("in no ring");
+
+        ReceiptService starting = new ReceiptService(MESH, 100, rings, MemberProofs.off(), unused);
+        starting.unlock(KEY.deriveSecret("proof-key"), KEY);
+        assertThatThrownBy(() -> issue(starting, Naming.USUAL)).hasMessageContaining("has not yet said");
+
+        ReceiptService formerMember = receipts(new SlotStore() {
+            @Override
+            public OptionalInt take(long cycle, Bytes32 what, int from, int slots) {
+                return OptionalInt.of(from);
+            }
+
+            @Override
+            public boolean hasBeenUsed() {
+                return true;
+            }
+        });
+        assertThatThrownBy(() -> issue(formerMember, Naming.USUAL)).hasMessageContaining("in no ring");
+    }
+
+    private static ReceiptFacts issue(ReceiptService receipts, Naming naming) {
+        return receipts.issue(ReceiptKind.RELAYED, Bytes32.ZERO, CYCLE, Bytes32.ZERO, naming)
+                .orElseThrow();
     }
 
     @Test
@@ -82,7 +120,7 @@ class ReceiptServiceTest {
                 .orElseThrow();
         assertThat(own.prover()).contains(KEY.nodeId());
         assertThat(stranger().checker().check(own.encoded(), CYCLE)).isEqualTo(new Checked.Good(own));
-        ReceiptFacts aboutOthers = receipts.issueAboutOthers(ReceiptKind.PUBLISHED, capsule, CYCLE, Bytes32.ZERO)
+        ReceiptFacts aboutOthers = receipts.issue(ReceiptKind.PUBLISHED, capsule, CYCLE, Bytes32.ZERO, Naming.USUAL)
                 .orElseThrow();
         assertThat(aboutOthers.prover()).isEmpty();
     }
@@ -151,6 +189,7 @@ class ReceiptServiceTest {
 
     private ReceiptService receipts(SlotStore slots) {
         ReceiptService receipts = new ReceiptService(MESH, 100, rings, MemberProofs.off(), slots);
+        receipts.ringsKnown();
         receipts.unlock(KEY.deriveSecret("proof-key"), KEY);
         return receipts;
     }

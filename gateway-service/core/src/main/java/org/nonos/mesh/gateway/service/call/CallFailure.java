@@ -5,6 +5,7 @@ import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import java.util.function.Function;
 import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.store.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +34,7 @@ public final class CallFailure extends RuntimeException {
         TOO_LARGE,
         UNPROCESSABLE,
         NO_ROOM,
+        TOO_SOON,
         UNAVAILABLE,
         UPSTREAM_FAILED,
         INTERNAL
@@ -40,10 +42,16 @@ public final class CallFailure extends RuntimeException {
 
     private final Kind kind;
     private final String code;
+    private final int retryAfterSeconds;
 
     /** @param detail a sentence for people */
     public CallFailure(Kind kind, String code, String detail) {
+        this(kind, code, detail, code.equals(ErrorCodes.LAYER_BUSY) ? 1 : 0);
+    }
+
+    private CallFailure(Kind kind, String code, String detail, int retryAfterSeconds) {
         super(detail, null, false, false);
+        this.retryAfterSeconds = retryAfterSeconds;
         this.kind = kind;
         this.code = code;
     }
@@ -85,7 +93,12 @@ public final class CallFailure extends RuntimeException {
     public static CallFailure of(Throwable failure) {
         return switch (failure) {
             case CallFailure known -> known;
-            case StatusRuntimeException grpc -> ofStatus(grpc.getStatus());
+            case StatusRuntimeException grpc ->
+                LayerRefusal.in(grpc)
+                        .filter(it -> it.code().equals(LayerRefusal.NOT_ANONYMOUS))
+                        .map(it -> new CallFailure(
+                                Kind.TOO_SOON, ErrorCodes.RECEIPT_NOT_ANONYMOUS, it.sentence(), it.retryAfterSeconds()))
+                        .orElseGet(() -> ofStatus(grpc.getStatus()));
             case StatusException grpc -> ofStatus(grpc.getStatus());
             case StoreException store ->
                 new CallFailure(
@@ -134,6 +147,11 @@ public final class CallFailure extends RuntimeException {
     /** Whether a layer is there, but did not get to it. */
     public boolean isBusy() {
         return code.equals(ErrorCodes.LAYER_BUSY);
+    }
+
+    /** Returns when the same request may succeed, or 0 if that is not known. */
+    public int retryAfterSeconds() {
+        return retryAfterSeconds;
     }
 
     public String detail() {

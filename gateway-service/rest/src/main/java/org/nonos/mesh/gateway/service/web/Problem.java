@@ -11,7 +11,7 @@ import org.springframework.http.HttpStatus;
 public record Problem(HttpStatus status, String code, String detail, int retryAfterSeconds) {
 
     public static Problem of(CallFailure failure) {
-        return new Problem(statusOf(failure.kind()), failure.code(), failure.detail(), failure.isBusy() ? 1 : 0);
+        return new Problem(statusOf(failure.kind()), failure.code(), failure.detail(), failure.retryAfterSeconds());
     }
 
     private static HttpStatus statusOf(CallFailure.Kind kind) {
@@ -24,6 +24,7 @@ public record Problem(HttpStatus status, String code, String detail, int retryAf
             case TOO_LARGE -> HttpStatus.CONTENT_TOO_LARGE;
             case FORBIDDEN -> HttpStatus.FORBIDDEN;
             case NO_ROOM -> HttpStatus.INSUFFICIENT_STORAGE;
+            case TOO_SOON -> HttpStatus.TOO_MANY_REQUESTS;
             case INTERNAL -> HttpStatus.INTERNAL_SERVER_ERROR;
             case NOT_FOUND -> HttpStatus.NOT_FOUND;
             case UNAVAILABLE -> HttpStatus.SERVICE_UNAVAILABLE;

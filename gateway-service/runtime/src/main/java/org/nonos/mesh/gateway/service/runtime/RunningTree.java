@@ -54,7 +54,7 @@ public final class RunningTree {
         return !activity.address().equals(nodeAddress);
     }
 
-    /** Keyed, since peers see the tree's root and could try which capsules this node serves. */
+    /** The digest is keyed, so that no outside runtime's report can be taken for an entry of this node. */
     public Bytes32 digestOf(Bytes32 capsuleId) {
         return Hashes.domain("running", secret, capsuleId.toArray());
     }

@@ -57,6 +57,7 @@ public final class NodeRefusal extends CtlFailure {
                 switch (status) {
                     case 401, 403 -> ExitCode.DENIED;
                     case 404 -> ExitCode.NOT_FOUND;
+                    case 429 -> ExitCode.TRY_LATER;
                     default -> ExitCode.FAILED;
                 };
         };

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.receipt.EncodedJson;
 import org.nonos.mesh.admin.receipt.MadeReceiptJson;
+import org.nonos.mesh.admin.receipt.NewReceiptJson;
 import org.nonos.mesh.admin.receipt.ReceiptApi;
 import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.admin.receipt.VerdictJson;
@@ -50,7 +51,8 @@ public final class ReceiptCommand {
             name = "prove",
             mixinStandardHelpOptions = true,
             description = "Creates a receipt in which this node attests something about a capsule. The receipt is"
-                    + " anonymous if the node belongs to a ring (see mesh trust rings).")
+                    + " anonymous if the node belongs to a ring (see mesh trust rings). If it cannot be anonymous just now,"
+                    + " the command ends with status 75.")
     static final class Prove implements Callable<Integer> {
 
         @Mixin
@@ -71,6 +73,12 @@ public final class ReceiptCommand {
                         "What this node attests that it did with the capsule: executed, published, relayed or seeded.")
         String kind = "";
 
+        @Option(names = "--named", description = "Create a receipt that names this node, even if it belongs to a ring.")
+        boolean named;
+
+        @Option(names = "--anonymous", description = "Fail instead of naming this node if it belongs to no ring.")
+        boolean anonymous;
+
         @Option(
                 names = {"-o", "--output"},
                 paramLabel = "FILE",
@@ -80,9 +88,14 @@ public final class ReceiptCommand {
 
         @Override
         public Integer call() {
+            if (named && anonymous) {
+                throw new CtlFailure(ExitCode.USAGE, "--named and --anonymous cannot be combined; give one of them");
+            }
             try (NodeClient client = node.connect()) {
-                Answer<MadeReceiptJson> made = client.exchange(ReceiptApi.prove(
-                        id(capsuleId).orElse(capsuleId), TypedText.word(kind).toLowerCase(Locale.ROOT)));
+                Answer<MadeReceiptJson> made = client.exchange(ReceiptApi.prove(new NewReceiptJson(
+                        id(capsuleId).orElse(capsuleId),
+                        TypedText.word(kind).toLowerCase(Locale.ROOT),
+                        named || anonymous ? Boolean.valueOf(anonymous) : null)));
                 ReceiptJson receipt = made.value().receipt();
                 if (output != null) {
                     write(output, receipt.encoded());

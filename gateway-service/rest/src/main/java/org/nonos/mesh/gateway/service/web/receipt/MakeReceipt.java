@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.web.receipt;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.nonos.mesh.admin.receipt.MadeReceiptJson;
 import org.nonos.mesh.admin.receipt.NewReceiptJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -21,7 +22,8 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary = "Creates a receipt for something that this node did. It is anonymous if the node is in a"
-                + " ring, except that a receipt for publishing its own capsule names the node. The"
+                + " ring, except that a receipt for publishing its own capsule names the node. A receipt"
+                + " that cannot be anonymous just now is refused with 429 and `Retry-After`, unless `anonymous` is false. The"
                 + " response comes once the receipt is on disk, and the receipt is then sent to all nodes.")
 final class MakeReceipt {
 
@@ -42,13 +44,13 @@ final class MakeReceipt {
     @PostMapping("/receipts")
     @ResponseStatus(HttpStatus.CREATED)
     Mono<MadeReceiptJson> make(@RequestBody NewReceiptJson asked) {
-        MakeReceiptRequest request = MakeReceiptRequest.newBuilder()
+        MakeReceiptRequest.Builder request = MakeReceiptRequest.newBuilder()
                 .setCapsuleId(Params.id(Objects.requireNonNullElse(asked.capsuleId(), ""), "capsule"))
-                .setKind(Objects.requireNonNullElse(asked.kind(), ""))
-                .build();
+                .setKind(Objects.requireNonNullElse(asked.kind(), ""));
+        Optional.ofNullable(asked.anonymous()).ifPresent(request::setAnonymous);
         checks.forEach(check -> check.require(
                 request.getKind(), Bytes32.of(request.getCapsuleId().toByteArray())));
-        return layers.state(StateGrpc.StateStub::makeReceipt, request, LayerCalls.LONG)
+        return layers.state(StateGrpc.StateStub::makeReceipt, request.build(), LayerCalls.LONG)
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .map(MakeReceipt::toMadeReceipt);
     }
