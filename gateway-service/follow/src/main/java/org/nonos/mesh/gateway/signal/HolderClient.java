@@ -11,7 +11,10 @@ public interface HolderClient {
     /** Hands a record to one node over an anonymous circuit, and returns whether that node has taken it. */
     boolean offer(NodeId node, Holder record);
 
-    /** Gossips a record from this node, whose peers can then guess where it comes from. */
+    /**
+     * Gossips a record from this node, whose peers can then guess where it comes from. A node that has a full path, or has known one,
+     * refuses that.
+     */
     boolean gossip(Holder record);
 
     /** Returns whether the node has served correct chunks of the capsule, which were chosen at random. */

@@ -60,7 +60,7 @@ public record SignalSender(
         List<NodeId> nodes = new ArrayList<>(ring.networks().keySet());
         nodes.remove(context.self());
         Collections.shuffle(nodes, context.random());
-        // A small mesh may have no other directory, and its circuits do not hide their origin anyway.
+        // A mesh without full paths may have no other directory, and its circuits do not hide their origin anyway.
         return offer(signal, nodes.iterator()) || (ring.isSmall() && client.gossip(signal));
     }
 

@@ -12,6 +12,7 @@ import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.gossip.ItemKind;
 import org.nonos.mesh.local.patch.PatchesGrpc;
+import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.AuditHolderRequest;
 import org.nonos.mesh.local.state.OfferHolderRequest;
@@ -38,11 +39,19 @@ record LayerHolders(CapsuleClient capsules, LayerCalls layers) implements Holder
                 .setKind(ItemKind.HOLDER)
                 .setPayload(ByteString.copyFrom(record.encode()))
                 .build();
-        return succeeds(() -> GossipGrpc.newBlockingStub(layers.channel(Layer.GOSSIP))
+        return succeeds(() -> !expectsFullPaths()
+                && GossipGrpc.newBlockingStub(layers.channel(Layer.GOSSIP))
+                        .withDeadlineAfter(LayerCalls.QUICK)
+                        .publish(item)
+                        .getRefused()
+                        .isEmpty());
+    }
+
+    private boolean expectsFullPaths() {
+        return RoutingGrpc.newBlockingStub(layers.channel(Layer.ROUTING))
                 .withDeadlineAfter(LayerCalls.QUICK)
-                .publish(item)
-                .getRefused()
-                .isEmpty());
+                .anonymity(Empty.getDefaultInstance())
+                .getExpectsFullPaths();
     }
 
     @Override
