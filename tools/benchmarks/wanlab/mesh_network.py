@@ -27,7 +27,7 @@ class MeshNetwork(Nodes):
             (self.site / name).write_bytes(content)
         (self.site / "index.html").write_text("<title>Lab</title>")
         self.public = self.service("expose", web.PORT, "--public")
-        self.hidden = self.service("expose", web.PORT)
+        self.hidden = self.service("expose", web.PORT, "--reduced-anonymity")
         self.hosted = self.service("capsule", "start", self.publish(self.site))
         # The JIT compilers of nine nodes would otherwise take the first paths' CPU.
         for _ in range(WARM_UP_PATHS):

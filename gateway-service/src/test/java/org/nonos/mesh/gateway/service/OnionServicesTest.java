@@ -196,7 +196,7 @@ class OnionServicesTest {
 
     /** Exposes the echo, and waits until it can be reached. */
     private ExposeHandler.View expose(int at, List<Bytes32> clients) {
-        if (!(services(at).add(false, 80, "", echo.getLocalPort(), clients)
+        if (!(services(at).add(false, 80, "", echo.getLocalPort(), clients, () -> {})
                 instanceof Decoded.Ok<ExposeHandler.View>(ExposeHandler.View added))) {
             throw new AssertionError("not exposed");
         }
@@ -360,7 +360,7 @@ class OnionServicesTest {
         routing[0].refused.put(node[0].id, new LayerRefusal("build-failed", "destination-self: only the code counts"));
         try {
             String id = services(0)
-                    .add(false, 80, "", echo.getLocalPort(), List.of())
+                    .add(false, 80, "", echo.getLocalPort(), List.of(), () -> {})
                     .asOptional()
                     .orElseThrow()
                     .service()

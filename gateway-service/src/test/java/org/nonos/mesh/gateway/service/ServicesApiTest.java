@@ -45,8 +45,10 @@ class ServicesApiTest {
     }
 
     private static String restricted() throws Exception {
-        HttpResponse<String> added =
-                send("POST", "services", "{\"targetPort\": 8080, \"clients\": [\"%s\"]}".formatted(KEY));
+        HttpResponse<String> added = send(
+                "POST",
+                "services",
+                "{\"targetPort\": 8080, \"reducedAnonymity\": true, \"clients\": [\"%s\"]}".formatted(KEY));
         assertThat(added.statusCode()).as(added.body()).isEqualTo(201);
         return JSON.readTree(added.body()).path("id").asString("");
     }
@@ -127,7 +129,8 @@ class ServicesApiTest {
         String answered = service(id).toString();
         HttpResponse<String> put = send("PUT", "services/" + id + "/clients", answered);
         assertThat(put.statusCode()).as(put.body()).isEqualTo(200);
-        HttpResponse<String> post = send("POST", "services", answered);
+        HttpResponse<String> post =
+                send("POST", "services", answered.replaceFirst("\\{", "{\"reducedAnonymity\": true,"));
         assertThat(post.statusCode()).as(post.body()).isEqualTo(201);
         JsonNode again = JSON.readTree(post.body());
         assertThat(again.path("clients").path(0).asString("")).isEqualTo(KEY);

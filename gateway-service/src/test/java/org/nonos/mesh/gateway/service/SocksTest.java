@@ -81,7 +81,7 @@ class SocksTest {
     private void expose(int port, int target) {
         assertThat(node[3].context
                         .getBean(ExposeHandler.class)
-                        .add(true, port, "", target, List.of())
+                        .add(true, port, "", target, List.of(), () -> {})
                         .isOk())
                 .isTrue();
     }

@@ -216,7 +216,7 @@ class TypedRequestsTest {
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void aBodyIsReadInTheEncodingThatItsMarkNames(String encoding) throws Exception {
         ByteArrayOutputStream saved = new ByteArrayOutputStream();
-        saved.write("\uFEFF{\"targetPort\": 8080}\r\n".getBytes(Charset.forName(encoding)));
+        saved.write("\uFEFF{\"targetPort\": 8080, \"reducedAnonymity\": true}\r\n".getBytes(Charset.forName(encoding)));
         HttpResponse<String> answer = send("POST", "services", "application/json", saved.toByteArray());
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
         send("DELETE", "services/" + JSON.readTree(answer.body()).path("id").asString(""), "text/plain", new byte[0]);
@@ -247,7 +247,8 @@ class TypedRequestsTest {
             assertThat(JSON.readTree(answer.body()).path("capsuleId").asString(""))
                     .isEqualTo(ID);
         }
-        String id = JSON.readTree(post("services", "{\"targetPort\": 8080}").body())
+        String id = JSON.readTree(post("services", "{\"targetPort\": 8080, \"reducedAnonymity\": true}")
+                        .body())
                 .path("id")
                 .asString("");
         String pasted = "services/" + id.toUpperCase(java.util.Locale.ROOT) + "%20";

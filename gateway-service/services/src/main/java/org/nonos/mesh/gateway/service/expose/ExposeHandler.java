@@ -76,9 +76,13 @@ public final class ExposeHandler implements StreamServices {
         return service.atNode() ? new View(service, self.onionAddress().text(), 0, 0) : hidden.view(service);
     }
 
-    /** Refused with a code and a sentence for the operator. */
+    /**
+     * Refused with a code and a sentence for the operator.
+     *
+     * @param lastCheck runs once the request is known to be valid, and may refuse it by throwing
+     */
     public synchronized Decoded<View> add(
-            boolean atNode, int port, String targetHost, int targetPort, List<Bytes32> clients) {
+            boolean atNode, int port, String targetHost, int targetPort, List<Bytes32> clients, Runnable lastCheck) {
         String host = TargetDialer.normalise(targetHost);
         if (!targets.dialer().allows(host)) {
             return Decoded.refused(
@@ -103,6 +107,7 @@ public final class ExposeHandler implements StreamServices {
         return ExposedService.of(HexFormat.of().formatHex(id), atNode, port, targetPort, clients)
                 .then(service -> Decoded.ok(service.onHost(host)))
                 .then(service -> {
+                    lastCheck.run();
                     store.add(service);
                     hidden.host(service);
                     return Decoded.ok(view(service));

@@ -37,7 +37,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Makes a TCP service of this machine (127.0.0.1:PORT) reachable in the mesh, until it is removed.",
-            "The service gets its own address, which does not reveal its host. Without PORT, the"
+            "The service gets its own address, which does not reveal its host. That needs a mesh of five"
+                    + " or more nodes. Without PORT, the"
                     + " command lists the exposed services."
         },
         footerHeading = "%nExamples:%n",
@@ -72,6 +73,12 @@ public final class ExposeCommand implements Callable<Integer> {
             description = "Serve it at this node's own address. This is faster, but anybody who knows the address"
                     + " can identify the node.")
     boolean atNode;
+
+    @Option(
+            names = "--reduced-anonymity",
+            description =
+                    "Accept a hidden address although the mesh has too few nodes or connections to hide its host.")
+    boolean reducedAnonymity;
 
     @Option(
             names = "--overlay",
@@ -146,6 +153,10 @@ public final class ExposeCommand implements Callable<Integer> {
             throw usage("--as and --public apply only to a new service, as in mesh expose PORT "
                     + (atNode ? "--public" : "--as 22"));
         }
+        if (reducedAnonymity && (targetPort == null || atNode)) {
+            throw usage(
+                    "--reduced-anonymity applies only to a new hidden service, as in mesh expose PORT --reduced-anonymity");
+        }
         if (!clients.isEmpty() && targetPort == null && allow == null) {
             throw usage("--client needs a service; use mesh expose PORT --client KEY for a new one, or mesh"
                     + " expose --allow ID --client KEY for an existing one");
@@ -191,7 +202,12 @@ public final class ExposeCommand implements Callable<Integer> {
             throw new CtlFailure(ExitCode.FAILED, OverlayCommand.NONE);
         }
         Answer<ServiceJson> added = client.exchange(ExposeApi.add(new NewServiceJson(
-                target, port == null ? STANDARD_PORT : port, atNode, new ArrayList<@Nullable String>(clients), host)));
+                target,
+                port == null ? STANDARD_PORT : port,
+                atNode,
+                new ArrayList<@Nullable String>(clients),
+                host,
+                reducedAnonymity ? Boolean.TRUE : null)));
         Answer<OverlayServiceJson> inOverlay =
                 overlay ? client.exchange(OverlayApi.expose(added.value().id())) : null;
         if (inOverlay != null) {
