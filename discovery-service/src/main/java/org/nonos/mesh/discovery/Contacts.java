@@ -12,6 +12,7 @@ import org.nonos.mesh.discovery.DiscoveryEffect.Refused;
 import org.nonos.mesh.protocol.bound.TokenBucket;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.discovery.DialScope;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -35,6 +36,7 @@ final class Contacts {
     private final Alarms alarms;
     private final NewsBudget news;
     private final Departures departures;
+    private final boolean dialsAnyAddress;
     private final Outage outage = new Outage();
     private final TokenBucket events = new TokenBucket(5, 50, 0);
     private final Periodic expiry = new Periodic(EXPIRY_CHECK_MILLIS, LARGE_MESH_EXPIRY_CHECK_MILLIS);
@@ -46,7 +48,9 @@ final class Contacts {
             DialPlanner dials,
             Dialler dialler,
             Alarms alarms,
-            DiscoveryLimits limits) {
+            DiscoveryLimits limits,
+            boolean dialsAnyAddress) {
+        this.dialsAnyAddress = dialsAnyAddress;
         this.self = self;
         this.table = table;
         this.remembered = remembered;
@@ -76,6 +80,12 @@ final class Contacts {
     boolean isCarried(NodeId id) {
         DialPlanner.Link link = dials.link(id);
         return link != null && link.host().isEmpty();
+    }
+
+    /** Returns the address of a linked peer, or an empty text if the link does not show one. */
+    String hostOf(NodeId id) {
+        DialPlanner.Link link = dials.link(id);
+        return link == null ? "" : link.host();
     }
 
     /** There is a link, made to see whether the peer is in another part of the mesh. */
@@ -150,6 +160,9 @@ final class Contacts {
             out.add(new Refused("table-full"));
             return false;
         }
+        if (dialsAnyAddress) {
+            node.dialAnyAddress();
+        }
         departures.restore(node);
         gone.ifPresent(victim -> forget(victim, out));
         learnt(node.id, now);
@@ -184,6 +197,8 @@ final class Contacts {
 
     /** The operator wants a link to it, and to try again in the next run if none comes about. */
     void wanted(KnownNode node, NodeRecord record, Clocks now, Effects<DiscoveryEffect> out) {
+        node.vouch(record.facts().endpoints(), DialScope.ANY);
+        changed(node, out);
         remembered.keep(new RememberedPeer(node.id, node.dialEndpoints(), record.encode(), 0), out);
         dialler.named(record.facts().endpoints());
         if (!isLinked(node.id)) {
@@ -226,6 +241,7 @@ final class Contacts {
         }
         node.linked(true);
         node.seenAt(link.host());
+        node.vouch(KnownNode.parse(link.endpoints()), NearbyHosts.scopeOf(link.host()));
         link.endpoints().stream()
                 .findFirst()
                 .flatMap(first -> Endpoint.parse(first).asOptional())

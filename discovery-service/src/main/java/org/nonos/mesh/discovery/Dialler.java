@@ -63,7 +63,9 @@ final class Dialler {
         lastPlanMillis = nowMillis;
         for (NodeId peer : dials.plan(nowMillis, table.isLargeMesh(), this::candidates)) {
             List<String> endpoints = endpoints(peer);
-            if (endpoints.isEmpty()) {
+            // A node whose addresses are all private to another network is dialled at none, and that failure leads to a
+            // punch.
+            if (endpoints.isEmpty() && table.get(peer) == null) {
                 dials.failed(peer, nowMillis);
             } else {
                 out.add(new Count(Tally.DIAL));
@@ -111,6 +113,6 @@ final class Dialler {
         KnownNode node = table.get(peer);
         List<String> endpoints = node == null ? List.of() : node.dialEndpoints();
         RememberedPeer kept = remembered.get(peer);
-        return endpoints.isEmpty() && kept != null ? kept.endpoints() : endpoints;
+        return endpoints.isEmpty() && kept != null ? kept.dialEndpoints() : endpoints;
     }
 }

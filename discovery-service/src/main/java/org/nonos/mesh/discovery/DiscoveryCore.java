@@ -44,7 +44,8 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
         this.timer = new BeaconTimer(settings.timing(), random);
         this.dials = new DialPlanner(settings.targetLinks(), random);
         this.dialler = new Dialler(dials, table, remembered, random);
-        this.contacts = new Contacts(self, table, remembered, dials, dialler, alarms, limits);
+        this.contacts = new Contacts(
+                self, table, remembered, dials, dialler, alarms, limits, settings.dialDistantPrivateAddresses());
         this.punching = new HolePunching(self, contacts, settings.targetLinks(), random);
         this.echo = new OwnEcho(self, timer, table, alarms);
         BeaconIntake intake = new BeaconIntake(table, self.realmTag(), limits);

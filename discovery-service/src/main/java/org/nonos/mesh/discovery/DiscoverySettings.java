@@ -13,6 +13,7 @@ import org.nonos.mesh.protocol.layer.Realm;
  * @param multicast whether beacons go to the local network
  * @param unicastTargets "host:port" to which beacons go besides
  * @param targetLinks how many links the node tries to have
+ * @param dialDistantPrivateAddresses whether private and loopback addresses are dialled whoever has named them
  */
 public record DiscoverySettings(
         Realm realm,
@@ -24,10 +25,37 @@ public record DiscoverySettings(
         List<String> unicastTargets,
         int targetLinks,
         BeaconTiming timing,
-        DiscoveryLimits limits) {
+        DiscoveryLimits limits,
+        boolean dialDistantPrivateAddresses) {
 
     public static final int MAX_UNICAST_TARGETS = 64;
     public static final int MAX_ADVERTISED_ENDPOINTS = 4;
+
+    /** Creates settings under which a distant peer cannot name private addresses. */
+    public DiscoverySettings(
+            Realm realm,
+            long capabilities,
+            int storageClass,
+            int bandwidthClass,
+            List<Endpoint> advertisedEndpoints,
+            boolean multicast,
+            List<String> unicastTargets,
+            int targetLinks,
+            BeaconTiming timing,
+            DiscoveryLimits limits) {
+        this(
+                realm,
+                capabilities,
+                storageClass,
+                bandwidthClass,
+                advertisedEndpoints,
+                multicast,
+                unicastTargets,
+                targetLinks,
+                timing,
+                limits,
+                false);
+    }
 
     public DiscoverySettings {
         advertisedEndpoints = List.copyOf(advertisedEndpoints);

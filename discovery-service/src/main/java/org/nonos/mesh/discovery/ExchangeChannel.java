@@ -11,6 +11,7 @@ import org.nonos.mesh.protocol.bound.TokenBucket;
 import org.nonos.mesh.protocol.bound.TokenBuckets;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.discovery.DialScope;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.discovery.Unverified;
@@ -249,7 +250,29 @@ final class ExchangeChannel implements DiscoveryChannel {
         }
         switch (intake.record(peer, peeked, now)) {
             case Decoded.Ok<NodeRecord>(NodeRecord record) -> learnt(peer, record, item, now, out);
-            case Decoded.Refused<NodeRecord>(String code, String detail) -> refused(peer, code, out);
+            case Decoded.Refused<NodeRecord>(String code, String detail) -> {
+                refused(peer, code, out);
+                if (code.equals("duplicate")) {
+                    peeked.asOptional()
+                            .map(it -> contacts.get(it.claim().nodeId()))
+                            .ifPresent(node -> toldAgain(peer, node, item, now, out));
+                }
+            }
+        }
+    }
+
+    /** A distant peer may have brought the record first, without being believed about its private addresses. */
+    private void toldAgain(
+            NodeId peer, KnownNode node, ExchangeMessage.Item item, Clocks now, Effects<DiscoveryEffect> out) {
+        String host = contacts.hostOf(peer);
+        if (NearbyHosts.scopeOf(host) == DialScope.PUBLIC) {
+            return;
+        }
+        List<String> before = node.dialEndpoints();
+        node.vouchedBy(host, item.observed());
+        if (!before.equals(node.dialEndpoints())) {
+            contacts.changed(node, out);
+            contacts.retry(node.id, now);
         }
     }
 
@@ -286,6 +309,7 @@ final class ExchangeChannel implements DiscoveryChannel {
         }
         node.accept(record, now.wallMillis());
         node.reportedAt(item.observed());
+        node.vouchedBy(contacts.hostOf(peer), item.observed());
         if (known != null) {
             contacts.linkStands(node, now, out);
             contacts.changed(node, out);

@@ -57,7 +57,8 @@ final class HolePunching {
         links.take(input, out);
         switch (input) {
             case DiscoveryInput.DialFailed it
-            when contacts.isDialled(it.peer()) && isOutOfReach(it.reason()) -> request(it.peer(), nowMillis, out);
+            when contacts.isDialled(it.peer()) && (isOutOfReach(it.reason()) || isBehindRouter(it)) ->
+                request(it.peer(), nowMillis, out);
             case DiscoveryInput.LinkUp it -> {
                 budget.linked(it.peer());
                 mediated.remove(it.peer());
@@ -76,6 +77,15 @@ final class HolePunching {
     /** At the private address of another home there may be any machine of this one. */
     private static boolean isOutOfReach(LinkEnd reason) {
         return reason == LinkEnd.UNREACHABLE || reason == LinkEnd.OWN_NODE || reason == LinkEnd.OTHER_NODE_ANSWERED;
+    }
+
+    /** Returns whether the node has named only addresses of its own network, and this one has a peer that could mediate. */
+    private boolean isBehindRouter(DiscoveryInput.DialFailed failed) {
+        KnownNode node = contacts.get(failed.peer());
+        return failed.reason() == LinkEnd.NO_USABLE_ENDPOINT
+                && !links.peers().isEmpty()
+                && node != null
+                && node.dialEndpoints().isEmpty();
     }
 
     /** Whoever introduced it is likeliest to have a link with it. */

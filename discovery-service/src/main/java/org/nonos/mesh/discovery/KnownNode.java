@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.Beacon;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
+import org.nonos.mesh.protocol.discovery.DialScope;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
@@ -42,7 +42,9 @@ final class KnownNode {
     private long anchorSequence;
     private VouchedScore score = VouchedScore.ZERO;
     private @Nullable Endpoint proven;
-    private List<String> hearsay = List.of();
+    private List<Endpoint> hearsay = List.of();
+    private final NearbyHosts nearby = new NearbyHosts();
+    private boolean dialsAnyAddress;
     private String sourceHost = "";
     private long heardAtMillis;
     private long expiresAtMillis;
@@ -89,6 +91,7 @@ final class KnownNode {
         beacon = newer;
         sourceHost = source;
         note(newer.facts(), newer.stamp(), nowMillis);
+        nearby.add(newer.facts().endpoints(), NearbyHosts.scopeOf(source));
     }
 
     void accept(NodeRecord newer, long nowMillis) {
@@ -121,6 +124,37 @@ final class KnownNode {
     /** Where a link of this node begins, as seen here: fills in endpoints that leave the address open. */
     void seenAt(String host) {
         sourceHost = host;
+        nearby.add(claimed(), NearbyHosts.scopeOf(host));
+    }
+
+    /** Lets these endpoints be dialled even if they are private, as far as their source may name such addresses. */
+    void vouch(List<Endpoint> endpoints, DialScope source) {
+        nearby.add(endpoints, source);
+    }
+
+    /** The user wants private addresses dialled, whoever has named them. */
+    void dialAnyAddress() {
+        dialsAnyAddress = true;
+    }
+
+    /** A peer at that host knows the node at these endpoints. If it knows it to be near, the node's own private addresses count too. */
+    void vouchedBy(String peerHost, List<String> texts) {
+        DialScope source = NearbyHosts.scopeOf(peerHost);
+        if (source == DialScope.PUBLIC) {
+            return;
+        }
+        for (Endpoint endpoint : parse(texts)) {
+            if (NearbyHosts.isNearby(endpoint, source)) {
+                nearby.add(claimed(), DialScope.of(endpoint));
+                nearby.add(List.of(endpoint), source);
+            }
+        }
+    }
+
+    static List<Endpoint> parse(List<String> texts) {
+        return texts.stream()
+                .flatMap(text -> Endpoint.parse(text).asOptional().stream())
+                .toList();
     }
 
     /** Unsigned words of where it was seen, the newest first. Dialling proves who answers, so a lie costs one dial. */
@@ -135,14 +169,8 @@ final class KnownNode {
 
     /** Where it was seen, as told with its newest record. */
     void reportedAt(List<String> texts) {
-        List<Endpoint> endpoints = texts.stream()
-                .flatMap(text -> Endpoint.parse(text).asOptional().stream())
-                .toList();
-        endpoints.reversed().forEach(this::hint);
-        hearsay = endpoints.stream()
-                .map(Endpoint::text)
-                .filter(text -> text.length() <= ExchangeMessage.MAX_ENDPOINT_CHARS)
-                .toList();
+        hearsay = parse(texts);
+        hearsay.reversed().forEach(this::hint);
     }
 
     /** Whether that record changes how the node is reached or used, and does not only renew the one that is held. */
@@ -246,25 +274,11 @@ final class KnownNode {
 
     /** Likeliest first: where a link stood, what it says itself, what others saw, its port where it was heard from, an overlay. */
     List<String> dialEndpoints() {
-        Set<String> texts = new LinkedHashSet<>();
-        Endpoint first = proven;
-        if (first != null) {
-            texts.add(first.text());
-        }
-        List<Endpoint> said = new ArrayList<>(facts().endpoints());
-        NodeRecord r = record;
-        if (r != null) {
-            said.addAll(r.facts().endpoints());
-        }
-        for (Endpoint endpoint : said) {
-            if (!endpoint.fromSource() || !sourceHost.isEmpty()) {
-                texts.add(endpoint.resolve(sourceHost).text());
-            }
-        }
-        hints.forEach(hint -> texts.add(hint.text()));
-        if (!said.isEmpty() && !sourceHost.isEmpty()) {
-            texts.add(new Endpoint(sourceHost, said.getFirst().port()).text());
-        }
+        List<String> texts = endpoints()
+                .filter(it -> dialsAnyAddress || isCredible(it))
+                .map(Endpoint::text)
+                .distinct()
+                .toList();
         List<String> overlay =
                 texts.stream().filter(OverlayEndpoint::isReserved).limit(2).toList();
         return Stream.concat(
@@ -275,21 +289,61 @@ final class KnownNode {
                 .toList();
     }
 
-    /** What to tell others of where it is: what this node has seen, or else what came with the record. */
-    List<String> observed() {
-        Set<String> texts = new LinkedHashSet<>();
+    private Stream<Endpoint> endpoints() {
+        List<Endpoint> said = claimed();
+        List<Endpoint> all = new ArrayList<>();
         Endpoint first = proven;
         if (first != null) {
-            texts.add(first.text());
+            all.add(first);
         }
-        if (!sourceHost.isEmpty()) {
-            facts().endpoints().stream()
-                    .filter(Endpoint::fromSource)
-                    .forEach(e -> texts.add(e.resolve(sourceHost).text()));
+        for (Endpoint endpoint : said) {
+            if (!endpoint.fromSource() || !sourceHost.isEmpty()) {
+                all.add(endpoint.resolve(sourceHost));
+            }
         }
-        return texts.isEmpty()
-                ? hearsay
-                : texts.stream().limit(ExchangeMessage.MAX_OBSERVED).toList();
+        all.addAll(hints);
+        if (!said.isEmpty() && !sourceHost.isEmpty()) {
+            all.add(new Endpoint(sourceHost, said.getFirst().port()));
+        }
+        return all.stream();
+    }
+
+    private List<Endpoint> claimed() {
+        List<Endpoint> said = new ArrayList<>(facts().endpoints());
+        NodeRecord r = record;
+        if (r != null) {
+            said.addAll(r.facts().endpoints());
+        }
+        return said;
+    }
+
+    private boolean isCredible(Endpoint endpoint) {
+        return endpoint.host().equals(sourceHost) || nearby.allows(endpoint);
+    }
+
+    /**
+     * What to tell others of where it is: what this node has seen, or else what came with the record. A private address in it tells
+     * a nearby peer that the node is near too, so none that came from afar is passed on.
+     */
+    List<String> observed() {
+        Stream<Endpoint> atSource = facts().endpoints().stream()
+                .filter(it -> it.fromSource() && !sourceHost.isEmpty())
+                .map(it -> it.resolve(sourceHost));
+        List<String> seen = toTell(Stream.concat(Stream.ofNullable(proven), atSource));
+        return seen.isEmpty()
+                ? toTell(Stream.concat(
+                        hearsay.stream(), claimed().stream().filter(it -> NearbyHosts.isNearby(it, DialScope.ANY))))
+                : seen;
+    }
+
+    private List<String> toTell(Stream<Endpoint> endpoints) {
+        return endpoints
+                .filter(this::isCredible)
+                .map(Endpoint::text)
+                .filter(text -> text.length() <= ExchangeMessage.MAX_ENDPOINT_CHARS)
+                .distinct()
+                .limit(ExchangeMessage.MAX_OBSERVED)
+                .toList();
     }
 
     NodeView view() {

@@ -3,6 +3,7 @@ package org.nonos.mesh.discovery;
 import java.util.List;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.discovery.DialScope;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 
@@ -27,7 +28,9 @@ record MemoryChannel(SelfStatement self, Contacts contacts, RememberedPeers reme
     private void recall(RememberedPeer peer, NodeRecord record, Clocks now, Effects<DiscoveryEffect> out) {
         KnownNode node = new KnownNode(peer.node(), NAME, null, "remembered");
         node.accept(record, now.wallMillis());
-        peer.endpoints().forEach(text -> Endpoint.parse(text).asOptional().ifPresent(node::hint));
+        List<Endpoint> endpoints = KnownNode.parse(peer.dialEndpoints());
+        endpoints.forEach(node::hint);
+        node.vouch(endpoints, DialScope.ANY);
         // A small mesh can have had many peers one after another, so the record's lifetime also tells its size.
         if (remembered.size() + 1 < RecordTable.LARGE_MESH_NODES
                 || record.stamp().lifetimeSeconds() <= SelfStatement.RECORD_LIFETIME_SECONDS) {

@@ -2,6 +2,8 @@ package org.nonos.mesh.discovery;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.nonos.mesh.protocol.discovery.DialScope;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.ByteReader;
@@ -18,6 +20,18 @@ import org.nonos.mesh.protocol.wire.Decoded;
 record RememberedPeer(NodeId node, List<String> endpoints, byte[] record, long lastLinkedAtMillis) {
 
     static final String TABLE = "peers";
+
+    /** The first endpoint is where a link stood. If that is public, this node has no reason to believe the private ones. */
+    List<String> dialEndpoints() {
+        boolean distant = lastLinkedAtMillis > 0 && !endpoints.isEmpty() && Endpoint.isPublic(endpoints.getFirst());
+        return endpoints.stream()
+                .filter(text -> !distant
+                        || Endpoint.parse(text)
+                                .asOptional()
+                                .filter(it -> DialScope.of(it) == DialScope.PUBLIC)
+                                .isPresent())
+                .toList();
+    }
 
     byte[] encode() {
         ByteWriter out = new ByteWriter(512)

@@ -87,7 +87,7 @@ class AirAndOverlayTest {
     @Test
     void anOnionAddressIsDialledLastHoweverManyOthersThereAre() {
         List<Endpoint> endpoints = Stream.concat(
-                        IntStream.rangeClosed(1, 7).mapToObj(i -> new Endpoint("10.0.0." + i, 1)), Stream.of(ONION))
+                        IntStream.rangeClosed(1, 7).mapToObj(i -> new Endpoint("192.0.2." + i, 1)), Stream.of(ONION))
                 .toList();
         assertThat(hear(false, record("sim", NOW, endpoints)).getFirst().endpoints())
                 .hasSize(KnownNode.MAX_DIAL_ENDPOINTS)

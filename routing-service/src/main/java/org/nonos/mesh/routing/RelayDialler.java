@@ -8,7 +8,6 @@ import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.retry.Backoff;
-import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
@@ -42,11 +41,11 @@ final class RelayDialler {
         if (deadlines.containsKey(peer)) {
             return;
         }
-        Optional<RollLine> line = nodes.find(peer)
+        Optional<String> endpoint = nodes.find(peer)
                 .filter(node -> node.verdict() != TrustLevel.DISTRUSTED)
-                .flatMap(Relay::line);
+                .flatMap(Relay::listedEndpoint);
         Rest rest = resting.get(peer);
-        if (line.isEmpty()) {
+        if (endpoint.isEmpty()) {
             refuse(peer, "dial-unlisted", out);
         } else if (rest != null && steadyMillis - rest.sinceMillis < rest.lengthMillis) {
             refuse(peer, "dial-resting", out);
@@ -54,7 +53,7 @@ final class RelayDialler {
             refuse(peer, "dial-busy", out);
         } else {
             deadlines.put(peer, steadyMillis + DIAL_MILLIS);
-            out.add(new RoutingEffect.Dial(peer, List.of(line.get().endpoint().text())));
+            out.add(new RoutingEffect.Dial(peer, List.of(endpoint.get())));
         }
     }
 

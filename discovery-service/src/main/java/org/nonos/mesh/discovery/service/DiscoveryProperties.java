@@ -23,6 +23,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param unicastTargets "host:port" of beacon listeners that are told besides; names are looked up by the gateway
  * @param targetLinks links that the node tries to have, 1 to 128
  * @param advertisedEndpoints "host:port" of this node's link listener as others reach it, said first; at most 4
+ * @param dialDistantPrivateAddresses whether private and loopback addresses are dialled whoever has named them
  * @param capabilities what the node offers: relay, store, gossip, verify-chaum-pedersen
  * @param storageClass 0 to 255: about 2^n MiB; 0: measured
  * @param bandwidthClass 0 to 255: about 2^n kbit/s; 0: measured
@@ -37,6 +38,7 @@ public record DiscoveryProperties(
         @DefaultValue List<String> unicastTargets,
         @DefaultValue("8") int targetLinks,
         @DefaultValue List<String> advertisedEndpoints,
+        @DefaultValue("false") boolean dialDistantPrivateAddresses,
 
         @DefaultValue({"relay", "store", "gossip", "verify-chaum-pedersen"})
         List<String> capabilities,
@@ -65,7 +67,8 @@ public record DiscoveryProperties(
                 storageClass,
                 bandwidthClass,
                 beacon,
-                limits);
+                limits,
+                dialDistantPrivateAddresses);
     }
 
     DiscoverySettings toSettings(Realm realm) {
@@ -79,7 +82,8 @@ public record DiscoveryProperties(
                 storageClass,
                 bandwidthClass,
                 beacon,
-                limits);
+                limits,
+                dialDistantPrivateAddresses);
     }
 
     private static DiscoverySettings settings(
@@ -92,7 +96,8 @@ public record DiscoveryProperties(
             int storageClass,
             int bandwidthClass,
             BeaconTimingSettings beacon,
-            DiscoveryLimitSettings limits) {
+            DiscoveryLimitSettings limits,
+            boolean dialDistantPrivateAddresses) {
         return new DiscoverySettings(
                 realm,
                 Capability.bits(capabilities(capabilities)),
@@ -103,7 +108,8 @@ public record DiscoveryProperties(
                 unicastTargets,
                 targetLinks,
                 beacon.toTiming(),
-                limits.toLimits());
+                limits.toLimits(),
+                dialDistantPrivateAddresses);
     }
 
     /** Looser than an endpoint on the wire: names of services inside a cluster are long. */

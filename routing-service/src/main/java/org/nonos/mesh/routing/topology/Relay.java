@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
+import org.nonos.mesh.protocol.discovery.DialScope;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.RollLine;
@@ -209,7 +210,19 @@ public final class Relay {
 
     /** Where it says that it accepts links. */
     public List<String> endpoints() {
-        return endpoints.isEmpty() && line != null ? List.of(line.endpoint().text()) : endpoints;
+        return endpoints.isEmpty() ? listedEndpoint().stream().toList() : endpoints;
+    }
+
+    /**
+     * Returns the address of its roll entry, if that may be dialled. Once this node has a distant peer, gossip may have brought an entry
+     * from anywhere, so a private address counts only if discovery has learnt it from nearby.
+     */
+    public Optional<String> listedEndpoint() {
+        return line().map(RollLine::endpoint)
+                .filter(it -> DialScope.of(it) == DialScope.PUBLIC
+                        || !nodes.hasPublicLinks()
+                        || endpoints.contains(it.text()))
+                .map(Endpoint::text);
     }
 
     public boolean linked() {

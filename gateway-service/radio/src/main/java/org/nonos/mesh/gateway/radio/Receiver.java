@@ -22,6 +22,7 @@ import org.nonos.mesh.protocol.bound.TokenBucket;
 import org.nonos.mesh.protocol.bound.TokenBuckets;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.discovery.DialScope;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
@@ -165,10 +166,13 @@ public final class Receiver {
         if (known.isEmpty() || !claim.mayHear(self)) {
             out.add(new RadioEffect.News(port));
         }
-        if (timely && !claim.endpoints().isEmpty() && dials.take(now.steadyMillis())) {
-            out.add(new RadioEffect.Dial(
-                    claim.station(),
-                    claim.endpoints().stream().map(Endpoint::text).toList()));
+        // A station may be far away, so its private addresses would lead to this node's own neighbours.
+        List<String> endpoints = claim.endpoints().stream()
+                .filter(it -> DialScope.of(it) == DialScope.PUBLIC)
+                .map(Endpoint::text)
+                .toList();
+        if (timely && !endpoints.isEmpty() && dials.take(now.steadyMillis())) {
+            out.add(new RadioEffect.Dial(claim.station(), endpoints));
         }
         int start = AirSymbol.startOf(claim.station());
         List<Waiting> due =
