@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Timeout;
 @Weight(Weight.WAITING)
 class HomeNetworksIT {
 
-    private static final Predicate<String> PUNCHING = line -> line.startsWith("punching ");
+    private static final Predicate<String> PUNCHING =
+            line -> line.startsWith("punching ") || line.startsWith("defaults ");
 
     @Timeout(value = Script.MAX_MINUTES + 1, unit = TimeUnit.MINUTES)
     @TestFactory

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.nonos.mesh.gateway.service.feature.FeatureSettings;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.backup.BackupRules;
@@ -18,7 +19,14 @@ final class BackupRulesFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupRulesFile.class);
     private static final BackupRules CORE = new BackupRules(
-            Set.of(IdentityCustody.KEY_FILE, "passphrase", "realm", RealmKeys.MARK_FILE, BackupRules.FILE), Set.of());
+            Set.of(
+                    IdentityCustody.KEY_FILE,
+                    "passphrase",
+                    "realm",
+                    RealmKeys.MARK_FILE,
+                    MappingService.INVITED_FILE,
+                    BackupRules.FILE),
+            Set.of());
 
     private BackupRulesFile() {}
 

@@ -134,8 +134,16 @@ public class GatewayAutoConfiguration {
     @Bean
     @Primary
     InvitationFilter gatewayInvitations(
-            HybridIdentity gatewayHybridIdentity, PinStore gatewayPins, Links gatewayLinks, InvitationFilter next) {
-        return new PinningInvitations(gatewayHybridIdentity, gatewayPins, gatewayLinks, next);
+            HybridIdentity gatewayHybridIdentity,
+            PinStore gatewayPins,
+            Links gatewayLinks,
+            MappingService gatewayMappings,
+            LayerCalls layers,
+            InvitationFilter next) {
+        return new MappingInvitations(
+                gatewayMappings,
+                layers,
+                new PinningInvitations(gatewayHybridIdentity, gatewayPins, gatewayLinks, next));
     }
 
     @Bean
@@ -382,8 +390,13 @@ public class GatewayAutoConfiguration {
     }
 
     @Bean(destroyMethod = "")
-    MappingService gatewayMappings(GatewayProperties properties, IdentityCustody gatewayIdentity) {
-        return new MappingService(properties::routerToAsk, gatewayIdentity.key().deriveSecret("port-mapping"));
+    MappingService gatewayMappings(GatewayProperties properties, IdentityCustody gatewayIdentity, Links gatewayLinks) {
+        return new MappingService(
+                properties::routerToAsk,
+                () -> Boolean.TRUE.equals(properties.portMapping())
+                        || gatewayLinks.gate().isClosed(),
+                gatewayIdentity.folder().path(),
+                gatewayIdentity.key().deriveSecret("port-mapping"));
     }
 
     @Bean

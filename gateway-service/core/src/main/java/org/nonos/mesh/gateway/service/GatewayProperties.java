@@ -39,7 +39,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param dialHostNames whether endpoints that peers advertise may be names, which asks name servers
  * @param dialScope limits the addresses that are dialled, whoever names them
  * @param dialExceptions lists the "host:port" that are dialled although they lie outside that scope
- * @param portMapping whether the router is asked to pass the link port on, where no endpoints are advertised
+ * @param portMapping whether the router is asked to pass the link port on, where no endpoints are advertised; null: in a closed mesh, or
+ *     once the node has issued an invitation or a ticket
  * @param router its IPv4 address; empty: that of the default route
  * @param correctClock whether the node goes by its peers' time where this machine's clock is wrong
  * @param linkPadding whether links to guards are padded, in both directions
@@ -68,7 +69,7 @@ public record GatewayProperties(
         @DefaultValue("false") boolean dialHostNames,
         @DefaultValue("any") DialScope dialScope,
         @DefaultValue List<String> dialExceptions,
-        @DefaultValue("true") boolean portMapping,
+        @Nullable Boolean portMapping,
         @DefaultValue("") String router,
         @DefaultValue("true") boolean correctClock,
         @DefaultValue("true") boolean linkPadding,
@@ -140,7 +141,7 @@ public record GatewayProperties(
 
     /** Whom to ask for a port now. A node that was told where to listen or what to advertise asks nobody. */
     Optional<InetAddress> routerToAsk() {
-        if (!portMapping
+        if (Boolean.FALSE.equals(portMapping)
                 || !advertisedEndpoints.isEmpty()
                 || !linkSettings().bind().getAddress().isAnyLocalAddress()) {
             return Optional.empty();

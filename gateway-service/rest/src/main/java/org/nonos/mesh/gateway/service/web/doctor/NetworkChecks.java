@@ -75,7 +75,7 @@ final class NetworkChecks {
                                 + " address or a port forwarded by the router."));
     }
 
-    static CheckJson router(Mapping mapping, int port) {
+    static CheckJson router(Mapping mapping, boolean awaitsInvitation, int port) {
         String byHand = "forward TCP port " + port + " manually and set mesh.gateway.advertised-endpoints.";
         return switch (mapping) {
             case Mapping.Mapped it ->
@@ -98,6 +98,12 @@ final class NetworkChecks {
                         "router",
                         "The router does not answer PCP, NAT-PMP or UPnP requests.",
                         "Enable one of them in the router's settings, or " + byHand);
+            case Mapping.NotAsked _
+            when awaitsInvitation ->
+                new CheckJson(
+                        "router",
+                        "The node will ask the router to forward a port when it first issues an invitation or a ticket.",
+                        "");
             case Mapping.NotAsked _ ->
                 new CheckJson("router", "The node has not asked a router to forward a port.", "");
         };

@@ -88,7 +88,7 @@ final class ShowDiagnosis {
                 NetworkChecks.links(links),
                 NetworkChecks.reach(links, false),
                 NetworkChecks.reach(links, true),
-                NetworkChecks.router(mappings.last(), links.port()),
+                NetworkChecks.router(mappings.last(), mappings.awaitsInvitation(), links.port()),
                 NetworkChecks.clock(clock, links));
     }
 }

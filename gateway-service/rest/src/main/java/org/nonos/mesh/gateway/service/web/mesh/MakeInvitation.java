@@ -14,6 +14,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 @ApiEndpoint(summary = "Creates an invitation to this mesh.")
 final class MakeInvitation {
@@ -30,6 +31,7 @@ final class MakeInvitation {
     @ResponseStatus(HttpStatus.CREATED)
     Mono<InvitationJson> invite() {
         return layers.discovery(DiscoveryGrpc.DiscoveryStub::invite, Empty.getDefaultInstance(), LayerCalls.LONG)
+                .publishOn(Schedulers.boundedElastic())
                 .map(invitation -> invitations.inviting(invitation.getUri()))
                 .map(uri -> new InvitationJson(uri, warning(uri), MakeQrCode.encode(uri)));
     }

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.zone.TicketJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.service.zone.KnownContacts;
@@ -26,7 +27,7 @@ import reactor.core.publisher.Mono;
         summary = "Creates a ticket that lets a friend store zones on this node. `address` overrides the"
                 + " address at which others reach this node. `webBytes` is how much browsers may download"
                 + " from those zones in a month.")
-record MakeTicket(MirrorService mirror, KnownContacts contacts) {
+record MakeTicket(MirrorService mirror, KnownContacts contacts, MappingService mappings) {
 
     private static final String REMEDY =
             " Make it again with the server's public address (mesh mirror invite --address HOST), or set that in"
@@ -43,6 +44,8 @@ record MakeTicket(MirrorService mirror, KnownContacts contacts) {
             Optional<Contact> contact = address.isBlank() ? contacts.own() : Optional.of(at(address));
             MirrorService.Invitation made =
                     mirror.invite(MirrorMapper.quota(quotaBytes), note, MirrorMapper.traffic(webBytes));
+            // An address that the user has given may be the router's too.
+            mappings.inviting();
             Ticket ticket = made.ticket();
             return new TicketJson(
                     contact.map(ticket::with).orElse(ticket).secretText(),
