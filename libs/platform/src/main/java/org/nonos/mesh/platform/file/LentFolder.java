@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Root lends a folder to an unprivileged account, which may then read all of it and add to it. Closing takes the folder back, together
+ * Root lends a folder to an unprivileged account, which then owns all of it. Closing takes the folder back, together
  * with whatever was added.
  */
 public final class LentFolder implements AutoCloseable {
@@ -71,11 +71,8 @@ public final class LentFolder implements AutoCloseable {
             all = paths.toList();
         }
         for (Path path : all.reversed()) {
-            Saved saved = Saved.of(path);
-            if (Files.isDirectory(path, NOFOLLOW_LINKS) || (saved.mode() & 0004) == 0) {
-                lent.put(path, saved);
-                Files.setAttribute(path, "unix:uid", borrower.uid(), NOFOLLOW_LINKS);
-            }
+            lent.put(path, Saved.of(path));
+            Files.setAttribute(path, "unix:uid", borrower.uid(), NOFOLLOW_LINKS);
         }
         for (Path passage : passages) {
             Saved saved = Saved.of(passage);

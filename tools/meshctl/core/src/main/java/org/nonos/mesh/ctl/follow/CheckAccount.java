@@ -11,7 +11,7 @@ import org.nonos.mesh.platform.process.UnprivilegedShell;
 /** Decides under which account {@code --check} runs. A check usually runs the publisher's code, which must not get root's rights. */
 final class CheckAccount {
     /** This is printed when a check has failed. */
-    static final String NOTE = "note: the check ran as the user nobody, who must be able to reach the release's folder;"
+    static final String NOTE = "note: the check ran as the user nobody;"
             + " choose another user with --check 'runuser -u USER -- COMMAND'";
 
     /** This matches one call of a program that changes the user. Outside quotes, it has nothing with which a shell begins another command. */

@@ -45,8 +45,7 @@ public record ShellHook(String command, Optional<Duration> timeout, boolean quie
     }
 
     private void run(Run run, Optional<UnprivilegedShell> shell) throws IOException, InterruptedException {
-        ProcessBuilder builder = shell.map(it -> it.command(command))
-                .orElseGet(() -> UserShell.command(command))
+        ProcessBuilder builder = (shell.isPresent() ? shell.get().command(command) : UserShell.command(command))
                 .redirectOutput(quiet ? ProcessBuilder.Redirect.DISCARD : ProcessBuilder.Redirect.INHERIT)
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().putAll(run.variables());

@@ -30,7 +30,6 @@ class CheckAccountTest {
 
     @BeforeEach
     void stage() throws IOException {
-        UnixModes.set(work, 0755);
         state = PrivateFiles.createFolder(work.resolve("state"));
         release = PrivateFiles.createFolder(state.resolve("content"));
         UnixModes.set(Files.writeString(release.resolve("version"), "2"), 0600);
@@ -44,6 +43,7 @@ class CheckAccountTest {
 
     @Test
     void rootsCheckReadsItsReleaseAndNothingElseOfRoot() throws Exception {
+        UnixModes.set(work, 0755);
         UnixModes.set(Files.writeString(work.resolve("key"), "secret"), 0600);
 
         check(
