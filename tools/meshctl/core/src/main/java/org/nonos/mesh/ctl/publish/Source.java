@@ -114,7 +114,18 @@ public final class Source implements AutoCloseable {
 
     /** Does the same, but the body may leave out the files that the cache knows, in which case the source has a {@link #base}. */
     public static Source ofFolder(Path path, PackingRules rules, Checks checks, ReleaseCache cache) throws IOException {
-        FolderSelection selection = FolderSelection.of(path, rules, FolderSelection.Use.CAPSULE, false);
+        return ofFolder(path, rules, checks, cache, FolderSelection.Use.CAPSULE);
+    }
+
+    /** Opens a folder that is only compared with a release. Nothing of it leaves, so neither its modes nor .gitignore matter. */
+    public static Source ofCopy(Path path, PackingRules rules, Checks checks) throws IOException {
+        return ofFolder(path, rules, checks, ReleaseCache.none(), FolderSelection.Use.LOCAL);
+    }
+
+    private static Source ofFolder(
+            Path path, PackingRules rules, Checks checks, ReleaseCache cache, FolderSelection.Use use)
+            throws IOException {
+        FolderSelection selection = FolderSelection.of(path, rules, use, false);
         selection.warnOfUnmatchedExcludes(System.err);
         selection.warnOfNames();
         checks.room()

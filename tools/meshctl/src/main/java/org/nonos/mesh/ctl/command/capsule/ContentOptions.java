@@ -76,8 +76,10 @@ public final class ContentOptions {
         }
         check(file);
         try (ProgressBar bar = ProgressBar.logging(Terminal.isInteractive(), "checking")) {
-            Source source =
-                    open(file, new Source.Checks(KnownSecrets.NONE, bar::expect, bar), release, ReleaseCache.none());
+            Source.Checks checks = new Source.Checks(KnownSecrets.NONE, bar::expect, bar);
+            Source source = !release && Files.isDirectory(file)
+                    ? Source.ofCopy(file, rules(), checks)
+                    : open(file, checks, release, ReleaseCache.none());
             bar.clear();
             Preview.printOmitted(source.omitted(), System.err);
             return source;
@@ -86,13 +88,16 @@ public final class ContentOptions {
         }
     }
 
+    private PackingRules rules() {
+        return new PackingRules(excludes, includes, includeSecrets, keepLinks);
+    }
+
     /** @param release whether a label is about to name the capsule */
     Source open(Path file, Source.Checks checks, boolean release, ReleaseCache cache) throws IOException {
         if (!Files.isDirectory(file)) {
             return Source.ofFile(file, checks);
         }
-        Source source =
-                Source.ofFolder(file, new PackingRules(excludes, includes, includeSecrets, keepLinks), checks, cache);
+        Source source = Source.ofFolder(file, rules(), checks, cache);
         if (release) {
             source.requireComplete();
         }
