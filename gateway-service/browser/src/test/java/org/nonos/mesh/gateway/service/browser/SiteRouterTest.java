@@ -39,6 +39,16 @@ class SiteRouterTest extends WithWebServer {
     }
 
     @Test
+    void anotherAccountResolvesNoServiceByNameUnlessTheOperatorAllowsIt() {
+        String address = new IdentityKey(new byte[32]).nodeId().onionAddress().text();
+        node.setLabel("blog", "git", address);
+
+        assertThat(server.addressOf("git.blog.mesh", () -> true)).contains(address);
+        assertThat(server.addressOf("git.blog.mesh", () -> false)).isEmpty();
+        assertThat(new Callers(true).mayUse("git.blog", () -> false)).isTrue();
+    }
+
+    @Test
     void anotherAccountCanUseAnAliasOrALink() throws IOException {
         String link = mesh.add().share("news", "today".getBytes(UTF_8));
         String address = link.replaceAll("^mesh:|[+/?].*", "");
