@@ -119,6 +119,7 @@ final class Restorer {
             }
             case Tables.UNBOUND_PUBLISHER ->
                 catalogue.proofs().unboundPublishers().restore(key) ? "" : "bad-publisher";
+            case Tables.ACCESS -> catalogue.access().restore(key, value) ? "" : "bad-access";
             case Tables.CLAIM -> catalogue.claims().restore(key, value) ? "" : "bad-claim";
             case Tables.CACHE -> catalogue.cache().restore(key, value) ? "" : "bad-cache-entry";
             case Tables.DENIED ->

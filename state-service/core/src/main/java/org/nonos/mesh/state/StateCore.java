@@ -42,6 +42,7 @@ import org.nonos.mesh.state.fetch.RangeReads;
 import org.nonos.mesh.state.fetch.Transfer;
 import org.nonos.mesh.state.fetch.TransferSlots;
 import org.nonos.mesh.state.fetch.Transfers;
+import org.nonos.mesh.state.holding.AccessChanges;
 import org.nonos.mesh.state.holding.BindingChecks;
 import org.nonos.mesh.state.holding.DamagedCapsules;
 import org.nonos.mesh.state.holding.Denials;
@@ -253,7 +254,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 }
             }
             case StateInput.Publish publish -> {
-                if (publications.publish(publish, out)) {
+                if (publications.publish(publish, out) && !publish.manifest().isPrivate()) {
                     handovers.holding(publish.holder());
                     handovers.receipt(publish.receipt());
                     intake.declined().tick(nowMillis);
@@ -263,8 +264,10 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.ExpectImport expected -> imports.expect(expected, out);
             case StateInput.Import imported -> imports.take(imported, nowMillis, out);
             case StateInput.NeedsManifest<?> request
-            when lookups.mayFind(request.capsuleId()) -> lookups.findManifest(request, nowMillis, out);
+            when !transfers.isFetching(request.capsuleId()) && lookups.mayFind(request, nowMillis) ->
+                lookups.findManifest(request, nowMillis, out);
             case StateInput.NeedsManifest<?> request -> afterLookup(request, nowMillis, out);
+            case StateInput.OfAccess change -> new AccessChanges(catalogue).take(change, out);
             case StateInput.OfRange it -> ranges.take(it, nowMillis, out);
             case StateInput.CancelFetch(Bytes32 id, var ask) ->
                 out.add(new Answer<>(ask, transfers.cancel(id, nowMillis, out)));

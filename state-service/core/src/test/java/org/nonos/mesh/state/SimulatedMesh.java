@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -161,9 +162,13 @@ public final class SimulatedMesh {
         public final List<StateEffect> seen = new ArrayList<>();
         public final List<Object> answers = new ArrayList<>();
         public UnaryOperator<byte[]> liar = UnaryOperator.identity();
+        public Consumer<byte[]> onReply = _ -> {};
         public boolean silent;
         /** The node gives this version to its publications. */
         public String version = "1";
+
+        /** The node makes its publications private. */
+        public boolean publishesPrivately;
 
         public Uplink uplink = (_, _, sent) -> sent.run();
 
@@ -422,7 +427,10 @@ public final class SimulatedMesh {
                     });
                 case StateEffect.SendRequest(long session, byte[] message) -> request(session, message);
                 case StateEffect.CloseSession(long session) -> close(session);
-                case StateEffect.ServeReply(long stream, byte[] message) -> reply(stream, message);
+                case StateEffect.ServeReply(long stream, byte[] message) -> {
+                    onReply.accept(message);
+                    reply(stream, message);
+                }
                 case StateEffect.ServeShard wanted -> later(() -> serveShard(wanted));
                 case StateEffect.ServeIndex wanted -> later(() -> serveIndex(wanted));
                 case StateEffect.ApplyPatches wanted -> process.after(1_000 * searchMillis, () -> step(apply(wanted)));
@@ -783,7 +791,8 @@ public final class SimulatedMesh {
                                     ? List.of(FakeReceipts.PUBLISHED)
                                     : List.of(FakeReceipts.PUBLISHED, ReceiptKind.PROVED.wireNumber()),
                             name,
-                            version),
+                            version,
+                            publishesPrivately),
                     key);
         }
 

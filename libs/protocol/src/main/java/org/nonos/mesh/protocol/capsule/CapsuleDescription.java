@@ -25,6 +25,7 @@ import org.nonos.mesh.protocol.wire.Hashes;
  *     each 1 to 255, at most {@link #MAX_REQUIRED_PROOFS}
  * @param name 1 to {@link #MAX_NAME_BYTES} bytes of UTF-8, printable
  * @param version 0 to {@link #MAX_VERSION_BYTES} bytes of UTF-8, printable
+ * @param isPrivate is true if only nodes that have an {@link AccessKey} may learn of the capsule and read it
  */
 public record CapsuleDescription(
         NodeId publisher,
@@ -34,7 +35,8 @@ public record CapsuleDescription(
         Bytes32 shardRoot,
         List<Integer> requiredProofs,
         String name,
-        String version) {
+        String version,
+        boolean isPrivate) {
 
     /** 2^40 bytes, that is 2^24 chunks: what the format can say. What a node takes on is its own, smaller limit. */
     public static final long MAX_LENGTH = 1L << 40;
@@ -43,7 +45,8 @@ public record CapsuleDescription(
     public static final int MAX_VERSION_BYTES = 64;
     public static final int MAX_REQUIRED_PROOFS = 8;
 
-    private static final int FORMAT = 2;
+    private static final int PUBLIC_FORMAT = 2;
+    private static final int PRIVATE_FORMAT = 3;
 
     private static final String UNNAMED = "unnamed";
     private static final Pattern ENDING = Pattern.compile("(\\.[A-Za-z0-9]{1,8}){1,2}$");
@@ -54,6 +57,19 @@ public record CapsuleDescription(
         if (problem.isPresent()) {
             throw new IllegalArgumentException(problem.get());
         }
+    }
+
+    /** Describes a public capsule. */
+    public CapsuleDescription(
+            NodeId publisher,
+            long publishedCycle,
+            long length,
+            Coding coding,
+            Bytes32 shardRoot,
+            List<Integer> requiredProofs,
+            String name,
+            String version) {
+        this(publisher, publishedCycle, length, coding, shardRoot, requiredProofs, name, version, false);
     }
 
     /** One sentence, if a name or version that a person typed cannot stand in a manifest. */
@@ -119,7 +135,7 @@ public record CapsuleDescription(
     /** The bytes that are signed and whose hash is the capsule id. */
     public byte[] signedPart() {
         ByteWriter writer = new ByteWriter()
-                .u8(FORMAT)
+                .u8(isPrivate ? PRIVATE_FORMAT : PUBLIC_FORMAT)
                 .bytes32(publisher.key())
                 .u63(publishedCycle)
                 .u63(length)
@@ -134,7 +150,8 @@ public record CapsuleDescription(
 
     /** Reads a signed part, leaving the reader behind it; empty when the reader has failed. */
     static Optional<CapsuleDescription> read(ByteReader reader) {
-        if (reader.u8() != FORMAT) {
+        int format = reader.u8();
+        if (format != PUBLIC_FORMAT && format != PRIVATE_FORMAT) {
             reader.fail("unknown-version", "a manifest of a version that this node does not know");
         }
         NodeId publisher = new NodeId(reader.bytes32());
@@ -155,7 +172,8 @@ public record CapsuleDescription(
         problem.ifPresent(detail -> reader.fail("bad-manifest", detail));
         return problem.isPresent()
                 ? Optional.empty()
-                : Optional.of(new CapsuleDescription(publisher, cycle, length, coding, root, proofs, name, version));
+                : Optional.of(new CapsuleDescription(
+                        publisher, cycle, length, coding, root, proofs, name, version, format == PRIVATE_FORMAT));
     }
 
     private static Coding readCoding(ByteReader reader) {

@@ -99,6 +99,10 @@ public final class Manifest {
                         .equals(description.shardRoot());
     }
 
+    public boolean isPrivate() {
+        return description.isPrivate();
+    }
+
     public Bytes32 capsuleId() {
         return capsuleId;
     }

@@ -8,7 +8,7 @@ import org.nonos.mesh.kit.health.OperatorError;
 
 /** The number in each layer's file {@code format}; docs/reference/compatibility.md lists them. A folder without one is of format 3 or older. */
 final class DataFormat {
-    static final int CURRENT = 4;
+    static final int CURRENT = 5;
 
     private DataFormat() {}
 

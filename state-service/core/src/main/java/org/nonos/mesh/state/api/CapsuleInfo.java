@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
  * @param owners are named as in {@link Owners}
  * @param offered whether this node uploads it now
  * @param proof what its publisher has attached, once that is here
+ * @param withdrawn whether its publisher has withdrawn it
  */
 public record CapsuleInfo(
         Manifest manifest,
@@ -25,7 +26,8 @@ public record CapsuleInfo(
         boolean pinned,
         List<String> owners,
         boolean offered,
-        Optional<KnownProof> proof) {
+        Optional<KnownProof> proof,
+        boolean withdrawn) {
 
     public CapsuleInfo {
         holders = List.copyOf(holders);

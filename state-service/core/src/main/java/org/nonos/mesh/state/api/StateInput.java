@@ -2,9 +2,11 @@ package org.nonos.mesh.state.api;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
+import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Ask;
@@ -165,6 +167,21 @@ public sealed interface StateInput {
      */
     record Deny(Set<Bytes32> hashes, boolean denied, Set<Bytes32> onDisk, Ask<Reply<Integer>> ask)
             implements StateInput {}
+
+    /** Changes the keys of private capsules. */
+    sealed interface OfAccess extends StateInput {
+
+        Ask<Reply<Boolean>> ask();
+    }
+
+    /** Lets those who have the key read a private capsule and its patches. The answer is false if no such capsule is known. */
+    record Grant(Bytes32 capsuleId, AccessKey key, Ask<Reply<Boolean>> ask) implements OfAccess {}
+
+    /** Says that a zone with this key names these private capsules, each with the node that has released it. */
+    record Hint(AccessKey key, Map<Bytes32, NodeId> sources, Ask<Reply<Boolean>> ask) implements OfAccess {}
+
+    /** Ends all serving under the key of a withdrawn zone. */
+    record Revoke(AccessKey key, Ask<Reply<Boolean>> ask) implements OfAccess {}
 
     /** About what stays on the disk, and for whom. */
     sealed interface OfRetention extends StateInput {}

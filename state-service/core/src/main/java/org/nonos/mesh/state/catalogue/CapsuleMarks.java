@@ -16,6 +16,7 @@ public final class CapsuleMarks {
     private static final int UNLISTED = 2;
     private static final int ONLY_CLAIMED = 4;
     private static final int LISTED_CACHE = 8;
+    private static final int WITHDRAWN = 64;
     private static final int KEEPING = UNLISTED | ONLY_CLAIMED | LISTED_CACHE;
 
     private static final int ORIGINS = PartsOrigin.UNLISTED.bit | PartsOrigin.DIRECT.bit;
@@ -88,7 +89,16 @@ public final class CapsuleMarks {
     }
 
     List<Write> clear(Bytes32 capsuleId) {
-        return set(capsuleId, PINNED | KEEPING | ORIGINS, 0);
+        return set(capsuleId, PINNED | KEEPING | ORIGINS | WITHDRAWN, 0);
+    }
+
+    boolean isWithdrawn(Bytes32 capsuleId) {
+        return (marks.getOrDefault(capsuleId, 0) & WITHDRAWN) != 0;
+    }
+
+    /** Remembers a copy's withdrawal after the manifest that announced it has ended. */
+    List<Write> withdraw(Bytes32 capsuleId) {
+        return set(capsuleId, WITHDRAWN, WITHDRAWN);
     }
 
     public boolean hasParts(Bytes32 capsuleId, PartsOrigin origin) {

@@ -16,9 +16,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
+import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.PatchName;
+import org.nonos.mesh.protocol.capsule.WithdrawalName;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.Storers;
@@ -45,6 +47,9 @@ public final class Catalogue {
 
     public static final int MANIFEST_DAYS = 30;
 
+    /** A private capsule whose key has just been revoked goes by names that match nothing, and never by its id. */
+    private static final AccessKey NO_KEY = new AccessKey(Bytes32.ZERO);
+
     private final NodeId self;
     private final long manifestCycles;
     private final ManifestTable manifests;
@@ -65,6 +70,7 @@ public final class Catalogue {
 
     private final DenyList denied = new DenyList();
     private final OfferReviews reviews = new OfferReviews();
+    private final AccessTable access;
     private final ContentLeases leases = new ContentLeases();
     private final long maxCapsuleBytes;
     private long seenMarks;
@@ -94,7 +100,8 @@ public final class Catalogue {
         this.established = new EstablishedNodes(self, manifests);
         this.holders = new HolderTable(limits, cyclesPerDay, established);
         this.running = new RunningTable(limits.maxRunning());
-        this.privateRecords = new PrivateRecords(limits, cyclesPerDay, established);
+        this.privateRecords = new PrivateRecords(limits, cyclesPerDay, established, manifests.patches());
+        this.access = new AccessTable(self, reviews);
     }
 
     /** At the start its last offer is not known yet: {@code currentCycle} is 0 then, and the next {@link #expire} decides. */
@@ -103,6 +110,9 @@ public final class Catalogue {
         Bytes32 id = manifest.capsuleId();
         if (manifests.contains(id)) {
             return Outcome.KNOWN;
+        }
+        if (manifest.isPrivate()) {
+            return Outcome.OVER;
         }
         boolean isOver = isOver(manifest, currentCycle);
         if (isOver && !isNeededHere(manifest)) {
@@ -120,7 +130,28 @@ public final class Catalogue {
         receipts.learned(manifest);
         proofs.learned(manifest);
         holders.manifestKnown(id, true);
+        withdrawnBy(manifest)
+                .ifPresent(target -> Stream.concat(Stream.of(target), patches().leadingTo(target))
+                        .map(Manifest::capsuleId)
+                        .forEach(reviews::add));
         return Outcome.NEW;
+    }
+
+    /** Returns the held capsule that this manifest withdraws. */
+    private Optional<Manifest> withdrawnBy(Manifest manifest) {
+        return WithdrawalName.of(manifest.description())
+                .map(WithdrawalName::target)
+                .filter(this::holds)
+                .map(this::manifest)
+                .map(StoredManifest::manifest)
+                .filter(this::isWithdrawn);
+    }
+
+    /** Returns whether the publisher has withdrawn the capsule, or the capsule that this patch produces. */
+    public boolean isWithdrawn(Manifest manifest) {
+        Bytes32 id = PatchName.of(manifest.description()).map(PatchName::target).orElse(manifest.capsuleId());
+        return marks.isWithdrawn(id)
+                || manifests.hasWithdrawal(manifest.description().publisher(), id);
     }
 
     private boolean isOver(Manifest manifest, long currentCycle) {
@@ -193,6 +224,7 @@ public final class Catalogue {
         } else if (privateRecords.manifest(id) == null) {
             forgetPrivate(id, writes);
         }
+        withdrawnBy(manifest).ifPresent(target -> writes.addAll(marks.withdraw(target.capsuleId())));
         proofs.forgetPublic(manifest, privateRecords.manifest(id) != null);
         manifests.remove(manifest);
         writes.add(Tables.noManifest(manifest.capsuleId()));
@@ -241,6 +273,11 @@ public final class Catalogue {
         privateRecords
                 .evictable(this::isNeededPrivately, currentCycle - manifestCycles)
                 .forEach(id -> forgetPrivate(id, writes));
+        trimAccess(writes);
+    }
+
+    public void trimAccess(List<Write> writes) {
+        access.trim(this::isNeededPrivately, writes);
     }
 
     private void endManifests(long currentCycle, List<Write> writes) {
@@ -291,6 +328,51 @@ public final class Catalogue {
                 attached.stream(), receipts.requiredOf(capsuleId).stream().map(ReceiptFacts::encoded));
     }
 
+    /** Returns the encoded receipts of a private capsule, for a node that has its key. */
+    public Stream<byte[]> privateReceipts(Manifest manifest) {
+        return Stream.concat(
+                proofs.of(manifest).map(proof -> proof.receipt().encode()).stream(),
+                privateRecords.proofs(manifest.capsuleId()).stream().map(ReceiptFacts::encoded));
+    }
+
+    public AccessTable access() {
+        return access;
+    }
+
+    /** Returns whether the capsule's manifest is private or, while that is unknown, whether a label has said so. */
+    public boolean isPrivate(Bytes32 capsuleId) {
+        StoredManifest known = manifest(capsuleId);
+        return known != null
+                ? known.manifest().isPrivate()
+                : access.key(capsuleId).isPresent();
+    }
+
+    /** Returns the name that the capsule has in this node's holder records and swarm offers. */
+    public Bytes32 offeredName(Bytes32 capsuleId) {
+        return isPrivate(capsuleId) ? access.key(capsuleId).orElse(NO_KEY).alias(capsuleId) : capsuleId;
+    }
+
+    /** Returns the name under which this node asks another for the capsule. */
+    public Bytes32 requestName(Bytes32 capsuleId, NodeId holder) {
+        if (!isPrivate(capsuleId)) {
+            return capsuleId;
+        }
+        // The owner of several zones asks each holder with the key of that holder's zone.
+        return access.keys(capsuleId).stream()
+                .skip(1)
+                .filter(key -> holders.latest(key.alias(capsuleId), holder).isPresent())
+                .findFirst()
+                .or(() -> access.key(capsuleId))
+                .orElse(NO_KEY)
+                .token(capsuleId, holder);
+    }
+
+    private Stream<Bytes32> offeredNames(Bytes32 capsuleId) {
+        return Stream.concat(
+                Stream.of(offeredName(capsuleId)),
+                access.keys(capsuleId).stream().skip(1).map(key -> key.alias(capsuleId)));
+    }
+
     public RingArchive rings() {
         return rings;
     }
@@ -315,8 +397,9 @@ public final class Catalogue {
 
     /** Who offers the capsule, by public and private records: never for an answer to another node. */
     public List<NodeId> offering(Bytes32 capsuleId, long cycle) {
-        return Stream.of(holders, privateRecords.holders())
-                .flatMap(table -> table.offering(capsuleId, cycle).stream())
+        Stream<NodeId> offers = Stream.of(holders, privateRecords.holders())
+                .flatMap(table -> offeredNames(capsuleId).flatMap(name -> table.offering(name, cycle).stream()));
+        return Stream.concat(isPrivate(capsuleId) ? access.holders(capsuleId) : Stream.empty(), offers)
                 .distinct()
                 .filter(holder -> !hasWithdrawn(capsuleId, holder))
                 .toList();
@@ -325,7 +408,7 @@ public final class Catalogue {
     /** By the holder's last record, public or private. */
     public boolean hasWithdrawn(Bytes32 capsuleId, NodeId holder) {
         return Stream.of(holders, privateRecords.holders())
-                .flatMap(table -> table.latest(capsuleId, holder).stream())
+                .flatMap(table -> offeredNames(capsuleId).flatMap(name -> table.latest(name, holder).stream()))
                 .max(Comparator.comparingLong(Holder::untilCycle))
                 .filter(Holder::isWithdrawal)
                 .isPresent();
@@ -381,7 +464,18 @@ public final class Catalogue {
     public boolean mayServe(Bytes32 capsuleId) {
         StoredManifest known = manifest(capsuleId);
         boolean own = known != null && isOwn(known.manifest());
-        return !marks.isUnlisted(capsuleId) && (own || seeds());
+        return !marks.isUnlisted(capsuleId) && (own || seeds()) && (known == null || isServable(known.manifest()));
+    }
+
+    private boolean isServable(Manifest manifest) {
+        return !isWithdrawn(manifest)
+                && (!manifest.isPrivate() || !access.keys(manifest.capsuleId()).isEmpty());
+    }
+
+    /** Returns whether the copy needs a holder record. The publisher of a private capsule makes none, because the label names her node. */
+    public boolean announces(Bytes32 capsuleId) {
+        StoredManifest known = manifest(capsuleId);
+        return serves(capsuleId) && (known == null || !known.manifest().isPrivate() || !isOwn(known.manifest()));
     }
 
     /** Returns whether the node uploads what others have published. */
@@ -519,14 +613,14 @@ public final class Catalogue {
             return List.of();
         }
         List<Bytes32> ending = held.entrySet().stream()
-                .filter(entry -> entry.getValue() < cycle && serves(entry.getKey()))
+                .filter(entry -> entry.getValue() < cycle && announces(entry.getKey()))
                 .limit(most)
                 .map(Map.Entry::getKey)
                 .toList();
         if (ending.isEmpty()) {
             seenMarks = marks.changes();
             firstOfferEndCycle = held.entrySet().stream()
-                    .filter(entry -> serves(entry.getKey()))
+                    .filter(entry -> announces(entry.getKey()))
                     .map(Map.Entry::getValue)
                     .min(Long::compare)
                     .orElse(Long.MAX_VALUE);
@@ -540,6 +634,14 @@ public final class Catalogue {
         return known != null ? known : privateRecords.manifest(capsuleId);
     }
 
+    /** Returns the sentence for a capsule whose manifest this node lacks. */
+    public String whyUnknown(Bytes32 capsuleId) {
+        return isPrivate(capsuleId)
+                ? "No node that has this private release has answered. Its publisher or a seed must be online."
+                : "No manifest of this capsule is known here. Check the id, or try again after its announcement has arrived."
+                        + " A private release is found only through its label.";
+    }
+
     /** Counts the public and private manifests, without those of patches. */
     public int manifestCount() {
         return manifests.size() + privateRecords.manifestCount() - patchCount();
@@ -548,7 +650,7 @@ public final class Catalogue {
     public int patchCount() {
         return manifests.patches().size()
                 + (int) privateRecords.manifestsAfter(Optional.empty()).stream()
-                        .filter(Catalogue::isPatch)
+                        .filter(stored -> isPatch(stored) && !stored.manifest().isPrivate())
                         .count();
     }
 
@@ -608,11 +710,15 @@ public final class Catalogue {
                 .toList();
     }
 
-    /** The same of the public ones whose name begins so. */
+    /** The same of those whose name begins so, and that are either public or this node's own. */
     public List<Manifest> manifestsNamed(String prefix, Optional<Bytes32> after, int limit) {
-        return manifests.after(after).stream()
+        return Stream.concat(
+                        manifests.after(after).stream(),
+                        privateRecords.manifestsAfter(after).stream()
+                                .filter(it -> it.manifest().isPrivate() && isOwn(it.manifest())))
                 .map(StoredManifest::manifest)
                 .filter(manifest -> manifest.description().name().startsWith(prefix))
+                .sorted(Comparator.comparing(Manifest::capsuleId))
                 .limit(limit)
                 .toList();
     }
@@ -638,6 +744,7 @@ public final class Catalogue {
                 marks.isPinned(id),
                 owners(id),
                 serves(id),
-                proofs.of(stored.manifest()));
+                proofs.of(stored.manifest()),
+                isWithdrawn(stored.manifest()));
     }
 }

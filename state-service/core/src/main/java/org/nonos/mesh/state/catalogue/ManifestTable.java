@@ -3,11 +3,14 @@ package org.nonos.mesh.state.catalogue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.WithdrawalName;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
@@ -30,6 +33,7 @@ public final class ManifestTable {
     private final PrefixTree tree = new PrefixTree("manifests");
     private final TreeMap<Bytes32, Manifest> notShared = new TreeMap<>();
     private final PatchTable patches = new PatchTable();
+    private final Map<WithdrawalName, Integer> withdrawals = new HashMap<>();
     private long learned;
 
     ManifestTable(int mostShared) {
@@ -41,6 +45,7 @@ public final class ManifestTable {
         if (known.put(stored.manifest().capsuleId(), stored) == null) {
             learned++;
             patches.add(stored.manifest());
+            WithdrawalName.of(stored.manifest().description()).ifPresent(it -> withdrawals.merge(it, 1, Integer::sum));
             notShared.put(stored.manifest().capsuleId(), stored.manifest());
         }
     }
@@ -50,6 +55,8 @@ public final class ManifestTable {
         unshare(manifest);
         known.remove(manifest.capsuleId());
         patches.remove(manifest);
+        WithdrawalName.of(manifest.description())
+                .ifPresent(it -> withdrawals.computeIfPresent(it, (_, count) -> count == 1 ? null : count - 1));
         notShared.remove(manifest.capsuleId());
     }
 
@@ -124,6 +131,10 @@ public final class ManifestTable {
     /** Those that only this node keeps. */
     List<Manifest> notShared() {
         return List.copyOf(notShared.values());
+    }
+
+    boolean hasWithdrawal(NodeId publisher, Bytes32 capsuleId) {
+        return withdrawals.containsKey(new WithdrawalName(publisher, capsuleId));
     }
 
     PatchTable patches() {

@@ -12,13 +12,14 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
- * Finds the patches that lead to a capsule, and knows which of them running fetches need. It indexes only public manifests, so
- * the choice of a patch never shows what this node has looked up anonymously.
+ * Finds the patches that lead to a capsule, and knows which of them running fetches need. Of public capsules it indexes only the manifests
+ * that all nodes keep, so the choice of a patch never shows what this node has looked up anonymously. The patches of a private capsule are
+ * private too, and come with its manifest.
  */
 public final class PatchTable {
 
     /** The publisher is part of the key, so a stranger's capsule is never taken for somebody else's patch. */
-    private record Target(NodeId publisher, Bytes32 capsuleId) {}
+    private record Target(NodeId publisher, Bytes32 capsuleId, boolean isPrivate) {}
 
     private final Map<Target, Map<Bytes32, Manifest>> byTarget = new HashMap<>();
     private final Map<String, Set<Bytes32>> neededByTransfer = new HashMap<>();
@@ -44,13 +45,14 @@ public final class PatchTable {
 
     private static Optional<Target> targetOf(Manifest manifest) {
         return PatchName.of(manifest.description())
-                .map(name -> new Target(manifest.description().publisher(), name.target()));
+                .map(name -> new Target(manifest.description().publisher(), name.target(), manifest.isPrivate()));
     }
 
     /** Returns the patches that the capsule's own publisher has made for it, in the order of their ids. */
     public Stream<Manifest> leadingTo(Manifest target) {
         return byTarget
-                .getOrDefault(new Target(target.description().publisher(), target.capsuleId()), Map.of())
+                .getOrDefault(
+                        new Target(target.description().publisher(), target.capsuleId(), target.isPrivate()), Map.of())
                 .values()
                 .stream();
     }

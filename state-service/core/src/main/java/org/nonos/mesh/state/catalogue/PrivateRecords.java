@@ -24,6 +24,8 @@ import org.nonos.mesh.state.receipt.ReceiptFacts;
  * The records that this node has only because it reads: what lookups and holders sent, and what copies that it does not offer
  * still need after other nodes have dropped it. A holder can make a record for one reader alone and then ask every node for it,
  * so nothing here enters a tree or an answer to another node.
+ *
+ * <p>The records of private capsules stay here for good. This node shows them only to a node that has a key, and only while it serves the capsule.
  */
 public final class PrivateRecords {
 
@@ -38,15 +40,20 @@ public final class PrivateRecords {
     /** Not stored: a fetch that lacks holders looks them up again. */
     private final HolderTable holders;
 
+    private final PatchTable patches;
     private long learned;
 
-    PrivateRecords(Limits limits, long cyclesPerDay, EstablishedNodes established) {
+    PrivateRecords(Limits limits, long cyclesPerDay, EstablishedNodes established, PatchTable patches) {
+        this.patches = patches;
         this.holders = new HolderTable(limits, cyclesPerDay, established);
     }
 
     public void add(StoredManifest stored, List<Write> writes) {
         if (manifests.putIfAbsent(stored.manifest().capsuleId(), stored) == null) {
             learned++;
+            if (stored.manifest().isPrivate()) {
+                patches.add(stored.manifest());
+            }
             writes.add(Tables.manifest(Tables.PRIVATE_MANIFEST, stored));
         }
     }
@@ -63,7 +70,11 @@ public final class PrivateRecords {
     }
 
     void removeManifest(Bytes32 capsuleId, List<Write> writes) {
-        if (manifests.remove(capsuleId) != null) {
+        StoredManifest removed = manifests.remove(capsuleId);
+        if (removed != null) {
+            if (removed.manifest().isPrivate()) {
+                patches.remove(removed.manifest());
+            }
             writes.add(Write.delete(Tables.PRIVATE_MANIFEST, capsuleId.toArray()));
         }
     }
@@ -110,6 +121,13 @@ public final class PrivateRecords {
 
     public List<ReceiptFacts> proofs(Bytes32 capsuleId) {
         return List.copyOf(proofs.getOrDefault(capsuleId, Map.of()).values());
+    }
+
+    public Optional<ReceiptFacts> proof(Bytes32 receiptId) {
+        return proofs.values().stream()
+                .flatMap(kinds -> kinds.values().stream())
+                .filter(it -> it.id().equals(receiptId))
+                .findFirst();
     }
 
     boolean hasProof(Bytes32 capsuleId, int kind) {

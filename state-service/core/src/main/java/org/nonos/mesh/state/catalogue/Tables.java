@@ -35,6 +35,9 @@ public final class Tables {
 
     /** As {@link #RECEIPT}, for {@link PrivateRecords}. */
     public static final String PRIVATE_RECEIPT = "private_receipt";
+    /** Capsule id → its keys, its hint and its source in {@link AccessTable}, each as {@code count u8 | 32 bytes each}. */
+    public static final String ACCESS = "access";
+
     /** Receipt id → an anonymous receipt of this node that has not come back from the mesh. */
     public static final String OUTBOX = "outbox";
     /** Capsule id → the receipt with its attached proof, read when needed. */
@@ -85,7 +88,7 @@ public final class Tables {
     /** Capsule id → the cycle until which this node offers it, u63; 0: not offered yet. */
     public static final String HELD = "held";
 
-    /** Capsule id → one byte: 1 pinned, 2 unlisted, 4 owned only by its claims, 8 the cache's although it is listed. */
+    /** Capsule id → one byte: 1 pinned, 2 unlisted, 4 owned only by its claims, 8 the cache's although it is listed, 64 withdrawn by its publisher. */
     public static final String MARK = "mark";
 
     /** Owner in UTF-8 → {@code listed u8 | count u8 | needed ids | count u8 | spare ids}. */
@@ -127,6 +130,7 @@ public final class Tables {
             CYCLE,
             HELD,
             CLAIM,
+            ACCESS,
             TRANSFER,
             PRIVATE_MANIFEST,
             PRIVATE_RECEIPT,

@@ -57,7 +57,7 @@ public final class HolderInquiries {
         List<StreamMessage> requests = IntStream.range(0, places.size())
                 .<StreamMessage>mapToObj(i -> new StreamMessage.GetShard(
                         i + 1,
-                        input.capsuleId(),
+                        parts.catalogue().requestName(input.capsuleId(), input.node()),
                         places.get(i).generation(),
                         places.get(i).shard()))
                 .toList();

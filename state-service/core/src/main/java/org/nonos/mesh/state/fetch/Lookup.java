@@ -2,9 +2,14 @@ package org.nonos.mesh.state.fetch;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.nonos.mesh.protocol.capsule.AccessKey;
+import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -24,6 +29,9 @@ import org.nonos.mesh.state.remote.Sessions;
 /**
  * Asks other nodes for one capsule's manifest and holders: two at once, two more after each pause, and another for each that
  * was of no help. Nobody is blamed for a false reply: evidence is public, so that would buy the name of who asks.
+ *
+ * <p>Only holders have the manifest of a private capsule. Its lookup therefore asks the holders that other nodes name, and ends with the
+ * first that answers.
  */
 final class Lookup {
 
@@ -39,9 +47,14 @@ final class Lookup {
 
     private static final int DENIALS = 4;
 
+    /** Anybody can offer a private capsule under its alias, so a lookup follows only this many offers. */
+    private static final int MAX_MET = 64;
+
     private final Bytes32 capsuleId;
+    private final Optional<AccessKey> key;
     private final boolean announced;
     private final Deque<NodeId> unasked;
+    private final Set<NodeId> met;
     private final Sessions sessions;
     private final PrivateIntake intake;
     private final long pauseMillis;
@@ -54,10 +67,16 @@ final class Lookup {
     private int denials;
     private boolean answered;
 
+    /**
+     * @param key is present if the capsule is private
+     * @param without are never asked
+     */
     Lookup(
             Bytes32 capsuleId,
+            Optional<AccessKey> key,
             boolean announced,
             List<NodeId> nodes,
+            Set<NodeId> without,
             Sessions sessions,
             PrivateIntake intake,
             long pauseMillis,
@@ -65,6 +84,8 @@ final class Lookup {
         this.pauseMillis = pauseMillis;
         this.capsuleId = capsuleId;
         this.announced = announced;
+        this.key = key;
+        this.met = new HashSet<>(without);
         this.unasked = new ArrayDeque<>(nodes);
         this.sessions = sessions;
         this.intake = intake;
@@ -76,13 +97,17 @@ final class Lookup {
     boolean advance(long nowMillis, Effects<StateEffect> out) {
         // Denials do not cut short a reply that is on its way: liars are quick.
         boolean nobodyLeft = unasked.isEmpty() || denials >= DENIALS;
-        if (lists >= HOLDER_LISTS || nowMillis >= deadlineMillis || nobodyLeft && open.isEmpty()) {
+        if (lists >= (key.isPresent() ? 1 : HOLDER_LISTS)
+                || nowMillis >= deadlineMillis
+                || nobodyLeft && open.isEmpty()) {
             cancel(out);
             return false;
         }
         if (nowMillis >= widenAtMillis) {
             widenAtMillis = nowMillis + pauseMillis;
-            wanted += AT_ONCE;
+            // The first node of a private lookup is the publisher or a known holder, and usually the only one that is
+            // needed.
+            wanted += key.isPresent() && wanted == 0 ? 1 : AT_ONCE;
         }
         while (denials < DENIALS && !unasked.isEmpty() && open.size() + lists < wanted) {
             ask(unasked.remove(), out);
@@ -103,13 +128,21 @@ final class Lookup {
     }
 
     private void ask(NodeId node, Effects<StateEffect> out) {
+        met.add(node);
         List<StreamMessage> requests = List.of(
-                new GetRecords(1, Records.MANIFESTS, List.of(capsuleId)), new GetAbout(2, Records.HOLDERS, capsuleId));
+                new GetRecords(
+                        1,
+                        Records.MANIFESTS,
+                        List.of(key.map(it -> it.token(capsuleId, node)).orElse(capsuleId))),
+                new GetAbout(
+                        2, Records.HOLDERS, key.map(it -> it.alias(capsuleId)).orElse(capsuleId)));
         Inquiry inquiry = new Inquiry(sessions, requests, deadlineMillis, (replies, effects) -> {
             open.remove(node);
             if (!replies.isEmpty()) {
                 answered = true;
-                take(replies.getFirst(), replies.getLast(), effects);
+                key.ifPresentOrElse(
+                        it -> takePrivate(it, node, replies, effects),
+                        () -> take(replies.getFirst(), replies.getLast(), effects));
             }
         });
         open.put(node, inquiry);
@@ -132,6 +165,46 @@ final class Lookup {
         } else {
             out.add(new StateEffect.Refused("false-reply"));
         }
+    }
+
+    private void takePrivate(AccessKey asked, NodeId node, List<StreamMessage> replies, Effects<StateEffect> out) {
+        for (byte[] offer : records(replies.getLast(), Records.HOLDERS)) {
+            if (intake.holder(asked.alias(capsuleId), offer, announced, out) == Result.NEW) {
+                Holder.decode(offer)
+                        .asOptional()
+                        .filter(it -> !it.isWithdrawal())
+                        .map(Holder::holder)
+                        .ifPresent(this::askSoon);
+            }
+        }
+        List<Manifest> manifests = records(replies.getFirst(), Records.MANIFESTS).stream()
+                .flatMap(it -> Manifest.decode(it).asOptional().stream())
+                .filter(Manifest::isPrivate)
+                .toList();
+        if (!manifests.isEmpty() && manifests.getFirst().capsuleId().equals(capsuleId)) {
+            NodeId publisher = manifests.getFirst().description().publisher();
+            intake.release(
+                    manifests.stream()
+                            .filter(it -> it.description().publisher().equals(publisher))
+                            .toList(),
+                    asked,
+                    node,
+                    announced,
+                    out);
+            lists++;
+        }
+    }
+
+    private void askSoon(NodeId holder) {
+        if (met.size() < MAX_MET && met.add(holder)) {
+            unasked.remove(holder);
+            unasked.addFirst(holder);
+        }
+    }
+
+    /** Returns whether a holder has sent the manifest of a private capsule. */
+    boolean hasOpened() {
+        return key.isPresent() && lists > 0;
     }
 
     private static List<byte[]> records(StreamMessage message, Records kind) {

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.retry.Backoff;
@@ -35,6 +37,9 @@ public final class Lookups {
     private static final int HOLDERS_ASKED = 2;
     private static final int MOST_DRAWS = 32;
 
+    /** A follow asks for a manifest and then fetches, and one lookup serves both. */
+    private static final long FRESH_MILLIS = 5_000;
+
     /** Each further node needs another circuit. After lookups that nobody has answered, the next ones therefore widen more slowly. */
     private static final Backoff WIDENING = new Backoff(1_500, 4_000);
 
@@ -49,6 +54,7 @@ public final class Lookups {
     /** Counts the unanswered lookups in a row. Public and unlisted lookups count apart, so that neither shows in the other. */
     private final Map<Boolean, Integer> unanswered = new HashMap<>();
 
+    private final Map<Bytes32, Long> freshUntilMillis = new BoundedMap<>(MOST_WAITING);
     private final List<StateInput.NeedsManifest<?>> waiting = new ArrayList<>();
 
     public Lookups(
@@ -66,17 +72,31 @@ public final class Lookups {
         this.random = random;
     }
 
-    /** Whether the capsule is unknown here, and there is somebody to ask. */
-    public boolean mayFind(Bytes32 capsuleId) {
-        return catalogue.manifest(capsuleId) == null
-                && !catalogue.storers().all().isEmpty();
+    /** Returns whether the request needs records that this node lacks, and there is somebody to ask. */
+    public boolean mayFind(StateInput.NeedsManifest<?> request, long nowMillis) {
+        Bytes32 id = request.capsuleId();
+        if (!catalogue.isPrivate(id)) {
+            return catalogue.manifest(id) == null && !catalogue.storers().all().isEmpty();
+        }
+        if (catalogue.access().key(id).isEmpty()) {
+            return false;
+        }
+        // Gossip brings no news of a private capsule's patches, so each fetch asks for them.
+        return catalogue.manifest(id) == null
+                || (request instanceof StateInput.Fetch
+                        && (catalogue.holds(id)
+                                ? request.announced()
+                                        && catalogue.access().keys(id).isEmpty()
+                                : nowMillis >= freshUntilMillis.getOrDefault(id, Long.MIN_VALUE)));
     }
 
     /** The fetch comes back out of {@link #tick}, unless it is refused here. */
     public <A> void findManifest(StateInput.NeedsManifest<A> fetch, long nowMillis, Effects<StateEffect> out) {
         boolean announced = fetch.announced();
-        if (waiting.size() < MOST_WAITING
-                && start(fetch.capsuleId(), announced, storersOf(fetch.capsuleId(), Set.of(self)), nowMillis)) {
+        Bytes32 id = fetch.capsuleId();
+        Optional<AccessKey> key =
+                catalogue.access().hint(id).or(() -> catalogue.access().key(id));
+        if (waiting.size() < MOST_WAITING && start(id, key, announced, Set.of(self), nowMillis)) {
             waiting.add(fetch);
         } else {
             out.add(new StateEffect.Answer<>(
@@ -95,23 +115,51 @@ public final class Lookups {
     boolean findHolders(Bytes32 capsuleId, boolean announced, Set<NodeId> failed, long nowMillis) {
         Set<NodeId> without = new HashSet<>(failed);
         without.add(self);
-        List<NodeId> storers = storersOf(capsuleId, without);
-        return start(capsuleId, announced, storers.isEmpty() ? inPlaceOfStorers(without) : storers, nowMillis);
+        return start(capsuleId, catalogue.access().key(capsuleId), announced, without, nowMillis);
     }
 
-    private boolean start(Bytes32 capsuleId, boolean announced, List<NodeId> nodes, long nowMillis) {
+    private boolean start(
+            Bytes32 capsuleId, Optional<AccessKey> key, boolean announced, Set<NodeId> without, long nowMillis) {
         if (running.size() < MOST && !running.containsKey(capsuleId)) {
             catalogue.use(capsuleId);
             long pauseMillis = WIDENING.pauseMillis(unanswered.getOrDefault(announced, 0));
+            Optional<AccessKey> needed = key.filter(_ -> catalogue.isPrivate(capsuleId));
+            List<NodeId> nodes = needed.map(it -> holdersFirst(capsuleId, it, without))
+                    .orElseGet(() -> storersOf(capsuleId, without));
             running.put(
                     capsuleId,
-                    new Lookup(capsuleId, announced, nodes, sessions, intake.privately(), pauseMillis, nowMillis));
+                    new Lookup(
+                            capsuleId,
+                            needed,
+                            announced,
+                            nodes,
+                            without,
+                            sessions,
+                            intake.privately(),
+                            pauseMillis,
+                            nowMillis));
         }
         return running.containsKey(capsuleId);
     }
 
     private List<NodeId> storersOf(Bytes32 capsuleId, Set<NodeId> without) {
-        return catalogue.storers().draw(capsuleId, without, Lookup.MOST_ASKED, random);
+        List<NodeId> storers = catalogue.storers().draw(capsuleId, without, Lookup.MOST_ASKED, random);
+        return storers.isEmpty() ? inPlaceOfStorers(without) : storers;
+    }
+
+    /** The node that the label names comes first, because it has all patches and strangers can add false offers. */
+    private List<NodeId> holdersFirst(Bytes32 capsuleId, AccessKey key, Set<NodeId> without) {
+        List<NodeId> holders = new ArrayList<>(catalogue.offering(capsuleId, cycles.current()));
+        holders.removeAll(without);
+        Collections.shuffle(holders, random);
+        return Stream.of(
+                        catalogue.access().source(capsuleId).stream().toList(),
+                        holders.subList(0, Math.min(holders.size(), Lookup.MOST_ASKED)),
+                        storersOf(key.alias(capsuleId), without))
+                .flatMap(List::stream)
+                .filter(node -> !without.contains(node))
+                .distinct()
+                .toList();
     }
 
     private List<NodeId> inPlaceOfStorers(Set<NodeId> without) {
@@ -150,6 +198,9 @@ public final class Lookups {
         new LinkedHashMap<>(running).forEach((capsuleId, lookup) -> {
             if (!lookup.advance(nowMillis, out)) {
                 running.remove(capsuleId);
+                if (lookup.hasOpened()) {
+                    freshUntilMillis.put(capsuleId, nowMillis + FRESH_MILLIS);
+                }
                 if (lookup.wasAnswered()) {
                     unanswered.remove(lookup.isAnnounced());
                 } else {
@@ -159,8 +210,8 @@ public final class Lookups {
             }
         });
         List<StateInput.NeedsManifest<?>> decided = waiting.stream()
-                .filter(fetch ->
-                        !running.containsKey(fetch.capsuleId()) || catalogue.manifest(fetch.capsuleId()) != null)
+                .filter(fetch -> !running.containsKey(fetch.capsuleId())
+                        || (catalogue.manifest(fetch.capsuleId()) != null && !catalogue.isPrivate(fetch.capsuleId())))
                 .toList();
         waiting.removeAll(decided);
         return decided;

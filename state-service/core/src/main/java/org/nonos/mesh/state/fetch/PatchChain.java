@@ -72,7 +72,9 @@ record PatchChain(Optional<Manifest> base, List<Link> links, long answers) {
         return links.size() < MAX_LINKS
                 && missing.description().length()
                         <= MAX_INTERMEDIATE_FACTOR * target.description().length()
-                && (links.isEmpty() || catalogue.manifests().contains(missing.capsuleId()));
+                && (links.isEmpty()
+                        || missing.isPrivate()
+                        || catalogue.manifests().contains(missing.capsuleId()));
     }
 
     /** Returns nothing if the patch's base is unknown, or has another publisher. */

@@ -27,11 +27,12 @@ record PatchChoice(Manifest target, FetchOptions options, Transfer.Parts parts) 
 
     /**
      * Returns whether the manifests of a follow's patches may still be on their way. A node that was away and had to look the target up
-     * waits for gossip to catch up. A small capsule is not worth any wait.
+     * waits for gossip to catch up. A small capsule is not worth any wait, and the patches of a private one have come with its manifest.
      */
     boolean expectsManifests(long waitedMillis) {
         Tables.StoredManifest known = parts.catalogue().manifests().get(target.capsuleId());
-        return target.description().length() > SwarmFetch.MAX_SMALL_BYTES
+        return !target.isPrivate()
+                && target.description().length() > SwarmFetch.MAX_SMALL_BYTES
                 && options.base().filter(this::isBase).isPresent()
                 && (known == null
                         || Math.min(waitedMillis, parts.time().nowMillis() - known.storedAtMillis())

@@ -7,6 +7,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.fetch.GenerationWindow.Place;
@@ -83,8 +84,9 @@ final class SwarmFetch {
         this.legs = legs;
         this.membership = membership;
         this.parts = parts;
-        this.referrals = new Referrals(manifest.capsuleId());
-        this.linked = new LinkedMembers(manifest.capsuleId(), membership, referrals, parts);
+        Bytes32 name = parts.catalogue().offeredName(manifest.capsuleId());
+        this.referrals = new Referrals(name);
+        this.linked = new LinkedMembers(name, membership, referrals, parts);
         this.sources = new SwarmLegs(legs, referrals, window, membership, parts);
         this.stage = whole && manifest.description().length() > MAX_SMALL_BYTES ? Stage.ALONE : Stage.OFF;
         if (stage == Stage.ALONE) {
@@ -142,7 +144,12 @@ final class SwarmFetch {
         long ticket =
                 Hashes.domain("swarm-ticket", ticketKey, leg.holder().toArray()).start();
         return new GetHave(
-                request, manifest.capsuleId(), ticket, asked.need(), asked.page(), membership.encodedOffer());
+                request,
+                parts.catalogue().requestName(manifest.capsuleId(), leg.holder()),
+                ticket,
+                asked.need(),
+                asked.page(),
+                membership.encodedOffer());
     }
 
     /** Takes the answer to a question, and returns false if a referral in it is forged. */

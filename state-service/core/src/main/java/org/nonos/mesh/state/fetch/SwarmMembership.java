@@ -79,7 +79,9 @@ final class SwarmMembership {
             signAtMillis = nowMillis + RETRY_MILLIS;
             awaitedUntilMillis = nowMillis + SIGNING_MILLIS;
             out.add(new StateEffect.SignSwarmOffer(
-                    transferId, capsuleId, parts.time().nowMillis() + SwarmOffer.LIFETIME_MILLIS));
+                    transferId,
+                    parts.catalogue().offeredName(capsuleId),
+                    parts.time().nowMillis() + SwarmOffer.LIFETIME_MILLIS));
         }
     }
 

@@ -361,22 +361,23 @@ public final class Transfer implements Leg.User {
 
     private void ask(Leg leg, Want want, long nowMillis, Effects<StateEffect> out) {
         int request = leg.nextRequest();
+        Bytes32 name = parts.catalogue().requestName(capsuleId, leg.holder());
         StreamMessage message = switch (want) {
             case Want.Proofs() -> {
                 proofs.asked();
-                yield new GetAbout(request, Records.RECEIPTS, capsuleId);
+                yield new GetAbout(request, Records.RECEIPTS, name);
             }
             case Want.Index(int page) -> {
                 reuse.asked(page, nowMillis);
-                yield new StreamMessage.GetIndex(request, capsuleId, page);
+                yield new StreamMessage.GetIndex(request, name, page);
             }
             case Want.Shard(Place place) -> {
                 window.asked(place, leg.number(), nowMillis);
-                yield new GetShard(request, capsuleId, place.generation(), place.shard());
+                yield new GetShard(request, name, place.generation(), place.shard());
             }
             case Want.Padding() -> {
                 volume.paddingRequested();
-                yield new GetPadding(request, capsuleId);
+                yield new GetPadding(request, name);
             }
             case Want.Supply asked -> swarm.question(leg, request, asked);
         };

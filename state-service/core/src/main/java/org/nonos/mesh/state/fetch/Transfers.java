@@ -79,15 +79,20 @@ public final class Transfers {
             Bytes32 capsuleId, FetchOptions options, long nowMillis, Effects<StateEffect> out) {
         StoredManifest stored = parts.catalogue().manifest(capsuleId);
         if (stored == null) {
-            return Reply.refused(
-                    Why.NOT_FOUND,
-                    "No manifest of this capsule is known here. Check the id, or try again after its"
-                            + " announcement has arrived.");
+            return Reply.refused(Why.NOT_FOUND, parts.catalogue().whyUnknown(capsuleId));
         }
         if (parts.catalogue().holds(capsuleId)) {
             return Reply.refused(Why.BAD_REQUEST, "This node holds the capsule already.");
         }
         Manifest manifest = stored.manifest();
+        if (parts.catalogue().isWithdrawn(manifest)) {
+            return Reply.refused(Why.BAD_REQUEST, "The publisher has withdrawn this capsule, so no node serves it.");
+        }
+        if (manifest.isPrivate() && parts.catalogue().access().key(capsuleId).isEmpty()) {
+            return Reply.refused(
+                    Why.BAD_REQUEST,
+                    "This capsule is a private release, and this node has no valid link for it. Fetch it through its label.");
+        }
         if (manifest.description().length() > parts.limits().maxCapsuleBytes()) {
             return Reply.refused(
                     Why.BAD_REQUEST,

@@ -42,8 +42,10 @@ public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transf
         intake.manifest(manifest, out);
         // What is too old for the public tables is kept privately until the content is held.
         intake.privately().manifest(manifest, out);
-        intake.proofs().publicly(manifest, receipts, out);
-        receipts.forEach(receipt -> intake.receipt(receipt, true, out));
+        if (!manifest.isPrivate()) {
+            intake.proofs().publicly(manifest, receipts, out);
+            receipts.forEach(receipt -> intake.receipt(receipt, true, out));
+        }
         for (byte[] receipt : receipts) {
             if (!catalogue.missingProofs(manifest).isEmpty()) {
                 intake.privately().proof(manifest, receipt, out);

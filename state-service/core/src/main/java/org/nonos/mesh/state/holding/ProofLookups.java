@@ -62,7 +62,8 @@ public final class ProofLookups {
         for (NodeId source : sources) {
             Inquiry inquiry = new Inquiry(
                     parts.sessions(),
-                    List.of(new StreamMessage.GetAbout(1, StreamMessage.Records.RECEIPTS, request.capsuleId())),
+                    List.of(new StreamMessage.GetAbout(
+                            1, StreamMessage.Records.RECEIPTS, catalogue.requestName(request.capsuleId(), source))),
                     nowMillis + TIMEOUT_MILLIS,
                     (replies, effects) -> ended(search, source, replies, effects));
             search.open().put(source, inquiry);
@@ -74,6 +75,11 @@ public final class ProofLookups {
 
     private List<NodeId> sources(Manifest manifest) {
         Bytes32 id = manifest.capsuleId();
+        if (manifest.isPrivate()) {
+            return draw(catalogue.offering(id, parts.cycles().current()), MAX_ASKED).stream()
+                    .filter(node -> !node.equals(parts.self()))
+                    .toList();
+        }
         return Stream.of(
                         draw(catalogue.offering(id, parts.cycles().current()), MAX_HOLDERS_ASKED),
                         List.of(manifest.description().publisher()),

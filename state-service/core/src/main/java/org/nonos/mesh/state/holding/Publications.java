@@ -26,7 +26,7 @@ import org.nonos.mesh.state.intake.RecordIntake;
 import org.nonos.mesh.state.time.AnchorChain;
 import org.nonos.mesh.state.time.TimeOfDay;
 
-/** Takes in what this node publishes, whole or not at all: then it is acknowledged, and everyone hears of it. */
+/** Takes in what this node publishes, whole or not at all: then it is acknowledged, and everyone hears of it unless it is private. */
 public final class Publications {
 
     private final Catalogue catalogue;
@@ -66,32 +66,67 @@ public final class Publications {
                                     "This node has just published the same bytes, name and version with another proof. Give this capsule another name or version.")));
             return false;
         }
+        if (catalogue.isWithdrawn(manifest)) {
+            out.add(
+                    new Answer<>(
+                            publish.ask(),
+                            Reply.refused(
+                                    Why.BAD_REQUEST,
+                                    "This node has just withdrawn a capsule with the same bytes, name and version. Give this one another version.")));
+            return false;
+        }
         writes.addAll(catalogue.keep(id, BaseOwner.OPERATOR, true));
         catalogue.hold(id, publish.holder().untilCycle(), writes);
-        catalogue.add(new StoredManifest(manifest, time.nowMillis()), cycles.current(), writes);
-        catalogue.receipts().add(publish.receipt(), cycles.current());
-        publish.proof().ifPresent(proof -> {
-            catalogue.proofs().addPublic(manifest, proof);
-            catalogue.proofs().compare(manifest, Optional.of(proof.contentHash()));
-        });
+        if (manifest.isPrivate()) {
+            recordPrivately(publish, writes);
+        } else {
+            record(publish, writes);
+        }
+        publish.proof().ifPresent(proof -> catalogue.proofs().compare(manifest, Optional.of(proof.contentHash())));
         for (int generation = 0; generation < publish.generations().size(); generation++) {
             writes.add(Tables.generation(id, generation, publish.generations().get(generation)));
         }
-        catalogue.offer(publish.holder(), cycles.current(), writes);
         out.add(new Persist(writes));
         out.add(new Answer<>(publish.ask(), questions.capsule(id)));
-        publish.proof()
-                .ifPresent(proof ->
-                        out.add(new Gossip(GossipKind.ATTACHED_PROOF, new ProvedCapsule(manifest, proof).encode())));
-        out.add(new Gossip(GossipKind.MANIFEST, manifest.encode()));
-        out.add(new Gossip(GossipKind.RECEIPT, publish.receipt().encoded()));
-        out.add(new Gossip(GossipKind.HOLDER, publish.holder().encode()));
+        if (!manifest.isPrivate()) {
+            gossip(publish, out);
+        }
         out.add(new StateEffect.KeepManifest(manifest));
         RecordIntake.event("capsule-published", manifest).ifPresent(event -> {
             out.add(new Counted(Happening.CAPSULE_PUBLISHED, 1));
             out.add(event);
         });
         return true;
+    }
+
+    private void record(StateInput.Publish publish, List<Write> writes) {
+        catalogue.add(new StoredManifest(publish.manifest(), time.nowMillis()), cycles.current(), writes);
+        catalogue.receipts().add(publish.receipt(), cycles.current());
+        publish.proof().ifPresent(proof -> catalogue.proofs().addPublic(publish.manifest(), proof));
+        catalogue.offer(publish.holder(), cycles.current(), writes);
+    }
+
+    /** Nobody can read a new private capsule until a key is granted. A patch has the keys of its target. */
+    private void recordPrivately(StateInput.Publish publish, List<Write> writes) {
+        Manifest manifest = publish.manifest();
+        catalogue.privateRecords().add(new StoredManifest(manifest, time.nowMillis()), writes);
+        catalogue.privateRecords().add(publish.receipt(), writes);
+        publish.proof().ifPresent(proof -> catalogue.proofs().addPrivate(manifest, proof));
+        catalogue
+                .patchTarget(manifest.capsuleId())
+                .map(catalogue.access()::keys)
+                .orElse(List.of())
+                .forEach(key -> catalogue.access().grant(manifest.capsuleId(), key, writes));
+    }
+
+    private static void gossip(StateInput.Publish publish, Effects<StateEffect> out) {
+        Manifest manifest = publish.manifest();
+        publish.proof()
+                .ifPresent(proof ->
+                        out.add(new Gossip(GossipKind.ATTACHED_PROOF, new ProvedCapsule(manifest, proof).encode())));
+        out.add(new Gossip(GossipKind.MANIFEST, manifest.encode()));
+        out.add(new Gossip(GossipKind.RECEIPT, publish.receipt().encoded()));
+        out.add(new Gossip(GossipKind.HOLDER, publish.holder().encode()));
     }
 
     /** The capsule id does not cover the proof, so two publications in one cycle can have the same id. */

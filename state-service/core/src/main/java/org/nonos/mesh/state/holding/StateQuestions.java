@@ -118,12 +118,7 @@ public final class StateQuestions {
 
     Reply<CapsuleInfo> capsule(Bytes32 id) {
         StoredManifest stored = catalogue.manifest(id);
-        return stored == null
-                ? Reply.refused(
-                        Why.NOT_FOUND,
-                        "No manifest of this capsule is known here. Check the id, or try again after its"
-                                + " announcement has arrived.")
-                : Reply.given(info(stored));
+        return stored == null ? Reply.refused(Why.NOT_FOUND, catalogue.whyUnknown(id)) : Reply.given(info(stored));
     }
 
     /** A range that skipped the parts of a direct fetch would show its holder that both come from one node. */
@@ -143,8 +138,10 @@ public final class StateQuestions {
     }
 
     private Reply<ReceiptFacts> receipt(Bytes32 id) {
-        ReceiptFacts receipt =
-                outbox.get(id).orElseGet(() -> catalogue.receipts().get(id));
+        ReceiptFacts receipt = outbox.get(id)
+                .or(() -> Optional.ofNullable(catalogue.receipts().get(id)))
+                .or(() -> catalogue.privateRecords().proof(id).filter(it -> catalogue.isPrivate(it.capsuleId())))
+                .orElse(null);
         return receipt == null
                 ? Reply.refused(
                         Why.NOT_FOUND, "No such receipt is known here. Run mesh receipts to list the known ones.")

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
@@ -14,7 +15,6 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.state.api.StateEffect;
-import org.nonos.mesh.state.api.StateEffect.Notify;
 import org.nonos.mesh.state.api.StateEffect.Persist;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.catalogue.PrivateRecords;
@@ -57,14 +57,42 @@ public final class PrivateIntake {
             List<Write> writes = new ArrayList<>();
             records.add(new StoredManifest(manifest, time.nowMillis()), writes);
             out.add(new Persist(writes));
-            out.add(new Notify("capsule-learned", RecordIntake.about(manifest)));
+            RecordIntake.event("capsule-learned", manifest).ifPresent(out::add);
         }
+    }
+
+    /**
+     * Takes the manifests with which a holder has answered to a key: first the capsule's, and then those of its patches and their bases.
+     * A copy that is here keeps the key under which it came.
+     */
+    public void release(
+            List<Manifest> manifests, AccessKey key, NodeId holder, boolean announced, Effects<StateEffect> out) {
+        List<Write> writes = new ArrayList<>();
+        for (Manifest manifest : manifests) {
+            Bytes32 id = manifest.capsuleId();
+            manifest(manifest, out);
+            boolean keyless = catalogue.access().keys(id).isEmpty();
+            if (keyless || (!catalogue.holds(id) && !catalogue.isOwn(manifest))) {
+                catalogue.access().bind(id, key, writes);
+            }
+            if (keyless && catalogue.holds(id)) {
+                catalogue.hold(id, 0, writes);
+            }
+            catalogue.access().answered(id, holder);
+            if (announced) {
+                announcedOffers.add(new Offer(id, holder));
+            }
+        }
+        catalogue.trimAccess(writes);
+        out.add(new Persist(writes));
     }
 
     /** Returns whether this node would know of the offer without its unlisted lookups. */
     public boolean isKnownInPublic(Bytes32 capsuleId, NodeId holder) {
+        Bytes32 name = catalogue.offeredName(capsuleId);
         return announcedOffers.contains(new Offer(capsuleId, holder))
-                || catalogue.holders().offering(capsuleId, cycles.current()).contains(holder);
+                || announcedOffers.contains(new Offer(name, holder))
+                || catalogue.holders().offering(name, cycles.current()).contains(holder);
     }
 
     /** An offer of another capsule is left: fetching from it would link two fetches. */
@@ -108,7 +136,9 @@ public final class PrivateIntake {
     public void publishServed(Effects<StateEffect> out) {
         if (seenHoldChanges != catalogue.holdChanges()) {
             seenHoldChanges = catalogue.holdChanges();
-            records.capsules().stream().filter(catalogue::serves).forEach(id -> publish(id, out));
+            records.capsules().stream()
+                    .filter(id -> !catalogue.isPrivate(id) && catalogue.serves(id))
+                    .forEach(id -> publish(id, out));
         }
     }
 

@@ -91,7 +91,9 @@ public final class RecordIntake {
     public Result gossipedManifest(byte[] encoded, Effects<StateEffect> out) {
         Decoded<Manifest> decoded = Manifest.decode(encoded);
         Result result = manifest(decoded, out);
-        decoded.asOptional().ifPresent(it -> event("capsule-announced", it).ifPresent(out::add));
+        decoded.asOptional()
+                .filter(it -> !it.isPrivate())
+                .ifPresent(it -> event("capsule-announced", it).ifPresent(out::add));
         return result;
     }
 
@@ -104,6 +106,9 @@ public final class RecordIntake {
 
     /** One that is decoded, and so verified. */
     public Result manifest(Manifest manifest, Effects<StateEffect> out) {
+        if (manifest.isPrivate()) {
+            return refuse("manifest-private", false, out);
+        }
         List<Write> writes = new ArrayList<>();
         Outcome outcome = catalogue.add(new StoredManifest(manifest, time.nowMillis()), cycles.current(), writes);
         out.add(new Condition(Trouble.MANIFESTS_FULL, catalogue.manifests().isFull()));

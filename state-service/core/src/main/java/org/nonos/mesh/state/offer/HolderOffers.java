@@ -67,14 +67,15 @@ public final class HolderOffers {
 
     /** A review ends when record and disk agree, so a signature that fails is asked for again. */
     private void review(long cycle, Effects<StateEffect> out) {
-        for (Bytes32 capsuleId : catalogue.reviews().due(cycle, REVIEWS_PER_TICK)) {
+        for (Bytes32 reviewed : catalogue.reviews().due(cycle, REVIEWS_PER_TICK)) {
+            Bytes32 capsuleId = catalogue.access().capsuleOf(reviewed);
             Optional<SignHolder> correction = catalogue
                     .holders()
-                    .latest(capsuleId, self)
+                    .latest(catalogue.offeredName(capsuleId), self)
                     .filter(said -> said.untilCycle() >= cycle && !isTrue(said))
                     .map(said -> said.isWithdrawal() ? offer(capsuleId, cycle) : withdrawal(said));
             if (correction.isEmpty()) {
-                catalogue.reviews().remove(capsuleId);
+                catalogue.reviews().remove(reviewed);
             } else if (signing.all().size() < RENEWALS_PER_TICK) {
                 sign(correction.get(), out);
             }
@@ -82,7 +83,7 @@ public final class HolderOffers {
     }
 
     private boolean isTrue(Holder own) {
-        return own.isWithdrawal() != catalogue.serves(own.capsuleId());
+        return own.isWithdrawal() != catalogue.announces(catalogue.access().capsuleOf(own.capsuleId()));
     }
 
     private static SignHolder withdrawal(Holder offer) {
@@ -93,12 +94,12 @@ public final class HolderOffers {
     private SignHolder offer(Bytes32 capsuleId, long cycle) {
         long withdrawnUntil = catalogue
                 .holders()
-                .latest(capsuleId, self)
+                .latest(catalogue.offeredName(capsuleId), self)
                 .filter(Holder::isWithdrawal)
                 .map(Holder::untilCycle)
                 .orElse(0L);
         long until = Math.max(cycle + spanCycles(capsuleId), withdrawnUntil + 1);
-        return new SignHolder(capsuleId, Math.max(cycle, until - Holder.MAX_SPAN_CYCLES), until);
+        return new SignHolder(catalogue.offeredName(capsuleId), Math.max(cycle, until - Holder.MAX_SPAN_CYCLES), until);
     }
 
     private void sign(SignHolder record, Effects<StateEffect> out) {
@@ -123,8 +124,8 @@ public final class HolderOffers {
 
     /** Signed as it was asked for: from now on others may count on it. */
     public void signed(Holder holder, Effects<StateEffect> out) {
-        Bytes32 capsuleId = holder.capsuleId();
-        signing.remove(capsuleId);
+        Bytes32 capsuleId = catalogue.access().capsuleOf(holder.capsuleId());
+        signing.remove(holder.capsuleId());
         if (!holder.holder().equals(self) || !isTrue(holder)) {
             return;
         }

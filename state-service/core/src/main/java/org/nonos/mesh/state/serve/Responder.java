@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -21,7 +22,9 @@ import org.nonos.mesh.state.api.StateEffect.Refused;
 import org.nonos.mesh.state.api.StateEffect.ServeReply;
 import org.nonos.mesh.state.api.StateEffect.ServeShard;
 import org.nonos.mesh.state.api.TransferShape;
+import org.nonos.mesh.state.catalogue.AccessTable;
 import org.nonos.mesh.state.catalogue.Catalogue;
+import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.message.StreamCodec;
 import org.nonos.mesh.state.message.StreamMessage;
 import org.nonos.mesh.state.message.StreamMessage.GetAbout;
@@ -53,12 +56,14 @@ public final class Responder {
     private final Catalogue catalogue;
     private final OfferIntake offers;
     private final Swarms swarms;
+    private final PrivateAnswers privately;
     private final SketchAllowance sketches = new SketchAllowance();
     private final Set<Bytes32> servedThisCycle = new HashSet<>();
     private final Map<Bytes32, Long> uploadedBytes = new BoundedMap<>(MAX_COUNTED_CAPSULES);
 
     public Responder(Catalogue catalogue, OfferIntake offers, Swarms swarms) {
         this.swarms = swarms;
+        this.privately = new PrivateAnswers(catalogue, swarms);
         this.offers = offers;
         this.catalogue = catalogue;
     }
@@ -92,7 +97,8 @@ public final class Responder {
             case GetAbout(int request, Records records, Bytes32 capsuleId) ->
                 reply(stream, new RecordsReply(request, records, about(records, capsuleId)), out);
             case GetShard asked -> shard(stream, asked, nowMillis, out);
-            case GetPadding(int request, Bytes32 capsuleId) -> {
+            case GetPadding(int request, Bytes32 name) -> {
+                Bytes32 capsuleId = privately.capsuleOf(name);
                 if (heldOrPartial(capsuleId).isEmpty()) {
                     refuse(stream, request, Refusal.NOT_HELD, out);
                 } else if (swarms.servesPadding(stream, capsuleId)) {
@@ -101,11 +107,7 @@ public final class Responder {
                     refuse(stream, request, Refusal.BUSY, out);
                 }
             }
-            case StreamMessage.GetHave asked ->
-                heldOrPartial(asked.capsuleId())
-                        .ifPresentOrElse(
-                                layout -> reply(stream, swarms.answer(stream, asked, layout, out), out),
-                                () -> refuse(stream, asked.request(), Refusal.NOT_HELD, out));
+            case StreamMessage.GetHave asked -> have(stream, asked, out);
             case StreamMessage.Have m -> notARequest(stream, m, out);
             case StreamMessage.GetIndex asked -> index(stream, asked, nowMillis, out);
             case StreamMessage.Index m -> notARequest(stream, m, out);
@@ -162,8 +164,21 @@ public final class Responder {
         refuse(stream, message.request(), Refusal.NOT_UNDERSTOOD, out);
     }
 
+    private void have(long stream, StreamMessage.GetHave asked, Effects<StateEffect> out) {
+        Bytes32 capsuleId = privately.capsuleOf(asked.capsuleId());
+        Bytes32 name = catalogue
+                .access()
+                .open(asked.capsuleId())
+                .map(AccessTable.Opened::alias)
+                .orElse(capsuleId);
+        heldOrPartial(capsuleId)
+                .ifPresentOrElse(
+                        layout -> reply(stream, swarms.answer(stream, asked, capsuleId, name, layout, out), out),
+                        () -> refuse(stream, asked.request(), Refusal.NOT_HELD, out));
+    }
+
     private void shard(long stream, GetShard asked, long nowMillis, Effects<StateEffect> out) {
-        Bytes32 capsuleId = asked.capsuleId();
+        Bytes32 capsuleId = privately.capsuleOf(asked.capsuleId());
         int generation = asked.generation();
         Optional<List<Bytes32>> partialPath =
                 swarms.partialCopy(capsuleId).flatMap(copy -> copy.serve(generation, asked.shard()));
@@ -179,7 +194,9 @@ public final class Responder {
             return;
         }
         if (partialPath.isEmpty()) {
-            servedThisCycle.add(capsuleId);
+            if (!catalogue.isPrivate(capsuleId)) {
+                servedThisCycle.add(capsuleId);
+            }
             uploadedBytes.merge(capsuleId, (long) layout.get().shardLength(generation, asked.shard()), Long::sum);
             catalogue.leases().served(capsuleId, nowMillis);
         }
@@ -189,13 +206,14 @@ public final class Responder {
     }
 
     private void index(long stream, StreamMessage.GetIndex asked, long nowMillis, Effects<StateEffect> out) {
-        Optional<ShardLayout> layout = held(asked.capsuleId()).filter(held -> asked.page() < IndexPage.count(held));
+        Bytes32 capsuleId = privately.capsuleOf(asked.capsuleId());
+        Optional<ShardLayout> layout = held(capsuleId).filter(held -> asked.page() < IndexPage.count(held));
         if (layout.isEmpty()) {
             refuse(stream, asked.request(), Refusal.NOT_HELD, out);
             return;
         }
-        catalogue.leases().served(asked.capsuleId(), nowMillis);
-        out.add(new StateEffect.ServeIndex(stream, asked.request(), asked.capsuleId(), layout.get(), asked.page()));
+        catalogue.leases().served(capsuleId, nowMillis);
+        out.add(new StateEffect.ServeIndex(stream, asked.request(), capsuleId, layout.get(), asked.page()));
     }
 
     private Optional<ShardLayout> heldOrPartial(Bytes32 capsuleId) {
@@ -212,10 +230,14 @@ public final class Responder {
     private List<byte[]> records(Records records, List<Bytes32> ids) {
         return switch (records) {
             case MANIFESTS ->
-                ids.stream()
-                        .map(catalogue.manifests()::get)
-                        .filter(Objects::nonNull)
-                        .map(stored -> stored.manifest().encode())
+                Stream.concat(
+                                ids.stream()
+                                        .map(catalogue.manifests()::get)
+                                        .filter(Objects::nonNull)
+                                        .map(Tables.StoredManifest::manifest),
+                                ids.stream().limit(1).flatMap(token -> privately.manifests(token).stream()))
+                        .limit(Records.MANIFESTS.most())
+                        .map(Manifest::encode)
                         .toList();
             case RECEIPTS ->
                 ids.stream()
@@ -235,8 +257,7 @@ public final class Responder {
                         .map(Holder::encode)
                         .toList();
             case RECEIPTS ->
-                catalogue
-                        .receiptsForOthers(capsuleId)
+                Stream.concat(catalogue.receiptsForOthers(capsuleId), privately.receipts(capsuleId))
                         .limit(Records.RECEIPTS.most())
                         .toList();
             case MANIFESTS -> List.of();
@@ -248,7 +269,7 @@ public final class Responder {
         return uploadedBytes.getOrDefault(capsuleId, 0L);
     }
 
-    /** Capsules of which a shard was served since the last call. */
+    /** Public capsules of which a shard was served since the last call. */
     public Set<Bytes32> takeServed() {
         Set<Bytes32> served = Set.copyOf(servedThisCycle);
         servedThisCycle.clear();

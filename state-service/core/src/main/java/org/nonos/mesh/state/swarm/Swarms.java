@@ -49,13 +49,15 @@ public final class Swarms {
 
     private static final class AskingStream {
         final Bytes32 capsuleId;
+        final Bytes32 name;
         final Crowd crowd;
         final Crowd.Fetch fetch;
         Need need = Need.UNAWARE;
         long mayJoinAtMillis = Long.MIN_VALUE;
         long shards;
 
-        AskingStream(Bytes32 capsuleId, Crowd crowd, Crowd.Fetch fetch) {
+        AskingStream(Bytes32 capsuleId, Bytes32 name, Crowd crowd, Crowd.Fetch fetch) {
+            this.name = name;
             this.capsuleId = capsuleId;
             this.crowd = crowd;
             this.fetch = fetch;
@@ -82,7 +84,7 @@ public final class Swarms {
 
     public void fetchEnded(Bytes32 capsuleId, boolean asMember) {
         if (copies.remove(capsuleId) != null && asMember) {
-            crowd(capsuleId).finishedAsMember(time.steadyMillis());
+            crowd(catalogue.offeredName(capsuleId)).finishedAsMember(time.steadyMillis());
         }
     }
 
@@ -101,10 +103,15 @@ public final class Swarms {
                 capsuleId, _ -> new Crowd(new MemberTable(catalogue.established()::among, random)));
     }
 
-    /** Answers for a capsule that this node serves, whole or in part. */
-    public Have answer(long number, GetHave asked, ShardLayout layout, Effects<StateEffect> out) {
+    /**
+     * Answers for a capsule that this node serves, whole or in part.
+     *
+     * @param name is what the asker's offers call the capsule. The readers of each zone form a crowd of their own
+     */
+    public Have answer(
+            long number, GetHave asked, Bytes32 capsuleId, Bytes32 name, ShardLayout layout, Effects<StateEffect> out) {
         long nowMillis = time.steadyMillis();
-        AskingStream stream = stream(number, asked.capsuleId()).orElseGet(() -> open(number, asked));
+        AskingStream stream = stream(number, capsuleId).orElseGet(() -> open(number, asked, capsuleId, name));
         Crowd crowd = stream.crowd;
         stream.need = asked.need();
         crowd.asked(stream.fetch, asked.need(), nowMillis);
@@ -118,9 +125,7 @@ public final class Swarms {
             case BUSY_HOLDER ->
                 admitted ? crowd.offered(stream.fetch, asked.need(), from, to, nowMillis) : new BitSet();
             case MEMBER ->
-                partialCopy(asked.capsuleId())
-                        .map(copy -> copy.generations(from, to))
-                        .orElseGet(() -> all(to - from));
+                partialCopy(capsuleId).map(copy -> copy.generations(from, to)).orElseGet(() -> all(to - from));
         };
         List<byte[]> referrals =
                 role == Role.HOLDER ? List.of() : crowd.referrals(stream.fetch, role, time.nowMillis());
@@ -138,15 +143,15 @@ public final class Swarms {
         return Optional.ofNullable(streams.get(number)).filter(stream -> stream.capsuleId.equals(capsuleId));
     }
 
-    private AskingStream open(long number, GetHave asked) {
+    private AskingStream open(long number, GetHave asked, Bytes32 capsuleId, Bytes32 name) {
         AskingStream earlier = streams.get(number);
         streamEnded(number);
         if (streams.size() >= maxStreams) {
             streamEnded(streams.firstEntry().getKey());
         }
-        Crowd crowd = crowd(asked.capsuleId());
+        Crowd crowd = crowd(name);
         AskingStream stream =
-                new AskingStream(asked.capsuleId(), crowd, crowd.streamOpened(asked.ticket(), time.steadyMillis()));
+                new AskingStream(capsuleId, name, crowd, crowd.streamOpened(asked.ticket(), time.steadyMillis()));
         if (earlier != null) {
             stream.mayJoinAtMillis = earlier.mayJoinAtMillis;
         }
@@ -168,7 +173,7 @@ public final class Swarms {
         stream.mayJoinAtMillis = time.steadyMillis() + JOIN_GAP_MILLIS;
         SwarmOffer.decode(encoded)
                 .asOptional()
-                .filter(offer -> offer.capsuleId().equals(stream.capsuleId) && offer.isValidAt(time.nowMillis()))
+                .filter(offer -> offer.capsuleId().equals(stream.name) && offer.isValidAt(time.nowMillis()))
                 .ifPresentOrElse(
                         offer -> stream.crowd.joined(stream.fetch, offer),
                         () -> out.add(new StateEffect.Refused("bad-swarm-offer")));

@@ -61,6 +61,8 @@ public final class StateViews {
                 .setPinnedByOperator(info.pinned())
                 .addAllOwners(info.owners())
                 .setOffered(info.offered())
+                .setIsPrivate(info.manifest().isPrivate())
+                .setWithdrawn(info.withdrawn())
                 .setPublishedCycle(description.publishedCycle())
                 .setSignedManifest(ByteString.copyFrom(info.manifest().encode()))
                 .setStoredAtMillis(info.storedAtMillis());

@@ -49,10 +49,10 @@ public record OwnPatches(CoreCalls core, NodeId self) {
         return PatchSavings.paddedBytes(capsule.description().layout());
     }
 
-    /** Returns the manifest if this node has published the capsule and offers it now. */
+    /** Returns the manifest if this node has published the capsule, holds it, and has not withdrawn it. */
     public Optional<Manifest> publication(Bytes32 id) {
         Reply<CapsuleInfo> reply = core.ask(ask -> new StateInput.AskCapsule(id, ask));
-        return reply instanceof Reply.Given<CapsuleInfo>(CapsuleInfo capsule) && capsule.offered()
+        return reply instanceof Reply.Given<CapsuleInfo>(CapsuleInfo capsule) && capsule.held() && !capsule.withdrawn()
                 ? Optional.of(capsule.manifest())
                         .filter(it -> it.description().publisher().equals(self) && !PatchName.isPatch(it))
                 : Optional.empty();

@@ -85,7 +85,11 @@ public final class PatchMaker implements PatchQueue.Worker {
         Manifest first = useless.containsKey(order.firstDownload()) ? target : held.get(order.firstDownload());
         return Optional.of(new Needs(
                 target,
-                order.base().filter(_ -> !updateSettled).flatMap(own::publication),
+                order.base()
+                        .filter(_ -> !updateSettled)
+                        .flatMap(own::publication)
+                        // The name of a public patch would reveal the id of its private base.
+                        .filter(base -> target.isPrivate() || !base.isPrivate()),
                 Optional.ofNullable(first).map(it -> it.description().length())));
     }
 
@@ -202,6 +206,7 @@ public final class PatchMaker implements PatchQueue.Worker {
             if (whole.isEmpty()) {
                 problem = Optional.of(NO_ROOM);
             } else if (own.publication(name.target()).isPresent()) {
+                whole.get().setPrivate(needs.target().isPrivate());
                 CapsuleInfo patch = publisher
                         .finish(name.name(), name.version(), whole.get())
                         .capsule();

@@ -47,6 +47,7 @@ public final class Publication implements AutoCloseable {
     private long length;
 
     private Optional<AttachedProof> proof = Optional.empty();
+    private boolean isPrivate;
     private final MessageDigest contentDigest = Hashes.newSha256();
 
     Publication(ContentStore.Draft draft, StateMetrics metrics, ExecutorService threads, Coding coding, long maxBytes) {
@@ -60,6 +61,15 @@ public final class Publication implements AutoCloseable {
     /** Attaches a proof. Call it before the first byte, because the content is hashed as it arrives. */
     public void attach(AttachedProof attached) {
         proof = Optional.of(attached);
+    }
+
+    /** Makes the capsule private or public. It is public unless this is called. */
+    public void setPrivate(boolean wanted) {
+        isPrivate = wanted;
+    }
+
+    boolean isPrivate() {
+        return isPrivate;
     }
 
     Optional<AttachedProof> proof() {

@@ -3,6 +3,7 @@ package org.nonos.mesh.state.service.publish;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -16,6 +17,7 @@ import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.capsule.ShardTree;
+import org.nonos.mesh.protocol.capsule.WithdrawalName;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.CapsuleInfo;
@@ -99,6 +101,12 @@ public final class Publisher implements AutoCloseable {
                             "This name and version would mark the capsule as a patch, which only the node itself makes. Choose another name.")
                     .asRuntimeException();
         }
+        if (WithdrawalName.targetOf(name, version).isPresent()) {
+            throw Status.INVALID_ARGUMENT
+                    .withDescription(
+                            "This name and version would withdraw another capsule, which only mesh capsule withdraw does. Choose another name.")
+                    .asRuntimeException();
+        }
         if (receipts.problem().isPresent()) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("This node cannot make receipts: "
@@ -149,7 +157,7 @@ public final class Publisher implements AutoCloseable {
         }
     }
 
-    /** Takes a patch, which occupies none of the places for uploads. The caller closes it. */
+    /** Takes a patch or a withdrawal, which occupies none of the places for uploads. The caller closes it. */
     Publication draftPatch(Coding coding) throws IOException {
         return new Publication(content.draft(), metrics, threads, coding, maxBytes);
     }
@@ -188,6 +196,40 @@ public final class Publisher implements AutoCloseable {
         }
     }
 
+    /**
+     * Publishes the small capsule whose manifest tells all holders to stop serving this one.
+     *
+     * @throws StatusRuntimeException with one sentence; then nothing was withdrawn
+     */
+    public void withdraw(CapsuleInfo capsule) {
+        Manifest target = capsule.manifest();
+        if (!target.description().publisher().equals(signer.nodeId())) {
+            throw Status.FAILED_PRECONDITION
+                    .withDescription(
+                            "Only the node that has published a capsule can withdraw it. To refuse the capsule on this node, use mesh deny.")
+                    .asRuntimeException();
+        }
+        if (PatchName.isPatch(target) || WithdrawalName.of(target.description()).isPresent()) {
+            throw Status.FAILED_PRECONDITION
+                    .withDescription("A patch is withdrawn with its release, and a withdrawal cannot be taken back.")
+                    .asRuntimeException();
+        }
+        if (capsule.withdrawn()) {
+            return;
+        }
+        try (Publication publication = draftPatch(Coding.FOUR_PLUS_TWO)) {
+            publication.add(ByteBuffer.wrap(target.capsuleId().toArray()));
+            finish(WithdrawalName.NAME, target.capsuleId().hex(), publication);
+        } catch (IOException e) {
+            throw Status.RESOURCE_EXHAUSTED
+                    .withDescription(DiskTrouble.sentence(e))
+                    .asRuntimeException();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Status.CANCELLED.withDescription("The node is stopping.").asRuntimeException();
+        }
+    }
+
     private Published acknowledge(String name, String version, Publication publication, List<List<Bytes32>> generations)
             throws IOException {
         RootsInfo roots = core.ask(StateInput.AskRoots::new);
@@ -202,7 +244,8 @@ public final class Publisher implements AutoCloseable {
                         ? List.of(ReceiptKind.PUBLISHED.wireNumber(), ReceiptKind.PROVED.wireNumber())
                         : List.of(ReceiptKind.PUBLISHED.wireNumber()),
                 name,
-                version);
+                version,
+                publication.isPrivate());
         Manifest manifest = Manifest.sign(description, signer);
         Optional<ProvedReceipt> proof =
                 publication.proof().map(attached -> ProvedReceipt.sign(manifest, attached, signer));

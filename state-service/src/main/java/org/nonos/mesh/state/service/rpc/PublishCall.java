@@ -71,6 +71,7 @@ final class PublishCall implements StreamObserver<PublishPart> {
                 announcedBytes = Math.max(0, part.getHeader().getLength());
                 running = publisher.begin(name, version, coding(part.getHeader()), announcedBytes);
                 publication = running;
+                running.setPrivate(part.getHeader().getIsPrivate());
                 if (!part.getHeader().getProof().isEmpty()) {
                     running.attach(proof(part.getHeader()));
                 }

@@ -28,6 +28,8 @@ import org.nonos.mesh.local.state.DeniedResponse;
 import org.nonos.mesh.local.state.DenyRequest;
 import org.nonos.mesh.local.state.FetchProfile;
 import org.nonos.mesh.local.state.FetchRequest;
+import org.nonos.mesh.local.state.GrantRequest;
+import org.nonos.mesh.local.state.HintRequest;
 import org.nonos.mesh.local.state.ImportPart;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.MakeReceiptRequest;
@@ -45,6 +47,7 @@ import org.nonos.mesh.local.state.ReceiptRequest;
 import org.nonos.mesh.local.state.ReceiptVerdict;
 import org.nonos.mesh.local.state.ReceiptView;
 import org.nonos.mesh.local.state.ReceiptsResponse;
+import org.nonos.mesh.local.state.RevokeRequest;
 import org.nonos.mesh.local.state.RoomRequest;
 import org.nonos.mesh.local.state.RootsView;
 import org.nonos.mesh.local.state.RunningCapsule;
@@ -56,6 +59,7 @@ import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.local.state.TransfersResponse;
 import org.nonos.mesh.local.state.UploadedView;
 import org.nonos.mesh.proof.receipt.Receipt;
+import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.core.Ask;
@@ -218,6 +222,54 @@ public final class StateRpc extends StateGrpc.StateImplBase {
             core().<String>request(
                             ask -> new StateInput.Claim(request.getOwner(), needed, spare, request.getListed(), ask));
             return Empty.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void grant(GrantRequest request, StreamObserver<Empty> answer) {
+        changeAccess(
+                request.getAccessKey(),
+                (key, ask) -> new StateInput.Grant(id(request.getCapsuleId()), key, ask),
+                answer);
+    }
+
+    @Override
+    public void hint(HintRequest request, StreamObserver<Empty> answer) {
+        changeAccess(
+                request.getAccessKey(),
+                (key, ask) -> new StateInput.Hint(
+                        key,
+                        request.getCapsulesList().stream()
+                                .collect(Collectors.toMap(
+                                        it -> id(it.getCapsuleId()),
+                                        it -> new NodeId(id(it.getSource())),
+                                        (first, _) -> first)),
+                        ask),
+                answer);
+    }
+
+    @Override
+    public void revoke(RevokeRequest request, StreamObserver<Empty> answer) {
+        changeAccess(request.getAccessKey(), StateInput.Revoke::new, answer);
+    }
+
+    private void changeAccess(
+            ByteString key,
+            BiFunction<AccessKey, Ask<Reply<Boolean>>, StateInput> input,
+            StreamObserver<Empty> answer) {
+        reply(answer, () -> {
+            AccessKey accessKey = new AccessKey(id(key));
+            core().<Boolean>request(ask -> input.apply(accessKey, ask));
+            return Empty.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void withdraw(CapsuleRequest request, StreamObserver<CapsuleView> answer) {
+        reply(answer, () -> {
+            Bytes32 id = id(request.getCapsuleId());
+            runtime.engine().publisher().withdraw(capsule(id));
+            return StateViews.capsule(capsule(id));
         });
     }
 
