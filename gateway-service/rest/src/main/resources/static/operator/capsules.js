@@ -51,7 +51,7 @@ export function Capsules({ status, transfers }) {
     <tr key=${capsule.capsuleId}>
       <td class="name">
         <bdi>${capsule.name}</bdi> <bdi class="title">${capsule.version}</bdi>
-        <p class="quiet"><code title=${capsule.capsuleId}>${brief(capsule.capsuleId)}</code> <span>known since ${date(capsule.storedAtMillis)}</span></p>
+        <p class="quiet"><code title=${capsule.capsuleId}>${brief(capsule.capsuleId)}</code> <span>${capsule.withdrawn ? 'withdrawn' : capsule.visibility}, known since ${date(capsule.storedAtMillis)}</span></p>
       </td>
       <td>${size(capsule.length)}</td>
       <td>${capsule.holders.length}</td>

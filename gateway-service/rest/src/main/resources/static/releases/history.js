@@ -44,7 +44,7 @@ export function History({ history: { revisions, retain }, onUndo }) {
   const row = each => html`
     <tr key=${each.revision}>
       <td class="quiet" data-label="No.">${each.revision}</td>
-      <td class="lead">${versionOf(each)}<p class="quiet">${causeOf(each)}${!each.held && '; not stored here'}</p>${outcomeText(outcomeOf(each))}</td>
+      <td class="lead">${versionOf(each)}<p class="quiet">${causeOf(each)}${each.visibility && `; ${each.visibility}`}${!each.held && '; not stored here'}</p>${outcomeText(outcomeOf(each))}</td>
       <td>${date(each.atMillis)}</td>
       <td class="wide-only">${size(each.bytes)}</td>
       <td data-label="Update">${each.cost?.updateBytes ? size(each.cost.updateBytes) : '–'}</td>

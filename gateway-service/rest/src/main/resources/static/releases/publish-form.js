@@ -3,7 +3,7 @@ import { Omissions } from '../files/omissions.js';
 import { select } from '../files/selection.js';
 import { contentSize, plural, sum } from '../format.js';
 import { html, useLayoutEffect, useState } from '../libraries.js';
-import { capsuleReaders } from '../readers.js';
+import { releaseReaders } from '../readers.js';
 import { Failure } from '../ui/failure.js';
 import { Field } from '../ui/field.js';
 import { Item } from '../ui/item.js';
@@ -34,8 +34,8 @@ function Contents({ selection: { single, title, entries, omitted }, onDiscard, o
 
 /** @param {Target & {selection: Selection, children: unknown}} props */
 function Options({ name = '', rollouts, status, onMoved, selection, children }) {
-  const [{ label, approved }, setTyped] = useState({ label: name, approved: false });
-  const onInput = (/** @type {FormData} */ fields) => setTyped({ label: labelOf(fields), approved: approvalFiles(fields).length > 0 });
+  const [{ label, approved, isPublic }, setTyped] = useState({ label: name, approved: false, isPublic: false });
+  const onInput = (/** @type {FormData} */ fields) => setTyped({ label: labelOf(fields), approved: approvalFiles(fields).length > 0, isPublic: fields.has('public') });
   const fixed = approved && { key: 'approved', disabled: true, placeholder: 'as approved' };
 
   /** @type {(fields: FormData, work: import('./dialog-form.js').Work) => Promise<void>} */
@@ -43,7 +43,7 @@ function Options({ name = '', rollouts, status, onMoved, selection, children }) 
     const retain = textOf(fields, 'retain');
     const options = { allowShrink: fields.has('allowShrink'), retain: retain ? Number(retain) : null };
     const names = { label: labelOf(fields), version: textOf(fields, 'version'), name: textOf(fields, 'name') };
-    onMoved(await publish(selection, { ...names, options, approvals: await readApprovals(fields) }, work));
+    onMoved(await publish(selection, { ...names, options, isPublic: fields.has('public'), approvals: await readApprovals(fields) }, work));
   }
 
   return html`
@@ -62,7 +62,8 @@ function Options({ name = '', rollouts, status, onMoved, selection, children }) 
           <${Field} label="Releases to keep (0 keeps all)" name="retain" type="number" min="0" max=${MAX_RETAIN} placeholder="unchanged" />
         </div>
       </details>
-      <p class="note warn">${capsuleReaders(status)}</p>
+      ${!status.closed && html`<label class="choice"><input type="checkbox" name="public" /> Let every node of the mesh read this release</label>`}
+      <p id="release-readers" class=${isPublic || status.closed ? 'note warn' : 'note'}>${releaseReaders(status, isPublic)}</p>
     <//>`;
 }
 

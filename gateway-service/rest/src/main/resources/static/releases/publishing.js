@@ -7,7 +7,7 @@ import { count, plural } from '../format.js';
 
 /** @import { Selection } from '../files/selection.js' */
 /** @import { Work } from './dialog-form.js' */
-/** @typedef {{label: string, version: string, name: string, options: object, approvals?: string[]}} Release */
+/** @typedef {{label: string, version: string, name: string, options: object, isPublic: boolean, approvals?: string[]}} Release */
 
 const FOLDER_ENDING = '.folder.zip';
 
@@ -45,21 +45,22 @@ function pack({ entries }, totalBytes, { signal, onStep }) {
  * @returns {Promise<Record<string, string>>}
  */
 async function begin(selection, release, bytes, signal) {
-  const { label, version, approvals } = release;
+  const { label, version, approvals, isPublic } = release;
+  const visibility = /** @type {Record<string, string>} */ (isPublic ? { public: 'true' } : {});
   const { ticket, capsuleName: previous, needsApprovals } = await send('POST', `rollouts/${label}/begin`, undefined, signal);
   if (!approvals) {
     if (needsApprovals) throw new Error(`Releases of ${label} need approvals. Make a request with mesh approval request, have the maintainers sign it, and attach their files.`);
-    return { ticket, capsuleName: capsuleName(selection, release, previous), version };
+    return { ticket, capsuleName: capsuleName(selection, release, previous), version, ...visibility };
   }
-  const approved = await send('POST', `rollouts/${label}/approvals`, { approvals }, signal);
+  const approved = await send('POST', `rollouts/${label}/approvals${isPublic ? '?public=true' : ''}`, { approvals }, signal);
   if (approved.bytes !== bytes) {
     throw new Error(`The maintainers approved ${plural(approved.bytes, 'byte')}, but this release has ${count(bytes)}. Choose exactly the files that they approved.`);
   }
-  return { ticket, capsuleName: approved.capsuleName, version: approved.version, dataShards: approved.dataShards };
+  return { ticket, capsuleName: approved.capsuleName, version: approved.version, dataShards: approved.dataShards, ...visibility };
 }
 
 /**
- * A capsule cannot be recalled, so the node checks what it can before the upload.
+ * A public capsule cannot be recalled, so the node checks what it can before the upload.
  * @param {Selection} selection
  * @param {Release} release
  * @param {Work} work

@@ -79,6 +79,20 @@ export function progressOf({ servers, current, state, overflow, storesAsked, sto
   return `This release runs on ${count(current)} of ${plural(servers.length, 'reporting server')}.`;
 }
 
+/**
+ * @param {string} label
+ * @param {Api.RolloutServer} server
+ */
+const unacceptedRow = (label, { id, name, node, state }) => html`
+  <tr key=${id}>
+    <td class="lead" title=${node}><bdi>${name}</bdi> <code class="quiet">${brief(node)}</code></td>
+    <td>${capitalised(STATES.get(state)?.words ?? state)}</td>
+    <td class="actions">
+      <${ConfirmedAction} label="Accept" about=${name} work=${() => send('POST', `rollouts/${label}/accept`, { add: [node] })}
+        consequence="Anybody can report under this name, so check that the node ${node} is yours. Its reports can then complete or fail a rollout." />
+    </td>
+  </tr>`;
+
 /** @param {{name: string, capsuleId: string}} props */
 export function Servers({ name, capsuleId }) {
   /** @type {{value?: Api.RolloutStatus, error?: Error}} */
@@ -91,5 +105,8 @@ export function Servers({ name, capsuleId }) {
       <${Failure} error=${error} />
       ${status && status.servers.length > 0 && html`
         <div class=${fresh && !error ? 'stack' : 'stack outdated'}><${Reports} status=${status} search=${search} onSearch=${setSearch} /></div>`}
+      ${status && status.unaccepted.length > 0 && html`
+        <${Table} id="unaccepted" label="Servers that do not count" columns=${['Not accepted', 'State', '']} items=${status.unaccepted} first=${FIRST_ROWS}
+          row=${(/** @type {Api.RolloutServer} */ server) => unacceptedRow(name, server)} />`}
     <//>`;
 }

@@ -14,7 +14,7 @@ import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.ZoneContent;
 
 /**
- * Carries a label's approvals as an ordinary capsule under a second label. A capsule is public and names its publisher, so the approvals
+ * Carries a label's approvals as an ordinary capsule under a second label. A capsule may be public and names its publisher, so the approvals
  * are encrypted for those who have the zone's link. Otherwise a mirror could tell whose zone it stores.
  */
 public final class Companion {
@@ -35,7 +35,7 @@ public final class Companion {
 
     /** Returns the companion that a zone names for a label. */
     public static Optional<Bytes32> in(ZoneContent zone, Label label) {
-        return labelOf(label).map(zone.labels()::get).orElse(null) instanceof LabelTarget.Capsule(Bytes32 id)
+        return labelOf(label).map(zone.labels()::get).orElse(null) instanceof LabelTarget.Capsule(Bytes32 id, var _)
                 ? Optional.of(id)
                 : Optional.empty();
     }

@@ -2,6 +2,7 @@ package org.nonos.mesh.zone;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.wire.ByteReader;
@@ -16,20 +17,34 @@ final class LabelCodec {
     private static final int SERVICE = 3;
     private static final int NODE = 4;
 
+    /** Its value is the id and the source. A source that repeats the previous one is left out, so private labels need hardly more room. */
+    private static final int PRIVATE_CAPSULE = 5;
+
     private LabelCodec() {}
 
     /** @param labels in ascending order */
     static ByteWriter write(ByteWriter out, Map<Label, LabelTarget> labels) {
-        labels.forEach((label, target) -> {
-            out.text(label.text());
-            switch (target) {
+        NodeId lastSource = null;
+        for (Map.Entry<Label, LabelTarget> label : labels.entrySet()) {
+            out.text(label.getKey().text());
+            switch (label.getValue()) {
                 case LabelTarget.Zone(ZoneAddress address) -> out.u8(ZONE).var(address.toArray());
-                case LabelTarget.Capsule(Bytes32 id) -> out.u8(CAPSULE).var(id.toArray());
+                case LabelTarget.Capsule(Bytes32 id, Optional<NodeId> source)
+                when source.isPresent() -> {
+                    ByteWriter value = new ByteWriter().bytes32(id);
+                    out.u8(PRIVATE_CAPSULE)
+                            .var((source.get().equals(lastSource)
+                                            ? value
+                                            : value.bytes32(source.get().key()))
+                                    .toArray());
+                    lastSource = source.get();
+                }
+                case LabelTarget.Capsule(Bytes32 id, var _) -> out.u8(CAPSULE).var(id.toArray());
                 case LabelTarget.Service(ServiceAddress address) ->
                     out.u8(SERVICE).var(address.key().toArray());
                 case LabelTarget.Node(NodeId node) -> out.u8(NODE).var(node.toArray());
             }
-        });
+        }
         return out;
     }
 
@@ -37,6 +52,7 @@ final class LabelCodec {
     static Map<Label, LabelTarget> read(ByteReader in) {
         Map<Label, LabelTarget> labels = new HashMap<>();
         String previous = "";
+        Optional<NodeId> source = Optional.empty();
         while (in.remaining() > 0 && !in.failed()) {
             String text = in.text(Label.MAX_CHARS);
             int kind = in.u8();
@@ -44,6 +60,14 @@ final class LabelCodec {
             boolean known = kind >= ZONE && kind <= NODE;
             if (!Label.isValid(text) || text.compareTo(previous) <= 0) {
                 in.fail("bad-label", "a label is malformed, repeated or out of order");
+            } else if (kind == PRIVATE_CAPSULE) {
+                ByteReader fields = new ByteReader(value);
+                Bytes32 id = fields.bytes32();
+                source = fields.remaining() > 0 ? Optional.of(new NodeId(fields.bytes32())) : source;
+                if (source.isEmpty() || !fields.finish(() -> id).isOk()) {
+                    in.fail("bad-label", "a label's target has the wrong length");
+                }
+                labels.put(new Label(text), new LabelTarget.Capsule(id, source));
             } else if (known && value.length != (kind == ZONE ? ZoneAddress.BYTES : Bytes32.LENGTH)) {
                 in.fail("bad-label", "a label's target has the wrong length");
             } else if (known) {

@@ -4,9 +4,11 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Locale;
+import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.identity.Base32;
 import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
 
@@ -64,6 +66,11 @@ public final class ZoneAddress {
 
     public ZoneId id() {
         return new ZoneId(bytes);
+    }
+
+    /** Returns the key that opens the zone's private releases. */
+    public AccessKey accessKey() {
+        return new AccessKey(Bytes32.of(ZoneCipher.derive("release-access", bytes)));
     }
 
     /** 63 base32 characters. Whoever has them can read every version of the zone. */

@@ -22,6 +22,8 @@ public record ZoneSignals(ZoneAddress address, Bytes32 workingKey) {
 
     private static final String MOVED = "moved";
     private static final String CANDIDATE = "candidate/";
+    private static final String PRIVATE_CANDIDATE = "private-candidate/";
+    private static final String SOURCE = "source";
     private static final String UNPATCHED = "unpatched/";
     private static final String REPORT = "report/";
     private static final long FILTER_VALUES = 65_536;
@@ -43,6 +45,26 @@ public record ZoneSignals(ZoneAddress address, Bytes32 workingKey) {
     /** Signals that the label will name this capsule once another node has a copy. */
     public static Holder candidate(WorkingKey key, Label label, Bytes32 capsule, long untilCycle) {
         return seal(key, CANDIDATE + label.text(), capsule, untilCycle);
+    }
+
+    /** Does the same for a private capsule, which followers can fetch only once they have heard its {@link #source} too. */
+    public static Holder privateCandidate(WorkingKey key, Label label, Bytes32 capsule, long untilCycle) {
+        return seal(key, PRIVATE_CANDIDATE + label.text(), capsule, untilCycle);
+    }
+
+    /** Signals which node has the zone's private candidates. */
+    public static Holder source(WorkingKey key, NodeId node, long untilCycle) {
+        return seal(key, SOURCE, node.key(), untilCycle);
+    }
+
+    /** Returns the capsule of this label's {@link #privateCandidate}, or nothing for any other record. */
+    public Optional<Bytes32> privateCandidateIn(Holder record, Label label) {
+        return open(PRIVATE_CANDIDATE + label.text(), record);
+    }
+
+    /** Returns the node of {@link #source}, or nothing for any other record. */
+    public Optional<NodeId> sourceIn(Holder record) {
+        return open(SOURCE, record).map(NodeId::new);
     }
 
     /** Signals that the label has moved to this capsule without a patch from its previous one. */

@@ -7,12 +7,15 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.follow.CandidateApi;
 import org.nonos.mesh.admin.follow.SignalApi;
 import org.nonos.mesh.admin.follow.SignalJson;
@@ -36,7 +39,6 @@ class LabelSignalsIT {
             TestNode server = mesh.node(3);
             String first = publishTheFirstRelease(publisher, seed);
             String link = publisher.client().send(ZoneApi.find("shop")).link();
-            seed.mesh("name", "add", "shop", link).done();
             server.mesh("name", "add", "shop", link).done();
 
             assertInstalls(server, "one");
@@ -58,7 +60,8 @@ class LabelSignalsIT {
             assertInstalls(server, "three");
             assertThat(server.client().list(CapsuleApi.list()))
                     .as("signals are not listed")
-                    .hasSize(3);
+                    .extracting(CapsuleJson::capsuleId)
+                    .containsOnly(first, third);
         }
     }
 
@@ -71,21 +74,24 @@ class LabelSignalsIT {
                 .hasMessageContaining("not uploaded for canary.shop");
     }
 
-    /** No zone exists yet, so the release is seeded by its id. */
+    /** The wait creates the zone, so that a seed can follow the label before it names anything. */
     private String publishTheFirstRelease(TestNode publisher, TestNode seed) throws Exception {
         FutureTask<Typed> command = new FutureTask<>(() -> publish(publisher, "one"));
         Thread.ofPlatform().start(command);
-        String id = await().atMost(TestMesh.LIMIT)
-                .until(() -> seed.client().list(CapsuleApi.list()).toList(), it -> !it.isEmpty())
-                .getFirst()
-                .capsuleId();
+        String link = await().atMost(TestMesh.LIMIT)
+                .until(() -> publisher.client().sendIfFound(ZoneApi.find("shop")), Optional::isPresent)
+                .orElseThrow()
+                .link();
         assertThat(command).isNotDone();
-
-        seed.mesh("seed", id).done();
-
-        assertThat(command.get().id()).isEqualTo(id);
-        assertThat(command.get().err()).contains("mesh seed " + id, "has the whole release");
-        return id;
+        seed.mesh("name", "add", "shop", link).done();
+        seed.mesh("seed", SHOP, "--follow").done();
+        assertThat(command.get(TestMesh.LIMIT.toSeconds(), TimeUnit.SECONDS).status())
+                .isZero();
+        assertThat(command.get().err()).contains("mesh name add shop 'mesh:", "has the whole release");
+        seed.mesh("seed", SHOP, "--follow").done();
+        seed.mesh("seed", command.get().id()).done();
+        seed.mesh("capsule", "stop", SHOP).done();
+        return command.get().id();
     }
 
     private Typed publish(TestNode publisher, String text, Object... options) throws IOException {

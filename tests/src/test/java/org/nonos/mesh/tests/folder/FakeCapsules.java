@@ -14,6 +14,8 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.approval.ReleaseContent;
 import org.nonos.mesh.gateway.follow.CapsuleHost;
 import org.nonos.mesh.gateway.follow.FollowSpec;
+import org.nonos.mesh.protocol.capsule.AccessKey;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.LabelName;
 import org.nonos.mesh.zone.rollout.Release;
@@ -119,5 +121,10 @@ final class FakeCapsules implements CapsuleHost {
 
     private static AssertionError unexpected() {
         return new AssertionError("a folder without approvals does not need this call");
+    }
+
+    @Override
+    public void hint(AccessKey key, Bytes32 capsule, NodeId source) {
+        throw new AssertionError("these tests have no private candidates");
     }
 }

@@ -14,8 +14,10 @@ import org.nonos.mesh.approval.ReleaseContent;
 import org.nonos.mesh.gateway.follow.CapsuleHost;
 import org.nonos.mesh.gateway.follow.FollowSpec;
 import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.api.CapsuleInfo;
@@ -249,5 +251,10 @@ final class StateHost implements CapsuleHost {
     @Override
     public void log(String line) {
         // The model judges what is served, and RolloutTest checks the log.
+    }
+
+    @Override
+    public void hint(AccessKey key, Bytes32 capsule, NodeId source) {
+        throw new AssertionError("these tests have no private candidates");
     }
 }

@@ -4,6 +4,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.approval.ReleaseContent;
+import org.nonos.mesh.protocol.capsule.AccessKey;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.LabelName;
 import org.nonos.mesh.zone.rollout.Release;
@@ -58,6 +60,9 @@ public interface CapsuleHost {
     default byte[] digestsOf(Bytes32 capsule) {
         return new byte[0];
     }
+
+    /** Says which key opens a private candidate, and which node has it. */
+    void hint(AccessKey key, Bytes32 capsule, NodeId source);
 
     /** Offers a held capsule to other nodes, if it was fetched unlisted. */
     void offer(Bytes32 capsule);

@@ -7,10 +7,12 @@ import org.nonos.mesh.gateway.signal.SignalInbox;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.FollowerDetails;
 import org.nonos.mesh.zone.ZoneSignals;
 import org.nonos.mesh.zone.ZoneVersion;
+import org.nonos.mesh.zone.rollout.RolloutFailure;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
 
 /**
@@ -31,6 +33,12 @@ final class FollowSignals {
     private Optional<ZoneSignals> reader = Optional.empty();
     private final long openedAtMillis;
     private long cursor;
+
+    /** A private candidate waits here until the signal of its source has come too. */
+    private Optional<SignalInbox.Heard> privateCandidate = Optional.empty();
+
+    private Optional<NodeId> source = Optional.empty();
+
     private ZoneVersion signalled = ZoneVersion.FIRST;
     private int lookups = MAX_LOOKUPS;
     private long dueAtMillis;
@@ -94,7 +102,9 @@ final class FollowSignals {
                         .max(Comparator.naturalOrder())
                         .filter(this::isNews)
                         .ifPresent(this::moved);
+                news.forEach(it -> source = signals.sourceIn(it.record()).or(() -> source));
                 takeNewestCandidate(signals, catchingUp ? sinceLastKnownMove(signals, news) : news);
+                takePrivateCandidate(signals);
                 news.forEach(it -> signals.unpatchedIn(
                                 it.record(), follow.spec().name().label())
                         .ifPresent(capsule -> follow.unpatched = Optional.of(capsule)));
@@ -141,6 +151,11 @@ final class FollowSignals {
 
     private void takeNewestCandidate(ZoneSignals signals, List<SignalInbox.Heard> news) {
         for (SignalInbox.Heard heard : news.reversed()) {
+            if (signals.privateCandidateIn(heard.record(), follow.spec().name().label())
+                    .isPresent()) {
+                privateCandidate = Optional.of(heard);
+                return;
+            }
             Optional<Bytes32> capsule =
                     signals.candidateIn(heard.record(), follow.spec().name().label());
             if (capsule.isPresent()) {
@@ -148,6 +163,26 @@ final class FollowSignals {
                 onChange.run();
                 return;
             }
+        }
+    }
+
+    private void takePrivateCandidate(ZoneSignals signals) {
+        if (privateCandidate.isEmpty()
+                || source.isEmpty()
+                || !follow.spec().terms().listed()) {
+            return;
+        }
+        SignalInbox.Heard heard = privateCandidate.get();
+        try {
+            signals.privateCandidateIn(heard.record(), follow.spec().name().label())
+                    .ifPresent(capsule -> {
+                        parts.host().hint(signals.address().accessKey(), capsule, source.orElseThrow());
+                        follow.copies().propose(capsule, heard.expiresAtMillis());
+                        onChange.run();
+                    });
+            privateCandidate = Optional.empty();
+        } catch (RolloutFailure _) {
+            // The state layer is away, and the next signal of any kind has this one tried again.
         }
     }
 }

@@ -16,6 +16,7 @@ import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.gateway.zone.store.RowTable;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.follow.LabelName;
@@ -177,7 +178,7 @@ public final class FollowTable {
         RolloutInput lookup;
         try {
             Sighting sighting = parts.labels().lookUp(spec, false).sighting();
-            if (sighting.capsule().isEmpty()) {
+            if (sighting.capsule().isEmpty() && !awaitsFirstRelease(spec)) {
                 throw new ZoneFailure(
                         ZoneFailure.Reason.UNKNOWN_NAME,
                         RolloutFailure.noCapsule().sentence());
@@ -191,6 +192,21 @@ public final class FollowTable {
             lookup = new RolloutInput.LookupFailed(LabelFollow.ofLookup(e));
         }
         return put(spec, dropRequirement, lookup);
+    }
+
+    /** A missing label is usually a typing error. A seed may follow it if its publisher waits for a copy of its first release. */
+    private boolean awaitsFirstRelease(FollowSpec spec) {
+        Label label = spec.name().label();
+        return !spec.terms().serves()
+                && (parts.labels().hasNoLabels(spec)
+                        || parts.labels()
+                                .signals(spec)
+                                .filter(signals -> parts.inbox().after(0).stream()
+                                        .anyMatch(it -> signals.privateCandidateIn(it.record(), label)
+                                                        .isPresent()
+                                                || signals.candidateIn(it.record(), label)
+                                                        .isPresent()))
+                                .isPresent());
     }
 
     private synchronized FollowStatus put(FollowSpec asked, boolean dropRequirement, RolloutInput lookup) {

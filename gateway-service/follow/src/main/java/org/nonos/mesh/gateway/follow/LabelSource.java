@@ -20,6 +20,11 @@ public interface LabelSource {
         return Optional.empty();
     }
 
+    /** Returns whether the zone had no label at all when this node last read it. It asks no other node. */
+    default boolean hasNoLabels(FollowSpec spec) {
+        return false;
+    }
+
     /** Returns the address of the follow's zone, which decrypts its approvals. It asks no other node. */
     default Optional<ZoneAddress> address(FollowSpec spec) {
         return spec.link().map(ZoneLink::address);

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.follow;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -22,9 +23,14 @@ public interface ReportBoard extends FollowReports.Sender {
     /** @param own is the slot of the folder's own reports */
     record Reading(Bytes32 own, List<ReportKey.Opened> all) {}
 
-    /** Returns the reports of all servers, or nothing if some may be missing. */
+    /** Returns the reports of all servers that count, or nothing if some may be missing. */
     default Optional<Reading> read() {
         return Optional.empty();
+    }
+
+    /** Returns whether the folder cannot know whose reports count, because its public label has no list of accepted nodes here. */
+    default boolean lacksList() {
+        return false;
     }
 
     static ReportBoard of(NodeRoles roles, WriterRequest.Subject subject) {
@@ -37,6 +43,16 @@ public interface ReportBoard extends FollowReports.Sender {
             }
 
             @Override
+            public boolean lacksList() {
+                try {
+                    return !new ReportService(roles).countsAnybody(label.get())
+                            && roles.reportReader().accepted().of(label.get()).isEmpty();
+                } catch (ZoneFailure _) {
+                    return false;
+                }
+            }
+
+            @Override
             public Optional<Reading> read() {
                 try {
                     ReportedLabel target = label.get();
@@ -44,8 +60,14 @@ public interface ReportBoard extends FollowReports.Sender {
                             .stored(target.link().address().id().hash())
                             .map(ZoneHead::mirrors)
                             .orElse(List.of());
+                    boolean anybody = new ReportService(roles).countsAnybody(target);
+                    Set<NodeId> accepted =
+                            Set.copyOf(roles.reportReader().accepted().of(target));
                     return roles.reportReader()
                             .readAll(target, mirrors)
+                            .map(all -> all.stream()
+                                    .filter(it -> anybody || accepted.contains(it.node()))
+                                    .toList())
                             .map(it -> new Reading(roles.reportSender().slotOf(follow, target), it));
                 } catch (ZoneFailure _) {
                     return Optional.empty();

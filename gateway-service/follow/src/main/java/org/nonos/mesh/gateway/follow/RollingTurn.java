@@ -125,6 +125,12 @@ final class RollingTurn {
 
     /** Reads the reports. If they stand in the way, it notes why, and withdraws the claim unless only a higher slot has one. */
     private boolean isFree(Bytes32 capsule, ReportBoard board) {
+        if (board.lacksList()) {
+            return waiting(
+                    "The label is public, so this server takes turns only with the nodes that it has accepted. Name them here with mesh rollout accept.",
+                    POLL_MILLIS,
+                    false);
+        }
         Optional<ReportBoard.Reading> reading = board.read();
         if (reading.isEmpty()) {
             return waiting(

@@ -47,6 +47,16 @@ public record ZoneLabels(NodeRoles roles) implements LabelSource {
     }
 
     @Override
+    public boolean hasNoLabels(FollowSpec spec) {
+        ZoneAddress address = linkOf(spec).address();
+        return roles.resolver()
+                .stored(address.id().hash())
+                .flatMap(head -> head.open(address).asOptional())
+                .filter(it -> it.labels().isEmpty())
+                .isPresent();
+    }
+
+    @Override
     public Lookup lookUp(FollowSpec spec, boolean recheck) {
         ZoneLink link = linkOf(spec);
         Bytes32 zone = link.address().id().hash();
@@ -84,7 +94,7 @@ public record ZoneLabels(NodeRoles roles) implements LabelSource {
                 found.head().version(),
                 found.head().signedAtMillis(),
                 found.head().expiresAtMillis(),
-                found.content().labels().get(label) instanceof LabelTarget.Capsule(Bytes32 id)
+                found.content().labels().get(label) instanceof LabelTarget.Capsule(Bytes32 id, var _)
                         ? Optional.of(id)
                         : Optional.empty(),
                 found.confirmed() || own,

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
@@ -14,6 +15,7 @@ import org.nonos.mesh.gateway.zone.owner.OwnerStore;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.ZoneSignals;
 import org.nonos.mesh.zone.follow.LabelName;
 
@@ -35,9 +37,15 @@ public final class CandidateService {
     /**
      * @param offers the number of other nodes that say that they have the capsule
      * @param copies those among them that have just passed an audit
+     * @param unaccepted the nodes whose offers do not count
      */
     public record Progress(
-            boolean labelExists, boolean announced, long uploadedBytes, int offers, List<NodeId> copies) {}
+            boolean labelExists,
+            boolean announced,
+            long uploadedBytes,
+            int offers,
+            List<NodeId> copies,
+            List<NodeId> unaccepted) {}
 
     private record Key(LabelName name, Bytes32 capsule) {}
 
@@ -58,15 +66,16 @@ public final class CandidateService {
         this.client = sender.client();
     }
 
-    /** The zone need not exist yet. No signal is sent then, but a node that seeds the capsule by its id is found. */
-    public Progress propose(LabelName name, Bytes32 capsule) {
-        List<NodeId> others = client.holders(capsule).stream()
+    /** @param counts says whose copies count. Only a node with the zone's link can have a private capsule */
+    public Progress propose(LabelName name, Bytes32 capsule, boolean isPrivate, Predicate<NodeId> counts) {
+        List<NodeId> offering = client.holders(capsule).stream()
                 .filter(it -> !it.equals(context.self()))
                 .toList();
+        List<NodeId> others = offering.stream().filter(counts).toList();
         Optional<OwnedZone> zone =
                 zones.named(name.zone()).filter(it -> !it.head().isWithdrawn());
         Candidate candidate = candidates.computeIfAbsent(new Key(name, capsule), Candidate::new);
-        zone.ifPresent(candidate::signalIfDue);
+        zone.ifPresent(it -> candidate.signalIfDue(it, isPrivate));
         List<NodeId> copies = candidate.audit(others);
         return new Progress(
                 zone.filter(it -> it.content().labels().containsKey(name.label()))
@@ -74,7 +83,8 @@ public final class CandidateService {
                 candidate.announced,
                 client.uploadedBytes(capsule),
                 others.size(),
-                copies);
+                copies,
+                offering.stream().filter(counts.negate()).toList());
     }
 
     private final class Candidate {
@@ -89,13 +99,24 @@ public final class CandidateService {
             this.key = key;
         }
 
-        synchronized void signalIfDue(OwnedZone zone) {
-            if (context.steadyMillis() - signalledAtMillis >= (announced ? RENEWAL_MILLIS : RETRY_MILLIS)) {
+        synchronized void signalIfDue(OwnedZone zone, boolean isPrivate) {
+            // The seed of a new label may be joining the mesh just now, and gossip does not repeat what it has missed.
+            boolean hasFollowers =
+                    zone.content().labels().containsKey(key.name().label());
+            if (context.steadyMillis() - signalledAtMillis
+                    >= (announced && hasFollowers ? RENEWAL_MILLIS : RETRY_MILLIS)) {
                 signalledAtMillis = context.steadyMillis();
-                context.executor()
-                        .execute(() -> announced = sender.send(ZoneSignals.candidate(
-                                zone.key(), key.name().label(), key.capsule(), sender.untilCycle())));
+                context.executor().execute(() -> announced = signal(zone, isPrivate));
             }
+        }
+
+        private boolean signal(OwnedZone zone, boolean isPrivate) {
+            Label label = key.name().label();
+            return isPrivate
+                    ? sender.send(ZoneSignals.source(zone.key(), context.self(), sender.untilCycle()))
+                            && sender.send(
+                                    ZoneSignals.privateCandidate(zone.key(), label, key.capsule(), sender.untilCycle()))
+                    : sender.send(ZoneSignals.candidate(zone.key(), label, key.capsule(), sender.untilCycle()));
         }
 
         /** Returns the holders that have just passed. They take turns, so that false offers cannot keep a true one from being tested. */

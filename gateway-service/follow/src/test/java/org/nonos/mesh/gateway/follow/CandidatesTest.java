@@ -28,7 +28,7 @@ class CandidatesTest extends WithSignals {
     }
 
     private CandidateService.Progress propose(int number) {
-        CandidateService.Progress progress = service.propose(NAME, capsule(number));
+        CandidateService.Progress progress = service.propose(NAME, capsule(number), false, _ -> true);
         run(2);
         return progress;
     }

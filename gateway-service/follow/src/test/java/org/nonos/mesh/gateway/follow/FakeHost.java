@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.approval.ReleaseContent;
+import org.nonos.mesh.protocol.capsule.AccessKey;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.LabelName;
 import org.nonos.mesh.zone.rollout.Release;
@@ -151,5 +153,10 @@ final class FakeHost implements CapsuleHost {
                 throw new RolloutFailure(kind, "planted", step + " failed");
             }
         };
+    }
+
+    @Override
+    public void hint(AccessKey key, Bytes32 capsule, NodeId source) {
+        throw new AssertionError("these tests have no private candidates");
     }
 }

@@ -101,6 +101,13 @@ public final class CapsuleApi {
         return fetchWithinTrafficLimit(capsuleId).query("base", baseId);
     }
 
+    /** Tells all holders to stop serving a capsule that the node has published. */
+    public static Call<CapsuleJson> withdraw(String capsuleId) {
+        return Call.post(CapsuleJson.class, "capsules/{id}/withdraw", capsuleId)
+                .timeout(Call.LONG_TIMEOUT)
+                .repeatable();
+    }
+
     /** Ends a fetch; received data is kept. */
     public static Call<NoContent> cancelFetch(String capsuleId) {
         return Call.delete("capsules/{id}/fetch", capsuleId);

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param owners who keeps the copy: {@code operator}, {@code cache}, {@code follow:NAME} or {@code label:NAME}
  * @param offered whether this node uploads the copy to others now
  * @param pinnedByOperator whether the pin is the operator's, so that unpinning removes it
+ * @param visibility is {@code private} or {@code public}, as {@link Visibility} explains
+ * @param withdrawn whether its publisher has withdrawn it, so that no honest node serves it
  */
 public record CapsuleJson(
         String capsuleId,
@@ -36,11 +38,14 @@ public record CapsuleJson(
         @Nullable AttachedProofJson proof,
         List<String> owners,
         boolean offered,
-        boolean pinnedByOperator) {
+        boolean pinnedByOperator,
+        String visibility,
+        boolean withdrawn) {
 
     /** A node of release 0.4.0 or earlier sends no owners. */
     public CapsuleJson {
         owners = Objects.requireNonNullElse(owners, List.of());
+        visibility = Objects.requireNonNullElse(visibility, Visibility.PUBLIC);
     }
 
     /** Describes a capsule without owners, as release 0.4.0 did. */
@@ -82,7 +87,9 @@ public record CapsuleJson(
                 proof,
                 List.of(),
                 false,
-                pinned);
+                pinned,
+                Visibility.PUBLIC,
+                false);
     }
 
     /** Describes a capsule without a proof. */

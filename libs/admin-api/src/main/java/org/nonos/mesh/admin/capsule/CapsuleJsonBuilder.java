@@ -25,6 +25,8 @@ public final class CapsuleJsonBuilder {
     private List<String> owners = List.of();
     private boolean offered;
     private boolean pinnedByOperator;
+    private String visibility = Visibility.PUBLIC;
+    private boolean withdrawn;
 
     public CapsuleJsonBuilder capsuleId(String capsuleId) {
         this.capsuleId = capsuleId;
@@ -126,6 +128,16 @@ public final class CapsuleJsonBuilder {
         return this;
     }
 
+    public CapsuleJsonBuilder visibility(String visibility) {
+        this.visibility = visibility;
+        return this;
+    }
+
+    public CapsuleJsonBuilder withdrawn(boolean withdrawn) {
+        this.withdrawn = withdrawn;
+        return this;
+    }
+
     public CapsuleJson build() {
         return new CapsuleJson(
                 capsuleId,
@@ -147,6 +159,8 @@ public final class CapsuleJsonBuilder {
                 proof,
                 owners,
                 offered,
-                pinnedByOperator);
+                pinnedByOperator,
+                visibility,
+                withdrawn);
     }
 }

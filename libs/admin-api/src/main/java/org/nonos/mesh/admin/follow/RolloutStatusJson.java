@@ -14,9 +14,10 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param storesRead the number of those that have answered
  * @param servers lists those that need attention first
  * @param unconfirmed the number of servers that have yet to answer this wait's request for a fresh report
- * @param accepted the addresses of the nodes whose reports count; if there are none, all reports count
+ * @param accepted the addresses of the nodes whose reports count; if there are none, all reports count unless the label is public in an open mesh
  * @param missing the accepted nodes that have not reported
  * @param ignored the number of servers of other nodes
+ * @param unaccepted lists those servers
  */
 public record RolloutStatusJson(
         String name,
@@ -31,12 +32,14 @@ public record RolloutStatusJson(
         int unconfirmed,
         List<String> accepted,
         List<String> missing,
-        int ignored) {
+        int ignored,
+        List<RolloutServerJson> unaccepted) {
 
     /** A node of release 0.5.0 does not send the lists. */
     public RolloutStatusJson {
         accepted = Objects.requireNonNullElse(accepted, List.of());
         missing = Objects.requireNonNullElse(missing, List.of());
+        unaccepted = Objects.requireNonNullElse(unaccepted, List.of());
     }
 
     /** Describes a rollout as release 0.5.0 did. */
@@ -63,7 +66,8 @@ public record RolloutStatusJson(
                 0,
                 List.of(),
                 List.of(),
-                0);
+                0,
+                List.of());
     }
 
     /** These are the values of {@code state}; {@code UNKNOWN} stands for any other. Only {@code COMPLETE} is a success. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param held is true if the node has a copy of the capsule
  * @param cost is what followers had to download when the label moved, or null if that is unknown
  * @param outcome is pending, complete, failed or unhealthy (it has failed after it completed), or null if no server has reported on this revision
+ * @param visibility is private if only the holders of the zone's link can read the capsule, public if every node can, or null if the node does not know the capsule
  */
 public record RevisionJson(
         long revision,
@@ -27,7 +28,8 @@ public record RevisionJson(
         boolean current,
         boolean held,
         @Nullable ReleaseCostJson cost,
-        @Nullable String outcome) {
+        @Nullable String outcome,
+        @Nullable String visibility) {
 
     /** Describes a move whose outcome is unknown. */
     public RevisionJson(
@@ -41,7 +43,7 @@ public record RevisionJson(
             boolean current,
             boolean held,
             @Nullable ReleaseCostJson cost) {
-        this(revision, atMillis, capsuleId, version, bytes, cause, source, current, held, cost, null);
+        this(revision, atMillis, capsuleId, version, bytes, cause, source, current, held, cost, null, null);
     }
 
     /** Describes a move whose cost is unknown. */

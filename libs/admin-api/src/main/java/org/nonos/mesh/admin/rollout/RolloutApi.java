@@ -83,6 +83,11 @@ public final class RolloutApi {
                 .timeout(UPLOAD_TIMEOUT);
     }
 
+    /** Chooses whether an {@link #upload} or {@link #stageApprovals} is public. Without this, it is private in an open mesh. */
+    public static <T> Call<T> withPublic(Call<T> call, boolean isPublic) {
+        return call.query("public", isPublic);
+    }
+
     /** Changes an {@link #upload} so that its content consists of pieces that copy from an earlier release, and make {@code length} bytes. */
     public static Call<UploadedJson> withBase(Call<UploadedJson> upload, String baseId, long length) {
         return upload.query("base", baseId).query("length", length);

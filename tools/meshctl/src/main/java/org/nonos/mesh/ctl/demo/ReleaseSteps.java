@@ -38,6 +38,7 @@ final class ReleaseSteps {
 
     private final DemoNode publisher;
     private final List<DemoNode> servers;
+    private final List<DemoNode> strangers;
     private final DemoShell shell;
     private final PrintStream out;
     private final Waiting waiting;
@@ -45,6 +46,7 @@ final class ReleaseSteps {
     ReleaseSteps(DemoMesh mesh, DemoShell shell, PrintStream out, Waiting waiting) {
         this.publisher = mesh.node(1);
         this.servers = List.of(mesh.node(4), mesh.node(5));
+        this.strangers = List.of(mesh.node(2), mesh.node(3));
         this.shell = shell;
         this.out = out;
         this.waiting = waiting;
@@ -70,6 +72,7 @@ final class ReleaseSteps {
     void run() throws IOException {
         shipFirstRelease();
         shipUpdate();
+        showPrivacy();
         refuseThief();
     }
 
@@ -85,7 +88,7 @@ final class ReleaseSteps {
         out.println("\n[state] A small update changes " + Sizes.bytes(DemoRelease.CHANGED_BYTES)
                 + " in the middle of a large file.");
         RevisionJson update = publishApproved(UPDATE, "ben", "cho");
-        awaitPatches(update);
+
         install(UPDATE);
         for (DemoNode server : servers) {
             out.println("  Node " + server.number() + " fetched a patch of " + Sizes.bytes(patchBytes(server, update))
@@ -155,22 +158,23 @@ final class ReleaseSteps {
         return shell.type(publisher, line).run().expect(ExitCode.OK, ExitCode.TRY_LATER);
     }
 
-    /** A follow waits only a few seconds to hear of a patch, which may be too short on a busy machine. */
-    private void awaitPatches(RevisionJson update) {
-        List<String> patches = publisher
-                .client()
-                .list(CapsuleApi.patches())
-                .filter(it -> it.held() && it.version().equals(update.capsuleId()))
-                .map(CapsuleJson::capsuleId)
+    private void showPrivacy() {
+        List<String> releases = publisher.client().send(RolloutApi.history(LABEL)).revisions().stream()
+                .map(RevisionJson::capsuleId)
                 .toList();
-        Demo.require(!patches.isEmpty(), "node 1 has made no patch");
-        waiting.until("announced", servers.size(), "servers", () -> (int) servers.stream()
-                .filter(server -> server.client()
-                        .list(CapsuleApi.patches())
-                        .map(CapsuleJson::capsuleId)
-                        .toList()
-                        .containsAll(patches))
-                .count());
+        for (DemoNode stranger : strangers) {
+            Demo.require(
+                    stranger.client()
+                                    .list(CapsuleApi.list())
+                                    .map(CapsuleJson::capsuleId)
+                                    .noneMatch(releases::contains)
+                            && stranger.client()
+                                    .list(CapsuleApi.patches())
+                                    .findAny()
+                                    .isEmpty(),
+                    "node " + stranger.number() + " has learned of a private release");
+        }
+        out.println("  Nodes 2 and 3 lack the zone's link, so they know nothing of the release or its patches.");
     }
 
     private void install(DemoRelease release) {

@@ -105,7 +105,7 @@ record SiteNames(ZoneSites zones, FollowedLabels follows) {
                 }
                 passed.add(pending.zone());
                 state = zones.next(pending);
-                if (state instanceof Resolution.Target(LabelTarget.Capsule(Bytes32 id), String _)) {
+                if (state instanceof Resolution.Target(LabelTarget.Capsule(Bytes32 id, var _), String _)) {
                     return labelled(pending, false, id);
                 }
             }

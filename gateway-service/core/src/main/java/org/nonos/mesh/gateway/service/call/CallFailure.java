@@ -20,7 +20,7 @@ public final class CallFailure extends RuntimeException {
     public static final Function<Throwable, Throwable> UNKNOWN_CAPSULE = unknown(
             ErrorCodes.NO_SUCH_CAPSULE,
             "This node knows no capsule with that id. Check the id, or try again after its"
-                    + " announcement has arrived.");
+                    + " announcement has arrived. A private release is found only through its label, while its publisher or a seed is online.");
 
     /** What a caller can tell without knowing the code. */
     public enum Kind {

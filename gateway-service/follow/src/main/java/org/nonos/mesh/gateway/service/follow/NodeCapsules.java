@@ -28,9 +28,12 @@ import org.nonos.mesh.gateway.service.runtime.RunningTree;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.local.state.CapsuleView;
 import org.nonos.mesh.local.state.FetchRequest;
+import org.nonos.mesh.local.state.HintRequest;
 import org.nonos.mesh.local.state.ProofRequest;
 import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.capsule.AccessKey;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.follow.LabelName;
@@ -156,6 +159,16 @@ final class NodeCapsules implements CapsuleHost {
     @Override
     public byte[] digestsOf(Bytes32 capsule) {
         return call(() -> folders.contentOf(capsule, false).digests());
+    }
+
+    @Override
+    public void hint(AccessKey key, Bytes32 capsule, NodeId source) {
+        HintRequest.Builder request = HintRequest.newBuilder()
+                .setAccessKey(ByteString.copyFrom(key.secret().toArray()));
+        request.addCapsulesBuilder()
+                .setCapsuleId(ByteString.copyFrom(capsule.toArray()))
+                .setSource(ByteString.copyFrom(source.toArray()));
+        run(() -> capsules.state().hint(request.build()));
     }
 
     @Override

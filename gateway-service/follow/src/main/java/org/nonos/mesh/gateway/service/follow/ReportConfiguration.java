@@ -7,6 +7,7 @@ import org.nonos.mesh.gateway.follow.FollowReporter;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.gateway.signal.FreshReports;
 import org.nonos.mesh.gateway.signal.SignalSender;
 import org.nonos.mesh.gateway.zone.ZoneContext;
@@ -32,7 +33,8 @@ public class ReportConfiguration {
     }
 
     @Bean
-    ReportService gatewayReports(NodeRoles roles) {
+    ReportService gatewayReports(NodeRoles roles, RealmService realm) {
+        roles.reportReader().accepted().askWhetherMeshIsOpen(() -> !realm.isClosed());
         return new ReportService(roles);
     }
 

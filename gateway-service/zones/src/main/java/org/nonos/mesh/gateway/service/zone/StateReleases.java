@@ -27,10 +27,14 @@ import org.nonos.mesh.local.patch.PatchesGrpc;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
+import org.nonos.mesh.local.state.GrantRequest;
+import org.nonos.mesh.local.state.HintRequest;
 import org.nonos.mesh.local.state.PublishHeader;
+import org.nonos.mesh.local.state.RevokeRequest;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.text.ShortId;
@@ -85,7 +89,9 @@ final class StateReleases implements ReleaseStore {
                 view.getHeld(),
                 own && !view.getHeld() && view.getHoldersCount() == 0,
                 view.getPinned()
-                        || view.getOwnersList().stream().anyMatch(it -> it.startsWith(LabelledCapsules.OWNER_PREFIX)));
+                        || view.getOwnersList().stream().anyMatch(it -> it.startsWith(LabelledCapsules.OWNER_PREFIX)),
+                view.getIsPrivate(),
+                view.getWithdrawn());
     }
 
     @Override
@@ -102,15 +108,49 @@ final class StateReleases implements ReleaseStore {
     }
 
     @Override
-    public Bytes32 publishCompanion(byte[] sealed) {
+    public Bytes32 publishCompanion(byte[] sealed, boolean isPrivate) {
         PublishHeader header = PublishHeader.newBuilder()
                 .setName(Companion.NAME)
                 .setVersion(Companion.VERSION)
                 .setLength(sealed.length)
+                .setIsPrivate(isPrivate)
                 .build();
         return id(StateCopies.await(SmallCapsules.publish(layers, header, sealed))
                 .getCapsule()
                 .getCapsuleId());
+    }
+
+    @Override
+    public void grant(Bytes32 capsule, AccessKey key) {
+        GrantRequest request = GrantRequest.newBuilder()
+                .setAccessKey(StateCopies.bytes(key.secret()))
+                .setCapsuleId(StateCopies.bytes(capsule))
+                .build();
+        StateCopies.await(layers.state(StateGrpc.StateStub::grant, request, LayerCalls.PATIENT));
+    }
+
+    @Override
+    public void hint(AccessKey key, Map<Bytes32, NodeId> sources) {
+        HintRequest.Builder request = HintRequest.newBuilder().setAccessKey(StateCopies.bytes(key.secret()));
+        sources.forEach((capsule, source) -> request.addCapsulesBuilder()
+                .setCapsuleId(StateCopies.bytes(capsule))
+                .setSource(StateCopies.bytes(source.key())));
+        StateCopies.await(layers.state(StateGrpc.StateStub::hint, request.build(), LayerCalls.PATIENT));
+    }
+
+    @Override
+    public void revoke(AccessKey key) {
+        RevokeRequest request = RevokeRequest.newBuilder()
+                .setAccessKey(StateCopies.bytes(key.secret()))
+                .build();
+        StateCopies.await(layers.state(StateGrpc.StateStub::revoke, request, LayerCalls.PATIENT));
+    }
+
+    @Override
+    public void withdraw(Bytes32 capsule) {
+        if (view(capsule).filter(it -> id(it.getPublisher()).equals(self.key())).isPresent()) {
+            StateCopies.await(layers.state(StateGrpc.StateStub::withdraw, about(capsule), LayerCalls.LONG));
+        }
     }
 
     @Override

@@ -104,7 +104,7 @@ class LabelApprovalsTest extends WithMesh {
             List<String> approvals = approve(capsule);
             long revision = owner.owned("shop").head().version().revision();
             Bytes32 staged = releases.approvals()
-                    .stage(STABLE, MoveOptions.DEFAULT.withApprovals(approvals))
+                    .stage(STABLE, MoveOptions.DEFAULT.withApprovals(approvals), false)
                     .companion();
             release(capsule, approvals.reversed());
             releases.review();
@@ -125,7 +125,7 @@ class LabelApprovalsTest extends WithMesh {
         Bytes32 capsule = store.add("1", 1);
         MoveOptions token = MoveOptions.DEFAULT.by(Optional.of("token"));
         PolicyChain real = chain;
-        assertThatThrownBy(() -> releases.approvals().stage(STABLE, token.withApprovals(approve(capsule))))
+        assertThatThrownBy(() -> releases.approvals().stage(STABLE, token.withApprovals(approve(capsule)), false))
                 .hasMessageContaining("first policy");
         release(capsule, approve(capsule));
         store.held.removeIf(store.companions::containsKey);

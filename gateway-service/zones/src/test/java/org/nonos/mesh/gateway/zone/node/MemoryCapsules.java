@@ -17,7 +17,9 @@ import org.nonos.mesh.gateway.zone.release.PatchStore;
 import org.nonos.mesh.gateway.zone.release.ReleaseCost;
 import org.nonos.mesh.gateway.zone.release.ReleasePruner;
 import org.nonos.mesh.gateway.zone.release.ReleaseStore;
+import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.capsule.PatchName;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -30,6 +32,10 @@ final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner
 
     final Set<Bytes32> held = new HashSet<>();
     final Set<Bytes32> pinned = new HashSet<>();
+    final Set<Bytes32> privateOnes = new HashSet<>();
+    final Set<Bytes32> withdrawn = new HashSet<>();
+    final Map<Bytes32, Set<AccessKey>> keys = new HashMap<>();
+    final Map<Bytes32, NodeId> hinted = new HashMap<>();
     long quotaBytes = Long.MAX_VALUE;
     final Set<PatchName> patches = new HashSet<>();
     long patchBytes = 10;
@@ -70,7 +76,9 @@ final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner
                         1,
                         held.contains(id),
                         !held.contains(id),
-                        claimed));
+                        claimed,
+                        privateOnes.contains(id),
+                        withdrawn.contains(id)));
     }
 
     @Override
@@ -86,8 +94,11 @@ final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner
     }
 
     @Override
-    public Bytes32 publishCompanion(byte[] sealed) {
+    public Bytes32 publishCompanion(byte[] sealed, boolean isPrivate) {
         Bytes32 id = add("companion", 1);
+        if (isPrivate) {
+            privateOnes.add(id);
+        }
         companions.put(id, sealed);
         return id;
     }
@@ -166,5 +177,25 @@ final class MemoryCapsules implements ReleaseStore, CapsuleCopies, ReleasePruner
     @Override
     public Offer offerOf(Bytes32 capsule) {
         return held.contains(capsule) ? Offer.OWN : Offer.NONE;
+    }
+
+    @Override
+    public void grant(Bytes32 capsule, AccessKey key) {
+        keys.computeIfAbsent(capsule, _ -> new HashSet<>()).add(key);
+    }
+
+    @Override
+    public void hint(AccessKey key, Map<Bytes32, NodeId> sources) {
+        hinted.putAll(sources);
+    }
+
+    @Override
+    public void revoke(AccessKey key) {
+        keys.values().forEach(it -> it.remove(key));
+    }
+
+    @Override
+    public void withdraw(Bytes32 capsule) {
+        withdrawn.add(capsule);
     }
 }

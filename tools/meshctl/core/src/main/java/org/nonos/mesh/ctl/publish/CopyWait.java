@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.publish;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.nonos.mesh.admin.follow.CandidateJson;
@@ -28,6 +29,13 @@ public final class CopyWait {
         }
     }
 
+    /**
+     * @param needsAcceptance is true if only the copies of accepted nodes count
+     * @param link gives the zone's link, unless the caller may not read it
+     */
+    public record Target(LabelName name, boolean needsAcceptance, Supplier<Optional<String>> link) {}
+
+    private final Target target;
     private final LabelName name;
     private final String capsuleId;
     private final Subject subject;
@@ -39,8 +47,9 @@ public final class CopyWait {
     private boolean advised;
 
     public CopyWait(
-            LabelName name, String capsuleId, Subject subject, Duration timeout, ProgressBar bar, PrintStream err) {
-        this.name = name;
+            Target target, String capsuleId, Subject subject, Duration timeout, ProgressBar bar, PrintStream err) {
+        this.target = target;
+        this.name = target.name();
         this.capsuleId = capsuleId;
         this.subject = subject;
         this.timeout = timeout;
@@ -103,7 +112,7 @@ public final class CopyWait {
         if (!advised
                 && (!status.labelExists()
                         || nowMillis - progressAtMillis >= IDLE_MILLIS
-                        || (late && uploadedBytes == 0))) {
+                        || (late && (uploadedBytes == 0 || target.needsAcceptance())))) {
             advised = true;
             say(advice(status));
         }
@@ -117,21 +126,24 @@ public final class CopyWait {
     }
 
     private String advice(CandidateJson status) {
-        String once = "\n  mesh seed " + capsuleId;
-        String always = "\n  mesh seed " + name.text() + " --follow";
-        if (!status.labelExists()) {
-            return name.text() + " is new, so no node follows it yet. Run this now on another node that stays online:"
-                    + once + "\nAfterwards, give that node the zone's link, and let it fetch later releases by itself:"
-                    + always;
-        }
-        return obstacle(status)
-                + "\nRun this on another node that stays online and knows the zone, and it fetches each release:"
-                + always + "\nOr fetch only this release there:" + once;
+        String zone = name.zone().text();
+        return (status.labelExists() ? obstacle(status) : name.text() + " is new, so no node follows it yet.")
+                + "\nRun this on another node that stays online, and it fetches each release:"
+                + "\n  mesh name add " + zone + " '" + target.link().get().orElse("LINK") + "'"
+                + "\n  mesh seed " + name.text() + " --follow"
+                + (target.needsAcceptance()
+                        ? " --report\nAnybody can copy a public release, so accept that node here:\n  mesh rollout accept "
+                                + name.text() + " NODE"
+                        : "");
     }
 
     private static String obstacle(CandidateJson status) {
         if (status.offers() > 0) {
             return "Another node offers the release, but a test download from it has not succeeded.";
+        }
+        if (!status.unaccepted().isEmpty()) {
+            return "Only nodes that you have not accepted offer the release, such as "
+                    + status.unaccepted().getFirst() + ".";
         }
         return status.announced()
                 ? "No node is fetching the release. Hidden sites, and mesh follow without --listed, offer no copies, and a seed that refuses a release says why in its log."

@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.view;
 import java.io.PrintStream;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.capsule.Visibility;
 import org.nonos.mesh.admin.rollout.LabelMoveJson;
 import org.nonos.mesh.admin.rollout.ReleaseCostJson;
 import org.nonos.mesh.admin.rollout.ReleaseHistoryJson;
@@ -66,7 +67,8 @@ public final class ReleaseText {
         return move.name() + (move.changed() ? " now" : " already") + " names capsule "
                 + Sizes.brief(revision.capsuleId())
                 + (revision.version().isEmpty() ? "" : " (" + PeerText.plain(revision.version()) + ")")
-                + ", as revision " + revision.revision();
+                + ", as revision " + revision.revision()
+                + (Visibility.PUBLIC.equals(revision.visibility()) ? "; that capsule is public" : "");
     }
 
     public static Optional<String> failedBefore(LabelMoveJson move) {

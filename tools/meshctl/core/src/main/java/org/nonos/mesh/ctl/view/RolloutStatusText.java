@@ -42,6 +42,10 @@ public final class RolloutStatusText {
             }
         }
         printApprovals(status.servers(), out);
+        status.unaccepted()
+                .forEach(it -> out.println("The server " + name(it) + " is " + it.state()
+                        + ", but does not count. If it is yours, run: mesh rollout accept " + status.name() + " "
+                        + PeerText.plain(it.node())));
         status.missing().forEach(it -> out.println("The accepted node " + names.of(it) + " has not reported."));
         status.servers().stream()
                 .filter(RolloutServerJson::cloned)

@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,7 @@ import org.nonos.mesh.zone.follow.LabelName;
 class CopyWaitTest {
 
     private static final String ID = "ab".repeat(32);
-    private static final CandidateJson COPIED = new CandidateJson(true, true, 9, 1, List.of("seed.onion"));
+    private static final CandidateJson COPIED = new CandidateJson(true, true, 9, 1, List.of("seed.onion"), List.of());
 
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private long seconds;
@@ -29,7 +30,10 @@ class CopyWaitTest {
     private List<String> run(Supplier<CandidateJson> node) {
         PrintStream out = new PrintStream(err, true, UTF_8);
         return new CopyWait(
-                        LabelName.parse("stable.shop").asOptional().orElseThrow(),
+                        new CopyWait.Target(
+                                LabelName.parse("stable.shop").asOptional().orElseThrow(),
+                                false,
+                                () -> Optional.of("mesh:link")),
                         ID,
                         CopyWait.Subject.release(100),
                         Duration.ofMinutes(1),
@@ -40,7 +44,7 @@ class CopyWaitTest {
 
     @Test
     void aSlowDownloadNeedsNoAdvice() {
-        assertThat(run(() -> seconds < 50 ? new CandidateJson(true, true, seconds, 0, List.of()) : COPIED))
+        assertThat(run(() -> seconds < 50 ? new CandidateJson(true, true, seconds, 0, List.of(), List.of()) : COPIED))
                 .containsExactly("seed.onion");
         assertThat(err.toString(UTF_8)).doesNotContain("mesh seed");
     }
@@ -54,14 +58,17 @@ class CopyWaitTest {
     })
     void theAdviceComesEarlyAndNamesBothCommands(
             boolean exists, boolean announced, int offers, int copiedAtSeconds, String cause) {
-        run(() -> seconds < copiedAtSeconds ? new CandidateJson(exists, announced, 0, offers, List.of()) : COPIED);
+        run(() -> seconds < copiedAtSeconds
+                ? new CandidateJson(exists, announced, 0, offers, List.of(), List.of())
+                : COPIED);
 
-        assertThat(err.toString(UTF_8)).contains(cause, "mesh seed " + ID, "mesh seed stable.shop --follow");
+        assertThat(err.toString(UTF_8))
+                .contains(cause, "mesh name add shop 'mesh:link'", "mesh seed stable.shop --follow");
     }
 
     @Test
     void anOfferAloneEndsInATimeout() {
-        assertThatThrownBy(() -> run(() -> new CandidateJson(true, true, 100, 1, List.of())))
+        assertThatThrownBy(() -> run(() -> new CandidateJson(true, true, 100, 1, List.of(), List.of())))
                 .hasMessageContainingAll("has not moved", "--timeout", "mesh zone set shop stable " + ID)
                 .isInstanceOfSatisfying(
                         CtlFailure.class, it -> assertThat(it.exitCode()).isEqualTo(ExitCode.TRY_LATER));

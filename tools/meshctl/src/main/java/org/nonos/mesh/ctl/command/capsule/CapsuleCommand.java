@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "capsule",
         mixinStandardHelpOptions = true,
-        description = "Publishes, fetches, stores and runs capsules, which are public, signed files.",
+        description = "Publishes, fetches, stores and runs capsules, which are signed files.",
         subcommands = {
             PublishCommand.class,
             ProofExportCommand.class,
@@ -68,7 +68,8 @@ public final class CapsuleCommand {
         @Override
         public Integer call() {
             try (NodeClient client = node.connect()) {
-                Table capsules = new Table("CAPSULE", "NAME", "VERSION", "DATE", "SIZE", "HERE", "HOLDERS", "OWNERS");
+                Table capsules = new Table(
+                        "CAPSULE", "NAME", "VERSION", "DATE", "SIZE", "HERE", "HOLDERS", "OWNERS", "VISIBILITY");
                 node.showAll(
                         System.out, client, patches ? CapsuleApi.patches() : CapsuleApi.list(), capsules, List::row);
             }
@@ -84,7 +85,8 @@ public final class CapsuleCommand {
                 Sizes.bytes(capsule.length()),
                 here(capsule),
                 String.valueOf(capsule.holders().size()),
-                capsule.owners().isEmpty() ? "-" : String.join(", ", capsule.owners())
+                capsule.owners().isEmpty() ? "-" : String.join(", ", capsule.owners()),
+                capsule.withdrawn() ? "withdrawn" : capsule.visibility()
             };
         }
 
@@ -264,6 +266,25 @@ public final class CapsuleCommand {
         return node.change(
                 "removed from this node; others keep their copies",
                 CapsuleApi.remove(CapsuleIds.resolve(node, capsule), force));
+    }
+
+    @Command(
+            name = "withdraw",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Tells all holders to stop serving a capsule that this node has published. That cannot be undone.")
+    int withdraw(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "CAPSULE", description = CapsuleIds.HELP) String capsule) {
+        String id = CapsuleIds.resolve(node, capsule);
+        try (NodeClient client = node.connect()) {
+            node.show(
+                    System.out,
+                    client.exchange(CapsuleApi.withdraw(id)),
+                    _ -> System.out.println(
+                            "withdrawn; holders stop serving the capsule when they learn of it. Copies that others have made cannot be recalled"));
+        }
+        return ExitCode.OK;
     }
 
     @Command(

@@ -7,14 +7,13 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.follow.CandidateApi;
 import org.nonos.mesh.admin.rollout.ApprovalJson;
+import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.publish.CopyWait;
 import org.nonos.mesh.ctl.view.ProgressBar;
-import org.nonos.mesh.zone.follow.LabelName;
 import picocli.CommandLine.Option;
 
 /** Has {@code capsule publish --as} wait for a copy on another node before it moves the label. */
@@ -26,7 +25,7 @@ final class CopyWaitOptions {
             names = "--wait",
             description =
                     "With --as, move the label only when another node has the whole release and serves it. A node"
-                            + " that runs mesh seed LABEL.ZONE --follow or mesh follow --listed, or a listed site, fetches the release for that.")
+                            + " that runs mesh seed LABEL.ZONE --follow or mesh follow --listed, or a listed site, fetches the release for that. With --public, it counts only if mesh rollout accept lists it.")
     boolean waits;
 
     @Option(
@@ -52,26 +51,33 @@ final class CopyWaitOptions {
      *
      * @throws CtlFailure with the status 75 if the time is over
      */
-    List<String> await(NodeClient client, LabelName name, CapsuleJson capsule, boolean showsBars) {
-        return await(client, name, capsule.capsuleId(), CopyWait.Subject.release(capsule.length()), showsBars);
+    List<String> await(GuardedLabel label, CapsuleJson capsule, boolean showsBars) {
+        return await(label, capsule.capsuleId(), CopyWait.Subject.release(capsule.length()), showsBars);
     }
 
     /** The approvals go first, because a seed that requires them fetches no release without them. */
-    void awaitApprovals(NodeClient client, LabelName name, ApprovalJson approval, boolean showsBars) {
-        await(client, name, approval.companionId(), CopyWait.Subject.APPROVALS, showsBars);
+    void awaitApprovals(GuardedLabel label, ApprovalJson approval, boolean showsBars) {
+        await(label, approval.companionId(), CopyWait.Subject.APPROVALS, showsBars);
     }
 
-    private List<String> await(
-            NodeClient client, LabelName name, String capsuleId, CopyWait.Subject subject, boolean showsBars) {
+    private List<String> await(GuardedLabel label, String capsuleId, CopyWait.Subject subject, boolean showsBars) {
         if (!waits) {
             return List.of();
         }
         Polling polling = new Polling(200, 1_000);
         try (ProgressBar bar = ProgressBar.logging(showsBars, "copying")) {
             CopyWait wait = new CopyWait(
-                    name, capsuleId, subject, Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT), bar, System.err);
+                    new CopyWait.Target(
+                            label.name(),
+                            !label.isPrivate() && !label.begun().closed(),
+                            () -> label.zone().map(ZoneJson::link)),
+                    capsuleId,
+                    subject,
+                    Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT),
+                    bar,
+                    System.err);
             return wait.run(
-                    () -> client.send(CandidateApi.propose(name.text(), capsuleId)),
+                    () -> label.client().send(CandidateApi.propose(label.name().text(), capsuleId)),
                     polling::elapsedMillis,
                     polling::pause);
         }

@@ -194,7 +194,7 @@ public final class FollowOptions {
         return delay == null ? null : delay.text();
     }
 
-    /** Returns once a version runs. */
+    /** Returns once a version runs, or at once for a seed whose label has no release yet. */
     private Answer<FollowJson> begin(NodeClient client, String typed, NewFollowJson request) {
         String name = name("--follow", typed).text();
         Optional<FollowJson> before = find(client, name);
@@ -231,6 +231,12 @@ public final class FollowOptions {
             answer = client.exchange(FollowApi.show(name));
         }
         FollowJson result = answer.value();
+        if (before.isEmpty()
+                && request.action().equals("seed")
+                && result.wanted() == null
+                && result.running() == null) {
+            return answer;
+        }
         if (result.problem() != null) {
             throw new CtlFailure(
                     exitCode(String.valueOf(result.problemCode())),

@@ -30,15 +30,29 @@ import org.nonos.mesh.protocol.text.Durations;
 import org.nonos.mesh.zone.follow.LabelName;
 
 /** Publishes with the calls below {@code /rollouts/LABEL.ZONE}, which a token for that label may make. */
-record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, PublishTicketJson begun)
-        implements PublishedLabel {
-    @Override
-    public Optional<String> capsuleName() {
+record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, PublishTicketJson begun) {
+
+    /** Refuses a zone that is somebody else's before anything is published. */
+    static GuardedLabel begin(NodeClient client, LabelName name, LabelOptions options) {
+        return new GuardedLabel(client, name, options, client.send(RolloutApi.begin(name.text())));
+    }
+
+    boolean isPrivate() {
+        return !options.isPublic && !begun.closed();
+    }
+
+    /** The choice is always sent in an open mesh, so a node that cannot keep a release private refuses the call. */
+    private <T> Call<T> withVisibility(Call<T> call) {
+        return begun.closed() ? call : RolloutApi.withPublic(call, options.isPublic);
+    }
+
+    /** Returns the name of the label's latest capsule. */
+    Optional<String> capsuleName() {
         return Optional.ofNullable(begun.capsuleName());
     }
 
-    @Override
-    public Optional<ApprovalJson> stageApprovals() {
+    /** Has the node verify the approvals before anything is uploaded, and refuses a label that lacks those that it needs. */
+    Optional<ApprovalJson> stageApprovals() {
         if (begun.needsApprovals() && !options.approval.isGiven()) {
             throw new CtlFailure(
                     ExitCode.UNPROVEN,
@@ -49,11 +63,16 @@ record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, Pub
         }
 
         return Optional.ofNullable(options.approval.texts())
-                .map(it -> client.send(RolloutApi.stageApprovals(name.text(), new ApprovalsJson(it))));
+                .map(it -> client.send(withVisibility(RolloutApi.stageApprovals(name.text(), new ApprovalsJson(it)))));
     }
 
-    @Override
-    public void check(long bytes, OptionalInt files) {
+    /**
+     * Refuses a release before its upload, and makes room for it.
+     *
+     * @param bytes is negative if the length is unknown
+     * @param files is empty for a single file, which may be an archive whose members only the node counts
+     */
+    void check(long bytes, OptionalInt files) {
         client.send(RolloutApi.check(
                 name.text(),
                 new PlannedReleaseJson(
@@ -65,14 +84,16 @@ record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, Pub
                         options.allowOlder)));
     }
 
-    @Override
-    public Answer<?> upload(CapsuleHeader header, Source source, LongConsumer progress) {
+    Answer<?> upload(CapsuleHeader header, Source source, LongConsumer progress) {
         try {
-            return source.upload(client, body -> uploadOf(header, source, body), progress);
+            return source.upload(client, body -> withVisibility(uploadOf(header, source, body)), progress);
         } catch (NodeRefusal e) {
-            if (source.base().isPresent()
-                    && (NodeRefusal.hasCode(e, RefusalCode.STALE_BASE)
-                            || NodeRefusal.hasCode(e, RefusalCode.UNKNOWN_PARAMETER))) {
+            if (NodeRefusal.hasCode(e, RefusalCode.UNKNOWN_PARAMETER)) {
+                throw new CtlFailure(
+                        ExitCode.FAILED,
+                        "nothing was published, because the node is older than this command and cannot keep a release private; upgrade the node");
+            }
+            if (source.base().isPresent() && NodeRefusal.hasCode(e, RefusalCode.STALE_BASE)) {
                 throw new BaseRefused(e);
             }
             throw e;
@@ -102,8 +123,12 @@ record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, Pub
         }
     }
 
-    @Override
-    public Optional<String> makePatches(String capsuleId, boolean all, boolean showsBars) {
+    /**
+     * Has the node make the release's patches, and returns the reason if one is missing.
+     *
+     * @param all is false if the compressed copy for first downloads may follow after the move
+     */
+    Optional<String> makePatches(String capsuleId, boolean all, boolean showsBars) {
         return options.patches.off
                 ? Optional.empty()
                 : new PatchWait(client, showsBars).prepare(name, release(capsuleId, false), all);
@@ -127,8 +152,8 @@ record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, Pub
                 options.approval.texts());
     }
 
-    @Override
-    public LabelOutcome pointAt(String capsuleId, Optional<String> patchProblem) {
+    /** @param patchProblem comes from {@link #makePatches}, and keeps the node from repeating work that has just failed */
+    LabelOutcome pointAt(String capsuleId, Optional<String> patchProblem) {
         LabelMoveJson move = client.send(
                 RolloutApi.release(name.text(), release(capsuleId, options.patches.off || patchProblem.isPresent())));
         return new LabelOutcome(
@@ -143,7 +168,7 @@ record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, Pub
     }
 
     /** A publish token may not read the zone. The label has moved by now, so no failure here may fail the command. */
-    private Optional<ZoneJson> zone() {
+    Optional<ZoneJson> zone() {
         try {
             return Optional.of(client.send(ZoneApi.show(name.zone().text())));
         } catch (CtlFailure e) {

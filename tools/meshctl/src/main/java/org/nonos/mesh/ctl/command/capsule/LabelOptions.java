@@ -20,6 +20,12 @@ final class LabelOptions {
     @Nullable
     String as;
 
+    @Option(
+            names = "--public",
+            description =
+                    "With --as, let every node of the mesh list and read the release. Otherwise only those who have the zone's link can, or in a closed mesh its members.")
+    boolean isPublic;
+
     @Mixin
     ApprovalOption approval = new ApprovalOption();
 

@@ -50,11 +50,15 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "publish",
         mixinStandardHelpOptions = true,
-        description = "Publishes a file or folder as a capsule. A capsule is public, names this node as its"
-                + " publisher, and cannot be recalled.")
+        description =
+                "Publishes a file or folder as a capsule that names this node as its publisher. With --as, the capsule is a release that only the holders of the zone's link can read. Without --as, it is public.")
 public final class PublishCommand implements Callable<Integer> {
 
-    public static final String NOTICE = "a capsule is public, carries this node's name and cannot be recalled";
+    public static final String NOTICE =
+            "this capsule is public: every node of the mesh can read it, and it carries this node's name";
+
+    private static final String PRIVATE_NOTICE =
+            "this release is private: only those who have the zone's link can list or read it";
 
     @Mixin
     NodeOptions node = new NodeOptions();
@@ -159,8 +163,9 @@ public final class PublishCommand implements Callable<Integer> {
                 attached.ifPresent(it -> System.out.println("proof    " + it.name()));
             });
             source.warnOfOutsideResources(System.err);
-            printNotice(
-                    RealmKeySetting.find(node.data).isPresent() && !node.own().remote());
+            boolean closed =
+                    RealmKeySetting.find(node.data).isPresent() && !node.own().remote();
+            printNotice(closed, release.as != null && !release.isPublic && !closed);
         }
     }
 
@@ -171,21 +176,25 @@ public final class PublishCommand implements Callable<Integer> {
             CapsuleHeader chosen = headerOf(header.choose(client, file, source, usualName, Optional.empty()), attached);
             node.show(
                     System.out,
-                    upload(source, RealmText.isClosed(client), bar -> source.upload(client, chosen::publish, bar)),
+                    upload(
+                            source,
+                            RealmText.isClosed(client),
+                            false,
+                            bar -> source.upload(client, chosen::publish, bar)),
                     PublishCommand::print);
         }
     }
 
     private void publishAs(LabelName labelName, String usualName, Optional<AttachedProof> attached) throws IOException {
         try (NodeClient client = node.connect()) {
-            PublishedLabel label = PublishedLabel.begin(client, labelName, release);
+            GuardedLabel label = GuardedLabel.begin(client, labelName, release);
             Optional<ApprovalJson> approval = label.stageApprovals();
             Answer<UploadedJson> uploaded = uploadAnew(client, label, usualName, attached);
             CapsuleJson capsule = uploaded.value().capsule();
             // The patches come first, so that the seeds for which --wait waits can use them.
             Optional<String> patchProblem = label.makePatches(capsule.capsuleId(), wait.waits, node.showsBars());
-            approval.ifPresent(it -> wait.awaitApprovals(client, labelName, it, node.showsBars()));
-            List<String> copies = wait.await(client, labelName, capsule, node.showsBars());
+            approval.ifPresent(it -> wait.awaitApprovals(label, it, node.showsBars()));
+            List<String> copies = wait.await(label, capsule, node.showsBars());
             LabelOutcome outcome = pointAt(label, capsule.capsuleId(), patchProblem);
             ObjectNode json = outcome.addTo(uploaded.json().asObject()).putPOJO("copies", copies);
             approval.ifPresent(it -> json.putPOJO("approval", it));
@@ -204,30 +213,26 @@ public final class PublishCommand implements Callable<Integer> {
 
     /** Servers try a refused release again only under a new id, and the same content gets one only in a later proof cycle. */
     private Answer<UploadedJson> uploadAnew(
-            NodeClient client, PublishedLabel label, String usualName, Optional<AttachedProof> attached)
+            NodeClient client, GuardedLabel label, String usualName, Optional<AttachedProof> attached)
             throws IOException {
         Answer<UploadedJson> uploaded = uploadFor(client, label, usualName, attached);
-        if (!(label instanceof GuardedLabel guarded)
-                || !uploaded.value()
-                        .capsule()
-                        .capsuleId()
-                        .equals(guarded.begun().failedCapsuleId())
+        if (!uploaded.value().capsule().capsuleId().equals(label.begun().failedCapsuleId())
                 || Source.isDescriptor(file)
                 || !(isFolder() || Files.isRegularFile(file))) {
             return uploaded;
         }
-        guarded.awaitNextCycle();
+        label.awaitNextCycle();
         return uploadFor(client, label, usualName, attached);
     }
 
-    /** Sends only the changed files if it can. A node that is too old for that, or has lost the earlier capsule, gets the whole folder. */
+    /** Sends only the changed files if it can. A node that has lost the earlier capsule gets the whole folder. */
     private Answer<UploadedJson> uploadFor(
-            NodeClient client, PublishedLabel label, String usualName, Optional<AttachedProof> attached)
+            NodeClient client, GuardedLabel label, String usualName, Optional<AttachedProof> attached)
             throws IOException {
-        if (!(label instanceof GuardedLabel guarded) || !Files.isDirectory(node.data)) {
+        if (!Files.isDirectory(node.data)) {
             return uploadWith(ReleaseCache.none(), client, label, usualName, attached);
         }
-        Path cacheFile = ReadPolicy.cacheOf(node.data, guarded.name().text());
+        Path cacheFile = ReadPolicy.cacheOf(node.data, label.name().text());
         try {
             return uploadWith(ReleaseCache.open(cacheFile, release.rescan), client, label, usualName, attached);
         } catch (GuardedLabel.BaseRefused _) {
@@ -240,7 +245,7 @@ public final class PublishCommand implements Callable<Integer> {
     private Answer<UploadedJson> uploadWith(
             ReleaseCache cache,
             NodeClient client,
-            PublishedLabel label,
+            GuardedLabel label,
             String usualName,
             Optional<AttachedProof> attached)
             throws IOException {
@@ -255,7 +260,8 @@ public final class PublishCommand implements Callable<Integer> {
                     : header.choose(client, file, source, usualName, label.capsuleName());
             Answer<UploadedJson> uploaded = upload(
                     source,
-                    label instanceof GuardedLabel guarded && guarded.begun().closed(),
+                    label.begun().closed(),
+                    label.isPrivate(),
                     bar -> label.upload(headerOf(chosen, attached), source, bar));
             Bytes32.parseHex(uploaded.value().capsule().capsuleId())
                     .asOptional()
@@ -264,7 +270,7 @@ public final class PublishCommand implements Callable<Integer> {
         }
     }
 
-    private static LabelOutcome pointAt(PublishedLabel label, String capsuleId, Optional<String> patchProblem) {
+    private static LabelOutcome pointAt(GuardedLabel label, String capsuleId, Optional<String> patchProblem) {
         try {
             return label.pointAt(capsuleId, patchProblem);
         } catch (CtlFailure e) {
@@ -283,12 +289,13 @@ public final class PublishCommand implements Callable<Integer> {
         source.warnOfOutsideResources(System.err);
     }
 
-    private static void printNotice(boolean closedMesh) {
-        System.err.println(closedMesh ? RealmText.PUBLISH_NOTICE : NOTICE);
+    private static void printNotice(boolean closedMesh, boolean isPrivate) {
+        System.err.println(isPrivate ? PRIVATE_NOTICE : closedMesh ? RealmText.PUBLISH_NOTICE : NOTICE);
     }
 
-    private Answer<UploadedJson> upload(Source source, boolean closedMesh, Function<LongConsumer, Answer<?>> send) {
-        printNotice(closedMesh);
+    private Answer<UploadedJson> upload(
+            Source source, boolean closedMesh, boolean isPrivate, Function<LongConsumer, Answer<?>> send) {
+        printNotice(closedMesh, isPrivate);
         ProgressBar bar = bar("publishing");
         bar.expect(source.length());
         try {

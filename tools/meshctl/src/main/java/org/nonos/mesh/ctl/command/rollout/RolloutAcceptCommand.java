@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "accept",
         mixinStandardHelpOptions = true,
         description =
-                "Lists or adds the nodes whose reports count for a label. Each of them must then report, and no other can complete or fail a rollout.")
+                "Lists or adds the nodes whose reports count for a label. Each of them must then report, and no other can complete or fail a rollout, or hold up --rolling on this node. A public label in an open mesh needs this list.")
 final class RolloutAcceptCommand implements Callable<Integer> {
 
     @Mixin
@@ -37,7 +37,7 @@ final class RolloutAcceptCommand implements Callable<Integer> {
     @Option(names = "--remove", description = "Take these nodes off the list instead.")
     boolean removes;
 
-    @Option(names = "--anybody", description = "End the list, so that every holder of the zone's link counts again.")
+    @Option(names = "--anybody", description = "End the list, so that every holder of the zone's link counts.")
     boolean anybody;
 
     @Override
@@ -54,9 +54,11 @@ final class RolloutAcceptCommand implements Callable<Integer> {
                 AcceptNodesJson change = new AcceptNodesJson(removes ? null : chosen, removes ? chosen : null, anybody);
                 node.show(System.out, client.exchange(ReportApi.accept(name, change)), it -> {
                     System.out.println(
-                            it.nodes().isEmpty()
+                            it.anybody()
                                     ? "every holder of the link counts for " + name
-                                    : "only these nodes count for " + name + ":");
+                                    : it.nodes().isEmpty()
+                                            ? "no node counts for " + name + " yet, because the label is public"
+                                            : "only these nodes count for " + name + ":");
                     it.nodes().forEach(address -> System.out.println("  " + names.orAddress(address)));
                 });
                 return ExitCode.OK;

@@ -130,7 +130,8 @@ public final class SeedCommand implements Callable<Integer> {
         node.show(
                 System.out,
                 follow.seed(client, text, required),
-                it -> System.out.println((offers ? "seeding " : "storing ") + FollowText.version(it.running())
+                it -> System.out.println((offers ? "seeding " : "storing ")
+                        + (it.running() == null ? "the first release when it comes" : FollowText.version(it.running()))
                         + ", and later versions"));
         return ExitCode.OK;
     }

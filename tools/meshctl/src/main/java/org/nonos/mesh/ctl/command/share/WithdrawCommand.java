@@ -13,7 +13,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "withdraw",
         mixinStandardHelpOptions = true,
-        description = "Ends a link that you have shared, and tells the mirrors to delete its files.",
+        description =
+                "Ends a link that you have shared, tells the mirrors to delete its files, and ends the serving of its releases.",
         footerHeading = "%nExamples:%n",
         footer = {"  mesh withdraw LINK", "  mesh withdraw blog"})
 public final class WithdrawCommand implements Callable<Integer> {

@@ -9,6 +9,7 @@ import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.gateway.zone.report.ReportedLabel;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -16,7 +17,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "Changes the list of the nodes whose reports count for LABEL.ZONE, and returns it. Without a list, every holder of the link counts.")
+                "Changes the list of the nodes whose reports count for LABEL.ZONE, and returns it. Without a list, every holder of the link counts, but nobody does for a public label in an open mesh.")
 record AcceptNodes(ReportService reports) {
 
     private static final int MAX_NAMES = 1_024;
@@ -34,8 +35,8 @@ record AcceptNodes(ReportService reports) {
                             && Stream.concat(added.stream(), removed.stream()).allMatch(Objects::nonNull),
                     "Name up to " + MAX_NAMES + " nodes, or set anybody to true.");
             ReportedLabel label = reports.labelOf(FollowMapper.name(name).text());
-            return new AcceptedNodesJson(ReportMapper.addresses(
-                    anybody ? reports.acceptAnybody(label) : reports.accept(label, added, removed)));
+            List<NodeId> nodes = anybody ? reports.acceptAnybody(label) : reports.accept(label, added, removed);
+            return new AcceptedNodesJson(ReportMapper.addresses(nodes), reports.countsAnybody(label));
         });
     }
 }

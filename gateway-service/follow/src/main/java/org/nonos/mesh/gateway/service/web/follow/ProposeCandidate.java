@@ -7,6 +7,7 @@ import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.signal.CandidateService;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.ReleaseService;
+import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.LabelName;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -15,8 +16,8 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "Asks the label's seeds to fetch a capsule before the label moves, and says which other nodes serve it. Repeat the call every second or two.")
-record ProposeCandidate(CandidateService candidates, ReleaseService releases) {
+                "Asks the label's seeds to fetch a capsule before the label moves, and says which other nodes serve it. The zone is created if its name is new. Repeat the call every second or two.")
+record ProposeCandidate(CandidateService candidates, ReleaseService releases, ReportService reports) {
 
     @PutMapping("/rollouts/{name}/candidates/{capsuleId}")
     Mono<CandidateJson> proposeCandidate(@PathVariable String name, @PathVariable String capsuleId) {
@@ -31,12 +32,15 @@ record ProposeCandidate(CandidateService candidates, ReleaseService releases) {
                     ZoneFailure.Reason.CONFLICT,
                     "This capsule was not uploaded for " + name.text() + "; publish it with --as " + name.text() + ".");
         }
-        CandidateService.Progress progress = candidates.propose(name, capsule);
+        boolean isPrivate = releases.openCandidate(name, capsule);
+        CandidateService.Progress progress = candidates.propose(
+                name, capsule, isPrivate, reports.keepersOf(reports.labelOf(name.text()), isPrivate));
         return new CandidateJson(
                 progress.labelExists(),
                 progress.announced(),
                 progress.uploadedBytes(),
                 progress.offers(),
-                progress.copies().stream().map(it -> it.onionAddress().text()).toList());
+                ReportMapper.addresses(progress.copies()),
+                ReportMapper.addresses(progress.unaccepted()));
     }
 }

@@ -50,7 +50,8 @@ final class ReportMapper {
                 summary.unconfirmed(),
                 addresses(summary.members().accepted()),
                 addresses(summary.members().missing()),
-                summary.members().ignored().size());
+                summary.members().ignored().size(),
+                servers(summary.members().ignored(), Set.of()));
     }
 
     static List<String> addresses(List<NodeId> nodes) {
@@ -66,7 +67,9 @@ final class ReportMapper {
         StringJoiner text = new StringJoiner(" ");
         text.add(
                 total == 0
-                        ? "No server has reported; a server reports only if it follows with --report."
+                        ? summary.members().ignored().isEmpty()
+                                ? "No server has reported; a server reports only if it follows with --report."
+                                : "No accepted server has reported."
                         : "The release runs on " + summary.count(RolloutSummary.Standing.CURRENT) + " of "
                                 + Plurals.count(total, "server") + (others.isEmpty() ? "." : " (" + others + ")."));
         if (expect.servers() > Math.max(1, total)) {

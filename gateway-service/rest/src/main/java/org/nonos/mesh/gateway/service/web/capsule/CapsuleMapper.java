@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.web.capsule;
 import java.util.List;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.capsule.CapsuleJsonBuilder;
+import org.nonos.mesh.admin.capsule.Visibility;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.local.state.CapsuleView;
@@ -33,6 +34,8 @@ public final class CapsuleMapper {
                 .proof(proofs.describe(capsule))
                 .owners(List.copyOf(capsule.getOwnersList()))
                 .offered(capsule.getOffered())
+                .visibility(Visibility.of(capsule.getIsPrivate()))
+                .withdrawn(capsule.getWithdrawn())
                 .pinnedByOperator(capsule.getPinnedByOperator())
                 .build();
     }

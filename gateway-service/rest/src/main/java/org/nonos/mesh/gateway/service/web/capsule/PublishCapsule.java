@@ -31,9 +31,10 @@ import reactor.core.publisher.Mono;
 
 /** Publishes an upload. The endpoint that uploads a release under a label calls it too. */
 @ApiEndpoint(
-        summary = "Publishes the request's body, which is streamed and may have any length, and responds"
-                + " once it is all on disk. `name` and `version` are required. `dataShards` is the number"
-                + " of data shards in a generation, 4 (the default) or 6; two parity shards are added.")
+        summary =
+                "Publishes the request's body as a public capsule. The body is streamed and may have any length, and the node responds"
+                        + " once it is all on disk. `name` and `version` are required. `dataShards` is the number"
+                        + " of data shards in a generation, 4 (the default) or 6; two parity shards are added.")
 public final class PublishCapsule {
 
     private final LayerCalls layers;
@@ -61,7 +62,7 @@ public final class PublishCapsule {
             @RequestParam(defaultValue = "4") int dataShards,
             @RequestParam(required = false) @Nullable String proof,
             ServerHttpRequest request) {
-        return publishFrom(Optional.empty(), name, version, dataShards, proof, request);
+        return publishFrom(Optional.empty(), false, name, version, dataShards, proof, request);
     }
 
     /** Names the capsule from which a body copies, and the length of the result. */
@@ -70,6 +71,7 @@ public final class PublishCapsule {
     /** Publishes the request's body, which consists of pieces if there is a base. */
     public Mono<PublishedJson> publishFrom(
             Optional<Base> base,
+            boolean isPrivate,
             String name,
             String version,
             int dataShards,
@@ -91,6 +93,7 @@ public final class PublishCapsule {
                 .setName(name)
                 .setVersion(version)
                 .setDataShards(dataShards)
+                .setIsPrivate(isPrivate)
                 .setLength(Math.max(0, length));
         base.ifPresent(it -> header.setBase(ByteString.copyFrom(it.capsule().toArray())));
         SlowUploads.allow(request);

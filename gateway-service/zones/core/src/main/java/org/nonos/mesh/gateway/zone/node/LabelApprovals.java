@@ -62,8 +62,9 @@ public final class LabelApprovals {
     }
 
     /** Verifies approvals and publishes their companion, but moves no label. */
-    public Carried stage(LabelName typed, MoveOptions options) {
-        return labels.locked(labels.name(typed), label -> publish(label, verify(label, options, Optional.empty())));
+    public Carried stage(LabelName typed, MoveOptions options, boolean isPrivate) {
+        return labels.locked(
+                labels.name(typed), label -> publish(label, verify(label, options, Optional.empty()), isPrivate));
     }
 
     /** Returns the approvals that the label carries, unless this node has lost their capsule. */
@@ -184,17 +185,19 @@ public final class LabelApprovals {
     Written write(OwnLabels.Locked label, Bytes32 capsule, MoveOptions options) {
         LabelName name = label.history().name();
         Map<Label, Optional<LabelTarget>> changes = new HashMap<>();
-        changes.put(name.label(), Optional.of(new LabelTarget.Capsule(capsule)));
+        changes.put(name.label(), Optional.of(labels.naming(capsule)));
         Optional<Approvals> approvals = check(label, capsule, options);
         approvals.ifPresent(it -> changes.put(
                 companionOf(name).label(),
-                Optional.of(new LabelTarget.Capsule(publish(label, it).companion()))));
+                Optional.of(labels.naming(
+                        publish(label, it, labels.isPrivate(capsule)).companion()))));
         return new Written(
                 labels.write(label, changes),
                 approvals.map(it -> it.chain().newest().id()));
     }
 
-    private Carried publish(OwnLabels.Locked label, Approvals approvals) {
+    /** A companion is as private as its release. */
+    private Carried publish(OwnLabels.Locked label, Approvals approvals, boolean isPrivate) {
         if (underCompanionsLabel(label).filter(it -> !mayBeCompanion(it)).isPresent()) {
             LabelName taken = companionOf(label.history().name());
             throw new ZoneFailure(
@@ -211,9 +214,11 @@ public final class LabelApprovals {
                             companionId(label).stream(),
                             copies.uploads().stream().map(ReleaseCopies.Upload::capsule))
                     .filter(it -> store.describe(it).equals(content)
-                            && store.find(it).filter(ReleaseStore.Capsule::held).isPresent())
+                            && store.find(it)
+                                    .filter(copy -> copy.held() && !copy.withdrawn() && copy.isPrivate() == isPrivate)
+                                    .isPresent())
                     .findFirst()
-                    .orElseGet(() -> store.publishCompanion(sealed));
+                    .orElseGet(() -> store.publishCompanion(sealed, isPrivate));
             table.put(companion
                     .history()
                     .with(copies.retaining(Optional.of(RETAINED))

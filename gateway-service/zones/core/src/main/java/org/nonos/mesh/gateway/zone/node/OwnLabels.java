@@ -15,6 +15,7 @@ import org.nonos.mesh.gateway.zone.release.HistoryTable;
 import org.nonos.mesh.gateway.zone.release.LabelHistory;
 import org.nonos.mesh.gateway.zone.release.ReleaseStore;
 import org.nonos.mesh.gateway.zone.release.Revision;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.LabelTarget;
@@ -30,12 +31,14 @@ final class OwnLabels {
      */
     record Locked(LabelHistory history, Optional<OwnedZone> zone, long ticket) {}
 
+    private final NodeId self;
     private final NodeRoles roles;
     private final HistoryTable table;
     private final ReleaseStore store;
     private final List<Object> locks = Stream.generate(Object::new).limit(LOCKS).toList();
 
-    OwnLabels(NodeRoles roles, HistoryTable table, ReleaseStore store) {
+    OwnLabels(NodeId self, NodeRoles roles, HistoryTable table, ReleaseStore store) {
+        this.self = self;
         this.roles = roles;
         this.table = table;
         this.store = store;
@@ -86,7 +89,46 @@ final class OwnLabels {
         ZoneOwner.Target target = label.zone()
                 .map(it -> ZoneOwner.target(it))
                 .orElseGet(() -> roles.owner().target(Optional.of(name.zone())));
-        return roles.owner().setLabels(target, changes);
+        List<LabelTarget> values =
+                changes.values().stream().flatMap(Optional::stream).toList();
+        // Followers may see the version at once, so the key comes first. A new zone has no followers, and no key before
+        // its first version.
+        label.zone().ifPresent(zone -> grant(zone, values));
+        Bytes32 zone = roles.owner().setLabels(target, changes);
+        if (label.zone().isEmpty()) {
+            roles.owned().find(zone).ifPresent(created -> grant(created, values));
+        }
+        return zone;
+    }
+
+    /** Returns the value with which a label names this capsule. */
+    LabelTarget naming(Bytes32 capsule) {
+        return new LabelTarget.Capsule(capsule, Optional.of(self).filter(_ -> isPrivate(capsule)));
+    }
+
+    boolean isPrivate(Bytes32 capsule) {
+        return findIfPossible(capsule).filter(ReleaseStore.Capsule::isPrivate).isPresent();
+    }
+
+    /** Grants the key of a label's release again, which a crash or the loss of the capsule store's records may have removed. */
+    void regrant(Locked label) {
+        label.zone()
+                .filter(zone -> !zone.head().isWithdrawn())
+                .ifPresent(zone -> grant(
+                        zone,
+                        Stream.ofNullable(zone.written()
+                                        .content()
+                                        .labels()
+                                        .get(label.history().name().label()))
+                                .toList()));
+    }
+
+    private void grant(OwnedZone zone, List<LabelTarget> values) {
+        for (LabelTarget value : values) {
+            if (value instanceof LabelTarget.Capsule(Bytes32 id, Optional<NodeId> source) && source.isPresent()) {
+                store.grant(id, zone.address().accessKey());
+            }
+        }
     }
 
     /** Only what this node has written or adopted counts, so an undo never goes back to the release of a thief. */
@@ -94,7 +136,7 @@ final class OwnLabels {
         LabelTarget target = zone.map(
                         it -> it.written().content().labels().get(history.name().label()))
                 .orElse(null);
-        if (!(target instanceof LabelTarget.Capsule(Bytes32 id))) {
+        if (!(target instanceof LabelTarget.Capsule(Bytes32 id, var _))) {
             return table.end(history, ticket);
         }
         if (history.names(id)) {

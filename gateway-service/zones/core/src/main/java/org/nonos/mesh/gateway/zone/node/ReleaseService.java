@@ -1,12 +1,14 @@
 package org.nonos.mesh.gateway.zone.node;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.owner.OwnerStore;
 import org.nonos.mesh.gateway.zone.release.HistoryTable;
 import org.nonos.mesh.gateway.zone.release.LabelHistory;
@@ -30,8 +32,11 @@ import org.nonos.mesh.zone.follow.LabelName;
 
 /** Makes every change of a label. A change is checked, given its patches, signed, recorded and delivered, and then older releases are pruned. */
 public final class ReleaseService {
-    /** @param held is true if this node has a copy of the revision's capsule */
-    public record Entry(Revision revision, boolean current, boolean held) {}
+    /**
+     * @param held is true if this node has a copy of the revision's capsule
+     * @param isPrivate is empty if this node does not know the capsule
+     */
+    public record Entry(Revision revision, boolean current, boolean held, Optional<Boolean> isPrivate) {}
 
     /** Lists a label's revisions, beginning with the oldest. */
     public record Listing(int retain, List<Entry> entries) {}
@@ -82,6 +87,7 @@ public final class ReleaseService {
     private final ReleasePatches patches;
     private final LabelApprovals approvals;
     private final LateCompression compression;
+    private final ZoneAccess access;
     private volatile BiConsumer<LabelName, Revision> onUnpatched = (_, _) -> {};
 
     public ReleaseService(
@@ -91,7 +97,9 @@ public final class ReleaseService {
         this.owner = owner;
         this.store = store;
         this.table = new HistoryTable(context, tables);
-        this.labels = new OwnLabels(roles, table, store);
+        this.labels = new OwnLabels(context.self(), roles, table, store);
+        this.access = new ZoneAccess(roles, table, store);
+        roles.resolver().tellHeadsTo(access::read);
         this.pruner = new ReleasePruner(context, table, store);
         this.patches = new ReleasePatches(store);
         this.approvals = new LabelApprovals(context, labels, table, store);
@@ -168,7 +176,8 @@ public final class ReleaseService {
                                 Revision.Contents.of(it, revision.contents().files())))
                         .orElse(revision),
                 history.current().equals(Optional.of(revision)),
-                capsule.filter(ReleaseStore.Capsule::held).isPresent());
+                capsule.filter(ReleaseStore.Capsule::held).isPresent(),
+                capsule.map(ReleaseStore.Capsule::isPrivate));
     }
 
     /** Returns whether the capsule was uploaded for this label, or is in its history. */
@@ -177,6 +186,33 @@ public final class ReleaseService {
         return history.copies().upload(capsule).isPresent()
                 || history.revisionOf(capsule).isPresent()
                 || approvals.isStaged(history.name(), capsule);
+    }
+
+    /** Lets the label's followers fetch a capsule before the label names it, and returns whether it is private. A new zone is created for that. */
+    public boolean openCandidate(LabelName name, Bytes32 capsule) {
+        boolean isPrivate = labels.isPrivate(capsule);
+        Bytes32 zone = labels.locked(
+                labels.name(name),
+                label -> label.zone().map(OwnedZone::hash).orElseGet(() -> labels.write(label, Map.of())));
+        roles.owned()
+                .find(zone)
+                .filter(it -> isPrivate && !it.head().isWithdrawn())
+                .ifPresent(it -> store.grant(capsule, it.address().accessKey()));
+        return isPrivate;
+    }
+
+    /** Withdraws a zone, and ends the serving of its releases. */
+    public OwnerService.View withdraw(String zone) {
+        OwnerService.View view = owner.withdraw(zone);
+        try {
+            access.endWithdrawn();
+        } catch (ZoneFailure e) {
+            throw new ZoneFailure(
+                    e.reason(),
+                    "The zone is withdrawn, but its releases are still served; the node keeps trying to end that. "
+                            + e.sentence());
+        }
+        return view;
     }
 
     /** A capsule cannot be recalled, so this refuses a label that cannot be moved before anything is uploaded. */
@@ -358,7 +394,7 @@ public final class ReleaseService {
                 .filter(it -> !isNameOfZone(it.digits()))
                 .<LabelTarget>map(it -> new LabelTarget.Capsule(ReleaseChoice.expand(it, table.of(name), store)))
                 .orElseGet(() -> roles.typed().target(target));
-        return value instanceof LabelTarget.Capsule(Bytes32 id)
+        return value instanceof LabelTarget.Capsule(Bytes32 id, var _)
                 ? move(name, options, it -> new Move(id, Revision.Cause.SET, "", it.ticket()))
                         .zone()
                 : end(name, Optional.of(value));
@@ -399,7 +435,8 @@ public final class ReleaseService {
         Revision revision = history.current().orElseThrow();
         if (written.changed()
                 && history.previous().isPresent()
-                && !revision.cost().hasUpdate()) {
+                && !revision.cost().hasUpdate()
+                && !labels.isPrivate(revision.capsule())) {
             onUnpatched.accept(name, revision);
         }
         OwnerService.LabelChange change = deliver(written, patched.problem());
@@ -515,9 +552,24 @@ public final class ReleaseService {
 
     /** Records moves that were made elsewhere, and prunes what had to stay until now. This is called about once a minute. */
     public void review() {
+        reviewAccess();
         labels.all().forEach(this::prune);
         prunePatches();
         labels.all().forEach(compression::beginIfDue);
+    }
+
+    private void reviewAccess() {
+        try {
+            access.endWithdrawn();
+            for (LabelName name : labels.all()) {
+                labels.locked(name, label -> {
+                    labels.regrant(label);
+                    return label;
+                });
+            }
+        } catch (ZoneFailure _) {
+            // The next review tries again.
+        }
     }
 
     private void prunePatches() {

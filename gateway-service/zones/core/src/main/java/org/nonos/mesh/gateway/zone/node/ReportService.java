@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.approval.Companion;
@@ -61,7 +62,8 @@ public record ReportService(NodeRoles roles) {
     public RolloutSummary status(ReportedLabel target) {
         ZoneHead head = ownZone(target).map(OwnedZone::head).orElseGet(() -> lookUp(target.link()));
         ZoneContent content = ZoneFailure.require(head.open(target.link().address()), ZoneFailure.Reason.MALFORMED);
-        if (!(content.labels().get(target.label()) instanceof LabelTarget.Capsule(Bytes32 capsule))) {
+        if (!(content.labels().get(target.label())
+                instanceof LabelTarget.Capsule(Bytes32 capsule, Optional<NodeId> source))) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.UNKNOWN_NAME, RolloutFailure.noCapsule().sentence());
         }
@@ -69,7 +71,30 @@ public record ReportService(NodeRoles roles) {
                 .read(
                         target,
                         head.mirrors(),
-                        new RolloutSummary.Wanted(capsule, head.version(), Companion.in(content, target.label())));
+                        new RolloutSummary.Wanted(capsule, head.version(), Companion.in(content, target.label())),
+                        source.isPresent());
+    }
+
+    /** Returns whether every holder of the link counts, by what this node has last seen of the label. */
+    public boolean countsAnybody(ReportedLabel target) {
+        Optional<ZoneHead> head = ownZone(target)
+                .map(OwnedZone::head)
+                .or(() -> roles.resolver().stored(target.link().address().id().hash()));
+        LabelTarget value = head.flatMap(it -> it.open(target.link().address()).asOptional())
+                .map(it -> it.labels().get(target.label()))
+                .orElse(null);
+        return roles.reportReader()
+                .accepted()
+                .countsAnybody(
+                        target,
+                        !(value instanceof LabelTarget.Capsule capsule)
+                                || capsule.privateSource().isPresent());
+    }
+
+    /** Returns which nodes' copies count before a label moves. Any passer-by can copy a public capsule, so then only the listed nodes do. */
+    public Predicate<NodeId> keepersOf(ReportedLabel target, boolean isPrivate) {
+        AcceptedNodes accepted = roles.reportReader().accepted();
+        return accepted.isExposed(isPrivate) ? accepted.of(target)::contains : _ -> true;
     }
 
     /**

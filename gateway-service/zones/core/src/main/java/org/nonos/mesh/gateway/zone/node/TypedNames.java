@@ -85,9 +85,9 @@ public record TypedNames(NodeRoles roles) {
                     case LabelTarget.Zone(ZoneAddress address) ->
                         new DenyEntry(false, address.id().hash());
                     // A zone's hash that has lost its prefix.
-                    case LabelTarget.Capsule(Bytes32 id)
+                    case LabelTarget.Capsule(Bytes32 id, var _)
                     when roles.mirror().zones().contains(id) || roles.denied().contains(id) -> new DenyEntry(false, id);
-                    case LabelTarget.Capsule(Bytes32 id) -> new DenyEntry(true, Manifest.denyHash(id));
+                    case LabelTarget.Capsule(Bytes32 id, var _) -> new DenyEntry(true, Manifest.denyHash(id));
                     default ->
                         throw new ZoneFailure(
                                 ZoneFailure.Reason.BAD_LINK,
@@ -114,7 +114,7 @@ public record TypedNames(NodeRoles roles) {
     public static String secretText(LabelTarget target) {
         return switch (target) {
             case LabelTarget.Zone(ZoneAddress address) -> ZoneLink.to(address).secretText();
-            case LabelTarget.Capsule(Bytes32 id) -> id.hex();
+            case LabelTarget.Capsule(Bytes32 id, var _) -> id.hex();
             case LabelTarget.Service(ServiceAddress address) -> address.text();
             case LabelTarget.Node(NodeId node) -> node.onionAddress().text();
         };

@@ -73,7 +73,7 @@ final class LabelIndex {
     private static Map<Label, Bytes32> capsulesOf(ZoneContent content) {
         Map<Label, Bytes32> capsules = new HashMap<>();
         content.labels().forEach((label, target) -> {
-            if (target instanceof LabelTarget.Capsule(Bytes32 id)) {
+            if (target instanceof LabelTarget.Capsule(Bytes32 id, var _)) {
                 capsules.put(label, id);
             }
         });

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.zone.reader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.HeadSelector;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.Resolution;
+import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneLink;
@@ -46,6 +48,8 @@ public final class ZoneResolver {
     private final Function<Petname, Optional<ZoneLink>> names;
     private volatile Function<Petname, Optional<ZoneLink>> followedNames = _ -> Optional.empty();
 
+    private volatile BiConsumer<ZoneAddress, ZoneHead> onHead = (_, _) -> {};
+
     public ZoneResolver(
             ZoneContext context,
             ZoneNetwork network,
@@ -64,6 +68,15 @@ public final class ZoneResolver {
     /** Lets the links of the node's follows stand for their zones' names, where the node has no other meaning for a name. */
     public void fallBackTo(Function<Petname, Optional<ZoneLink>> followed) {
         followedNames = followed;
+    }
+
+    /** Sets what is told of the head of each lookup, before the caller gets it. A {@link ZoneFailure} of the listener fails the lookup. */
+    public void tellHeadsTo(BiConsumer<ZoneAddress, ZoneHead> listener) {
+        onHead = listener;
+    }
+
+    void tell(ZoneLink link, ZoneHead head) {
+        onHead.accept(link.address(), head);
     }
 
     /** Follows labels to a zone, which is not looked up itself, or to another target. */
@@ -133,6 +146,7 @@ public final class ZoneResolver {
                     ZoneFailure.Reason.UNREACHABLE,
                     "The link leads to a server outside this node's mesh; mesh get --dial LINK fetches it from there, and shows that server your IP address.");
         }
+        selector.highest().ifPresent(head -> tell(link, head));
         Decoded<ZoneContent> current = selector.content(context.nowMillis());
         ZoneContent content = ZoneFailure.require(
                 stale && ZoneRefusal.of(current) == ZoneRefusal.EXPIRED

@@ -36,6 +36,12 @@ public record ReleaseGuards(ReleaseStore store, LabelHistory history, MoveOption
     /** Returns what the history is to record of a capsule, unless followers could not fetch it. */
     public Revision.Contents requireAvailable(Bytes32 id) {
         Optional<ReleaseStore.Capsule> found = find(id);
+        if (found.filter(ReleaseStore.Capsule::withdrawn).isPresent()) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.NO_SUCH_CAPSULE,
+                    "Capsule " + ShortId.print(id)
+                            + " was withdrawn, so the label was not moved. Publish its files again.");
+        }
         if (!options.allowMissing() && found.filter(it -> !it.lost()).isEmpty()) {
             String problem = found.isEmpty()
                     ? "This node knows no capsule " + id.hex()

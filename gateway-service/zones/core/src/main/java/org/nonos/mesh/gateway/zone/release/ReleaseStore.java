@@ -7,7 +7,7 @@ import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Gives access to this node's capsules. Calls block, contact no other node, and throw a {@link ZoneFailure} if the store fails. */
-public interface ReleaseStore extends PatchStore {
+public interface ReleaseStore extends PatchStore, AccessStore {
     /** This count stands for a capsule whose files cannot be counted. */
     int UNCOUNTED = -1;
 
@@ -25,9 +25,13 @@ public interface ReleaseStore extends PatchStore {
             long storedAtMillis,
             boolean held,
             boolean lost,
-            boolean claimed) {
+            boolean claimed,
+            boolean isPrivate,
+            boolean withdrawn) {
         public boolean isSameRelease(Capsule other) {
             return content.equals(other.content)
+                    && isPrivate == other.isPrivate
+                    && !withdrawn
                     && bytes == other.bytes
                     && name.equals(other.name)
                     && version.equals(other.version);
@@ -52,5 +56,5 @@ public interface ReleaseStore extends PatchStore {
     byte[] read(Capsule capsule);
 
     /** Publishes the capsule that carries a label's approvals. */
-    Bytes32 publishCompanion(byte[] sealed);
+    Bytes32 publishCompanion(byte[] sealed, boolean isPrivate);
 }

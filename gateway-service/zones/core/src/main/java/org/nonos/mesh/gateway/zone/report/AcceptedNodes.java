@@ -1,6 +1,9 @@
 package org.nonos.mesh.gateway.zone.report;
 
 import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.message.Fields;
@@ -9,13 +12,15 @@ import org.nonos.mesh.gateway.zone.store.RowTable;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
-/** Stores, for each label, the nodes whose reports count. Without a list, the reports of every holder of the link count. */
+/** Stores, for each label, the nodes whose reports count. Without a list, every holder of the link counts, unless the label is public in an
+ * open mesh. An empty list stands for the choice that everybody counts even then. */
 public final class AcceptedNodes {
 
     private static final int MAX_NODES = ReportStore.MAX_PER_TOPIC;
     private static final int MAX_LABELS = 1_024;
 
     private final RowTable<List<NodeId>> rows;
+    private volatile BooleanSupplier isMeshOpen = () -> false;
 
     AcceptedNodes(RowTable.Source tables) {
         this.rows = tables.openConcealed(
@@ -29,9 +34,26 @@ public final class AcceptedNodes {
         return rows.get(target.key().topic().hash()).orElse(List.of());
     }
 
+    public void askWhetherMeshIsOpen(BooleanSupplier answer) {
+        isMeshOpen = answer;
+    }
+
+    /** Returns whether strangers can read a capsule. */
+    public boolean isExposed(boolean isPrivate) {
+        return !isPrivate && isMeshOpen.getAsBoolean();
+    }
+
+    /** Returns whether every holder of the link counts. If not, only the nodes {@link #of} the label do, which may be none. */
+    public boolean countsAnybody(ReportedLabel target, boolean isPrivate) {
+        return rows.get(target.key().topic().hash()).map(List::isEmpty).orElseGet(() -> !isExposed(isPrivate));
+    }
+
+    public Predicate<NodeId> counting(ReportedLabel target, boolean isPrivate) {
+        return countsAnybody(target, isPrivate) ? _ -> true : Set.copyOf(of(target))::contains;
+    }
+
     /** Changes the list, and returns it. Removing its last node would let every stranger count, so only {@link #clear} ends a list. */
     public synchronized List<NodeId> change(ReportedLabel target, List<NodeId> added, List<NodeId> removed) {
-        Bytes32 key = target.key().topic().hash();
         List<NodeId> nodes = Stream.concat(of(target).stream(), added.stream())
                 .distinct()
                 .filter(it -> !removed.contains(it))
@@ -41,6 +63,11 @@ public final class AcceptedNodes {
                     ZoneFailure.Reason.CONFLICT,
                     "The list would be empty. Add another node first, or let all holders of the link count with --anybody.");
         }
+        return put(target, nodes);
+    }
+
+    private List<NodeId> put(ReportedLabel target, List<NodeId> nodes) {
+        Bytes32 key = target.key().topic().hash();
         if (nodes.size() > MAX_NODES
                 || (!rows.keys().contains(key) && rows.keys().size() >= MAX_LABELS)) {
             throw new ZoneFailure(
@@ -53,6 +80,6 @@ public final class AcceptedNodes {
     }
 
     public synchronized void clear(ReportedLabel target) {
-        rows.remove(target.key().topic().hash());
+        put(target, List.of());
     }
 }

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.nonos.mesh.gateway.zone.Mailbox;
@@ -70,11 +69,12 @@ public final class ReportReader {
         return accepted;
     }
 
-    public RolloutSummary read(ReportedLabel target, List<NodeId> mirrors, RolloutSummary.Wanted wanted) {
+    public RolloutSummary read(
+            ReportedLabel target, List<NodeId> mirrors, RolloutSummary.Wanted wanted, boolean isPrivate) {
         KnownReports reports = knownOf(target.key());
         RolloutSummary.Coverage coverage = collect(target, mirrors, reports);
         List<NodeId> nodes = accepted.of(target);
-        Predicate<NodeId> counts = nodes.isEmpty() ? _ -> true : Set.copyOf(nodes)::contains;
+        Predicate<NodeId> counts = accepted.counting(target, isPrivate);
         long now = context.nowMillis();
         Map<Boolean, List<RolloutSummary.Server>> servers = listed(target.key().topic(), reports).stream()
                 .map(it -> RolloutSummary.Server.of(it, wanted, now))

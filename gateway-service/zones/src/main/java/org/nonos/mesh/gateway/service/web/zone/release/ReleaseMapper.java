@@ -8,6 +8,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.JsonEnums;
+import org.nonos.mesh.admin.capsule.Visibility;
 import org.nonos.mesh.admin.rollout.ApprovalJson;
 import org.nonos.mesh.admin.rollout.LabelMoveJson;
 import org.nonos.mesh.admin.rollout.PatchProgressJson;
@@ -16,6 +17,7 @@ import org.nonos.mesh.admin.rollout.RevisionJson;
 import org.nonos.mesh.approval.Policy;
 import org.nonos.mesh.approval.ReleaseContent;
 import org.nonos.mesh.approval.ReleaseStatement;
+import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.LabelApprovals;
@@ -36,6 +38,11 @@ final class ReleaseMapper {
     static LabelName name(@Nullable String typed) {
         return ZoneFailure.require(
                 LabelName.parse(Objects.requireNonNullElse(typed, "")), ZoneFailure.Reason.BAD_INPUT);
+    }
+
+    /** Returns whether a new release is private. Unless the request decides, it is so in an open mesh. */
+    static boolean isPrivate(@Nullable Boolean wantsPublic, RealmService realm) {
+        return !Objects.requireNonNullElse(wantsPublic, realm.isClosed());
     }
 
     /** JSON can put a null into a list, which is then refused like any other text that is no approval. */
@@ -70,7 +77,8 @@ final class ReleaseMapper {
                 entry.current(),
                 entry.held(),
                 of(revision.cost()),
-                revision.outcome() == Revision.Outcome.UNKNOWN ? null : JsonEnums.text(revision.outcome()));
+                revision.outcome() == Revision.Outcome.UNKNOWN ? null : JsonEnums.text(revision.outcome()),
+                entry.isPrivate().map(Visibility::of).orElse(null));
     }
 
     private static @Nullable ReleaseCostJson of(ReleaseCost cost) {

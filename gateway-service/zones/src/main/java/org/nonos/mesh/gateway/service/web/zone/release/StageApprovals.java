@@ -1,7 +1,9 @@
 package org.nonos.mesh.gateway.service.web.zone.release;
 
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.rollout.ApprovalJson;
 import org.nonos.mesh.admin.rollout.ApprovalsJson;
+import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.PublishScope;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
@@ -11,21 +13,26 @@ import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "Verifies approvals before an upload, and publishes their encrypted capsule. It does not move the label.")
-record StageApprovals(ReleaseService releases) {
+                "Verifies approvals before an upload, and publishes their encrypted capsule. It does not move the label. Give `public` as for the upload.")
+record StageApprovals(ReleaseService releases, RealmService realm) {
 
     @PostMapping("/rollouts/{name}/approvals")
     Mono<ApprovalJson> stageApprovals(
-            @PathVariable String name, @RequestBody ApprovalsJson body, ServerHttpRequest request) {
+            @PathVariable String name,
+            @RequestBody ApprovalsJson body,
+            @RequestParam(name = "public", required = false) @Nullable Boolean wantsPublic,
+            ServerHttpRequest request) {
         return ZoneCalls.call(() -> ReleaseMapper.of(releases.approvals()
                 .stage(
                         ReleaseMapper.name(name),
                         MoveOptions.DEFAULT
                                 .withApprovals(ReleaseMapper.texts(body.approvals()))
-                                .by(PublishScope.tokenOf(request)))));
+                                .by(PublishScope.tokenOf(request)),
+                        ReleaseMapper.isPrivate(wantsPublic, realm))));
     }
 }

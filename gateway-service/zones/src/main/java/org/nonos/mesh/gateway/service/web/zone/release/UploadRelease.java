@@ -13,6 +13,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.proof.ProofPolicy;
+import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.capsule.CapsuleMapper;
 import org.nonos.mesh.gateway.service.web.capsule.PublishCapsule;
@@ -36,10 +37,15 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "Publishes a capsule for a label as `POST /capsules` does, but does not move the label. If the upload"
+                "Publishes a capsule for a label as `POST /capsules` does, but does not move the label. In an open mesh the capsule is private to the holders of the zone's link, unless `public` is true. If the upload"
                         + " is identical to the label's current capsule, the answer names that one. With `base` and `length`, the body has only what differs from an earlier upload of this label.")
 record UploadRelease(
-        ReleaseService releases, PublishCapsule capsules, UploadRoom room, LayerCalls layers, ProofPolicy proofs) {
+        ReleaseService releases,
+        PublishCapsule capsules,
+        UploadRoom room,
+        LayerCalls layers,
+        ProofPolicy proofs,
+        RealmService realm) {
     @PostMapping(path = "/rollouts/{name}/capsules", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     @ResponseStatus(HttpStatus.CREATED)
     Mono<UploadedJson> uploadRelease(
@@ -51,6 +57,7 @@ record UploadRelease(
             @RequestParam(required = false) @Nullable Long ticket,
             @RequestParam(required = false) @Nullable String base,
             @RequestParam(required = false) @Nullable Long length,
+            @RequestParam(name = "public", required = false) @Nullable Boolean wantsPublic,
             ServerHttpRequest request) {
         if ((base == null) != (length == null) || (length != null && length < 1)) {
             throw CallFailure.badRequest(
@@ -61,7 +68,8 @@ record UploadRelease(
         Optional<PublishCapsule.Base> from =
                 Optional.ofNullable(base).map(it -> new PublishCapsule.Base(Params.capsule(it), bytes));
         // This checks the parameters at once, but reads the body only when it is subscribed to.
-        Mono<PublishedJson> upload = capsules.publishFrom(from, capsuleName, version, dataShards, proof, request);
+        Mono<PublishedJson> upload = capsules.publishFrom(
+                from, ReleaseMapper.isPrivate(wantsPublic, realm), capsuleName, version, dataShards, proof, request);
         return ZoneCalls.call(() -> from.map(it -> releases.isUploadOrRelease(ReleaseMapper.name(name), it.capsule()))
                         .orElse(true))
                 .flatMap(usable -> usable
