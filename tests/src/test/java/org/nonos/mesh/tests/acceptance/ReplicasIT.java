@@ -56,7 +56,7 @@ class ReplicasIT {
             assertThat(get(ports.getLast(), "").body()).isEqualTo(scriptOf(0));
             assertThat(get(quick, scriptOf(9)).statusCode()).isEqualTo(404);
             assertThat(new Figures(mesh.node(2).client()).scrape().lines())
-                    .anyMatch(it -> it.matches("mesh_gateway_site_requests_seconds_count.*stable.shop.*4xx.* 1"));
+                    .anyMatch(it -> it.matches("mesh_gateway_site_requests_seconds_count.*site=.label-.*4xx.* 1"));
             assertWorksBelowAPathOfNginx(quick);
 
             mesh.node(1).mesh("rollout", "undo", LABEL).done();

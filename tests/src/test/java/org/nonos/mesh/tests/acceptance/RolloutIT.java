@@ -239,8 +239,8 @@ class RolloutIT {
                             KEY.name().toString().substring(0, 16),
                             "carries no proof");
             assertThat(metrics(commanded))
-                    .containsPattern("mesh_gateway_follow_failed\\{action=\"folder\".*stable.app.*} 1")
-                    .containsPattern("mesh_gateway_follow_proof_required\\{action=\"folder\".*stable.app.*} 1");
+                    .containsPattern("mesh_gateway_follow_failed\\{action=\"folder\".*label-.*} 1")
+                    .containsPattern("mesh_gateway_follow_proof_required\\{action=\"folder\".*label-.*} 1");
             assertThat(browse(commanded, name)).isEqualTo("one");
             assertThat(commanded.mesh("capsule", "stop", name).refused()).contains("Ctrl-C");
             assertThat(commanded.mesh("seed", first, "--stop").refused()).contains("for a follow");
@@ -307,7 +307,8 @@ class RolloutIT {
                 .contains("mesh.gateway.follows")
                 .doesNotContain(secret);
         assertThat(metrics(declared))
-                .containsPattern("mesh_gateway_follow_failed\\{.*stable.shop.*} 1")
+                .containsPattern("mesh_gateway_follow_failed\\{.*label-.*} 1")
+                .doesNotContain("stable.shop")
                 .contains("mesh_gateway_follow_confirmed_age_seconds{", "mesh_gateway_follow_switches_total{")
                 .doesNotContain(secret);
     }

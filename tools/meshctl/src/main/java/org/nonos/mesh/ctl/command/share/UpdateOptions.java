@@ -44,7 +44,8 @@ final class UpdateOptions {
     @Option(
             names = "--check",
             paramLabel = "COMMAND",
-            description = "Run this shell command in each new release's folder, and switch only if it succeeds.")
+            description =
+                    "Run this shell command in each new release's folder, and switch only if it succeeds. Under root, it runs as the user nobody.")
     @Nullable
     String check;
 
