@@ -55,7 +55,7 @@ declare namespace Api {
   }
 
   interface AcceptNodes { add?: string[] | null; remove?: string[] | null; anybody?: boolean | null }
-  interface AcceptedNodes { nodes: string[] }
+  interface AcceptedNodes { nodes: string[]; anybody: boolean }
   interface Account { peer: string; balance: number; uncovered: number; locked: number; creditGiven: number; creditGot: number; linked: boolean }
   interface AirObject { id: string; kind: string; length: number; symbols: number; symbolsNeeded: number; state: string; sentence: string; capsuleId: string }
   interface Approval { policy: string; threshold: number; members: number; capsuleName: string; version: string; dataShards: number; bytes: number; shardRoot: string; requestedAtMillis: number; expiresAtMillis: number; companionId: string }
@@ -68,8 +68,8 @@ declare namespace Api {
   interface Bill { billId: string; peer: string; incoming: boolean; state: string; units: number; amount: number; method: string; currency: string; request: string; madeAtMillis: number }
   interface Broadcast { what: string; port: string; symbolsSent: number; symbolsNeeded: number; passMillis: number; leftMillis: number }
   interface Cancellation { undone: boolean; exposed: boolean; confirmed: boolean }
-  interface Candidate { labelExists: boolean; announced: boolean; uploadedBytes: number; offers: number; copies: string[] }
-  interface Capsule { capsuleId: string; name: string; version: string; publisher: string; length: number; chunks: number; chunkBytes: number; dataShards: number; parityShards: number; shardRoot: string; held: boolean; readableBytes: number; publishedCycle: number; holders: string[]; storedAtMillis: number; pinned: boolean; proof?: AttachedProof | null; owners: string[]; offered: boolean; pinnedByOperator: boolean }
+  interface Candidate { labelExists: boolean; announced: boolean; uploadedBytes: number; offers: number; copies: string[]; unaccepted: string[] }
+  interface Capsule { capsuleId: string; name: string; version: string; publisher: string; length: number; chunks: number; chunkBytes: number; dataShards: number; parityShards: number; shardRoot: string; held: boolean; readableBytes: number; publishedCycle: number; holders: string[]; storedAtMillis: number; pinned: boolean; proof?: AttachedProof | null; owners: string[]; offered: boolean; pinnedByOperator: boolean; visibility: string; withdrawn: boolean }
   interface Ceremonies { items: Ceremony[]; circuits: string[] }
   interface Ceremony { ceremonyId: string; circuit: string; circuitId: string; logSize: number; starter: string; participants: string[]; cyclesPerTurn: number; state: string; contributions: Contribution[]; turn?: Turn | null; verifies: boolean; contributes: boolean; next: string; work?: Work | null; keyId?: string | null }
   interface Changes { added: number; changed: number; removed: number; identical: boolean; contentId: string }
@@ -126,10 +126,10 @@ declare namespace Api {
   interface NewOperatorEvent { type?: string | null; text?: string | null; attributes?: Record<string, string> | null }
   interface NewPeerName { name?: string | null }
   interface NewQrCode { text?: string | null }
-  interface NewReceipt { capsuleId?: string | null; kind?: string | null }
+  interface NewReceipt { capsuleId?: string | null; kind?: string | null; anonymous?: boolean | null }
   interface NewRelease { capsuleId?: string | null; retain?: number | null; allowShrink?: boolean | null; allowOlder?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null }
   interface NewReport { target?: string | null; name?: string | null; state?: string | null; wanted?: string | null; running?: string | null; version?: string | null; attempt?: string | null; reason?: string | null; silentAfterSeconds?: number | null }
-  interface NewService { targetPort?: number | null; port?: number | null; atNode?: boolean | null; clients?: string[] | null; targetHost?: string | null }
+  interface NewService { targetPort?: number | null; port?: number | null; atNode?: boolean | null; clients?: string[] | null; targetHost?: string | null; reducedAnonymity?: boolean | null }
   interface News { newer: boolean; waited: boolean; metered: boolean }
   interface Node { onionAddress: string; shortName: string; linked: boolean; trust: Trust; self: boolean }
   interface NodeEvent { id: number; type: string; atMillis: number; attributes: Record<string, string> }
@@ -162,11 +162,11 @@ declare namespace Api {
   interface ReleaseCost { updateBytes: number; firstDownloadBytes: number; unpatchedBytes: number }
   interface ReleaseHistory { name: string; retain: number; revisions: Revision[]; approval?: Approval | null }
   interface Rerun { verdict: string; sentence: string; recordId: string }
-  interface Revision { revision: number; atMillis: number; capsuleId: string; version: string; bytes: number; cause: string; source: string; current: boolean; held: boolean; cost?: ReleaseCost | null; outcome?: string | null }
+  interface Revision { revision: number; atMillis: number; capsuleId: string; version: string; bytes: number; cause: string; source: string; current: boolean; held: boolean; cost?: ReleaseCost | null; outcome?: string | null; visibility?: string | null }
   interface Ring { root: string; epoch: number; members: number; cold: boolean; chosen: boolean; threshold: number; proposers: string[] }
   interface Rollout { name: string; latest: Revision }
   interface RolloutServer { id: string; name: string; node: string; action: string; state: string; wanted?: string | null; running?: string | null; version: string; reason?: string | null; reportedAtMillis: number; cloned: boolean; policy?: string | null; approvalExpiresAtMillis: number }
-  interface RolloutStatus { name: string; capsuleId: string; state: string; summary: string; current: number; overflow: boolean; storesAsked: number; storesRead: number; servers: RolloutServer[]; unconfirmed: number; accepted: string[]; missing: string[]; ignored: number }
+  interface RolloutStatus { name: string; capsuleId: string; state: string; summary: string; current: number; overflow: boolean; storesAsked: number; storesRead: number; servers: RolloutServer[]; unconfirmed: number; accepted: string[]; missing: string[]; ignored: number; unaccepted: RolloutServer[] }
   interface RootKey { key?: string | null }
   interface Roots { root: string; runningRoot: string; manifestsRoot: string; receiptsRoot: string; running: number; manifests: number; receipts: number; cycle: number; anchor: string; peers: PeerRoot[] }
   interface Route { kind: string; explanation: string }
