@@ -47,7 +47,7 @@ final class MiniMesh {
     static final ProofCycles CYCLES = ProofCycles.ofSeconds(60);
     static final RoutingLimits LIMITS = RoutingLimits.DEFAULT;
 
-    static final PathPolicy SHORTENING = new PathPolicy(0.75, 20, 65_536, 0.25, 0.25, 0.05, 0.15, 24, true);
+    static final PathPolicy SHORTENING = PathPolicy.DEFAULT.shortening();
     private static final long EPOCH_MILLIS = 1_800_000_000_000L;
 
     private final VirtualTime time = new VirtualTime();

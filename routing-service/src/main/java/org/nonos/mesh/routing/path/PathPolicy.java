@@ -41,6 +41,20 @@ public record PathPolicy(
         require("small-mesh-nodes", smallMeshNodes, 2, 1_000_000);
     }
 
+    /** Returns the same policy for a user who accepts short paths. */
+    public PathPolicy shortening() {
+        return new PathPolicy(
+                bandwidthExponent,
+                medianCap,
+                floorBytesPerSecond,
+                unscoredTrust,
+                unbiasedMiddleShare,
+                nodeShare,
+                branchShare,
+                smallMeshNodes,
+                true);
+    }
+
     private static void require(String name, double value, double least, double most) {
         if (!(value >= least && value <= most)) {
             throw new IllegalArgumentException(

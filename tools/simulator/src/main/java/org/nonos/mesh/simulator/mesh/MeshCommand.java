@@ -84,6 +84,9 @@ public final class MeshCommand implements Callable<Integer> {
     @Option(names = "--max-records", description = "records of other nodes that each one keeps")
     private int maxRecords = DiscoveryLimits.DEFAULTS.maxRecords();
 
+    @Option(names = "--allow-shortening", description = "nodes take short paths although they have known full ones")
+    private boolean allowShortening;
+
     @Option(names = "--fault", description = "a fault to plant: ${COMPLETION-CANDIDATES}", defaultValue = "NONE")
     private PlantedFault fault = PlantedFault.NONE;
 
@@ -151,7 +154,15 @@ public final class MeshCommand implements Callable<Integer> {
                 Objects.requireNonNullElse(cryptography, small ? Cryptography.REAL : Cryptography.STAND_IN),
                 splitAt == null ? RadiusRule.ALWAYS_ZERO : new RadiusRule(splitAt),
                 maxRecords);
-        return new RunPlan(nodes, millis, seed, nat, loss, publishMillis, settings, scenario());
+        return new RunPlan(
+                nodes,
+                millis,
+                seed,
+                nat,
+                loss,
+                publishMillis,
+                allowShortening ? settings.shortening() : settings,
+                scenario());
     }
 
     private static long liveBytes() {

@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.routing.path.PathPolicy;
 import org.nonos.mesh.trust.fee.FeeSettings;
 
 /**
@@ -17,6 +18,7 @@ import org.nonos.mesh.trust.fee.FeeSettings;
  * @param paddingMillis for how long a link is idle before it is filled; 0: never
  * @param fault planted in some node
  * @param maxRecords of other nodes that each one keeps
+ * @param paths how every node chooses its paths
  * @param rings the last that any node has made, by root: making one takes milliseconds
  * @param verdicts of all nodes, where they have {@link Cryptography#STAND_IN}
  */
@@ -29,6 +31,7 @@ record MeshSettings(
         RadiusRule radiusRule,
         int maxRecords,
         FeeSettings fees,
+        PathPolicy paths,
         Map<Bytes32, Prover.OwnedRing> rings,
         SharedVerdicts verdicts) {
 
@@ -48,13 +51,29 @@ record MeshSettings(
                 radiusRule,
                 maxRecords,
                 FeeSettings.DEFAULT,
+                PathPolicy.DEFAULT,
                 new NewestMap<>(4 * RingTable.MAX_RINGS),
                 new SharedVerdicts());
     }
 
     MeshSettings with(FeeSettings other) {
         return new MeshSettings(
-                cycles, paddingMillis, fault, cryptography, radiusRule, maxRecords, other, rings, verdicts);
+                cycles, paddingMillis, fault, cryptography, radiusRule, maxRecords, other, paths, rings, verdicts);
+    }
+
+    /** Returns the settings of a mesh whose users accept shorter paths when it shrinks. */
+    MeshSettings shortening() {
+        return new MeshSettings(
+                cycles,
+                paddingMillis,
+                fault,
+                cryptography,
+                radiusRule,
+                maxRecords,
+                fees,
+                paths.shortening(),
+                rings,
+                verdicts);
     }
 
     /** From so many nodes on a mesh is not small any more, as routing sees it. */

@@ -60,7 +60,6 @@ import org.nonos.mesh.routing.RoutingFacts;
 import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.routing.RoutingLimits;
 import org.nonos.mesh.routing.path.GuardPolicy;
-import org.nonos.mesh.routing.path.PathPolicy;
 import org.nonos.mesh.simulation.SimulatedLoop;
 import org.nonos.mesh.simulation.SimulatedProcess;
 import org.nonos.mesh.state.api.StateInput;
@@ -274,7 +273,7 @@ final class NodeProgram {
                 MeshSettings.REALM,
                 settings.cycles(),
                 node.network().tap().routingLimits(),
-                PathPolicy.DEFAULT,
+                settings.paths(),
                 GuardPolicy.DEFAULT,
                 settings.radiusRule(),
                 node.disk(Layer.ROUTING).rows(RoutingCore.TABLES),

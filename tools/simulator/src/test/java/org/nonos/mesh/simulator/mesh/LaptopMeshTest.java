@@ -20,8 +20,20 @@ class LaptopMeshTest {
             "10s laptops 4 300d, 2m use 4 20s, 3m count, 3m guests 30 1m, 8m count, 8m use 8 1m";
 
     private static RunPlan plan(int servers, int minutes, PlantedFault fault, String scenario) {
-        MeshSettings settings = new MeshSettings(
+        return plan(servers, minutes, settings(fault), scenario);
+    }
+
+    /** Plans a run in which full paths are lost for good, and the users have accepted that. */
+    private static RunPlan shrinking(int servers, int minutes, PlantedFault fault, String scenario) {
+        return plan(servers, minutes, settings(fault).shortening(), scenario);
+    }
+
+    private static MeshSettings settings(PlantedFault fault) {
+        return new MeshSettings(
                 ProofCycles.ofSeconds(60), 0, fault, Cryptography.STAND_IN, RadiusRule.ALWAYS_ZERO, 4_096);
+    }
+
+    private static RunPlan plan(int servers, int minutes, MeshSettings settings, String scenario) {
         return new RunPlan(
                 servers,
                 minutes * 60_000L,
@@ -52,7 +64,7 @@ class LaptopMeshTest {
 
     @Test
     void readersWithOrdinaryNodesLeaveRecordsThatDoNotCount() {
-        RunResult result = new MeshRun(plan(1, 10, PlantedFault.UNMARKED_GUESTS, GUESTS)).run(_ -> true);
+        RunResult result = new MeshRun(shrinking(1, 10, PlantedFault.UNMARKED_GUESTS, GUESTS)).run(_ -> true);
         assertThat(result.broken()).contains(Invariant.TRACELESS).doesNotContain(Invariant.SHARED, Invariant.VISITED);
         assertThat(result.reads().count(Attempts.Outcome.FAILED)).isZero();
         RunResult.Census after = result.censuses().getLast();
@@ -64,7 +76,7 @@ class LaptopMeshTest {
     @Test
     void aMeshGrowsPastTwentyFourNodesAndShrinksAgain() {
         RunResult result = run(
-                plan(
+                shrinking(
                         1,
                         14,
                         PlantedFault.NONE,
@@ -81,8 +93,8 @@ class LaptopMeshTest {
 
     @Test
     void sharesAndReadsOutlastTheDeadLinksOfVanishedServers() {
-        RunResult result = new MeshRun(
-                        plan(3, 5, PlantedFault.NONE, "20s laptops 10 300d, 3m use 6 30s, 4m retire 2, 4m use 8 20s"))
+        RunResult result = new MeshRun(shrinking(
+                        3, 5, PlantedFault.NONE, "20s laptops 10 300d, 3m use 6 30s, 4m retire 2, 4m use 8 20s"))
                 .run(_ -> true);
         assertThat(result.broken())
                 .as("seed %d%n%s", SEED, String.join("\n", result.table()))
@@ -91,7 +103,7 @@ class LaptopMeshTest {
 
     @Test
     void twoMeshesMeetThroughOnePersonAndPart() {
-        RunResult result = run(plan(
+        RunResult result = run(shrinking(
                 2,
                 19,
                 PlantedFault.NONE,
