@@ -4,10 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.nonos.mesh.admin.follow.AcceptNodesJson;
 import org.nonos.mesh.admin.follow.FollowApi;
 import org.nonos.mesh.admin.follow.NewFollowJson;
+import org.nonos.mesh.admin.follow.ReportApi;
+import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.tests.acceptance.TestMesh;
@@ -27,6 +31,8 @@ public record FollowedLabel(NodeClient client) implements AutoCloseable {
                 .capsule()
                 .capsuleId();
         client.send(ZoneApi.setLabel("dashboards", "stable", capsule));
+        client.send(ReportApi.accept(
+                NAME, new AcceptNodesJson(List.of(client.send(NodeApi.status()).onionAddress()), null, false)));
         client.send(FollowApi.put(
                 NAME,
                 new NewFollowJson(

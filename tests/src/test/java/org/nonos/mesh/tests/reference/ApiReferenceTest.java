@@ -97,9 +97,14 @@ class ApiReferenceTest {
                 Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(endpoint, RequestMapping.class));
         String query = Arrays.stream(endpoint.getParameters())
                 .filter(parameter -> parameter.isAnnotationPresent(RequestParam.class))
-                .map(parameter -> parameter.getName() + "=")
+                .map(parameter -> nameOf(parameter) + "=")
                 .collect(Collectors.joining("&"));
         return mapping.method()[0] + " " + mapping.path()[0] + (query.isEmpty() ? "" : "?" + query);
+    }
+
+    private static String nameOf(Parameter parameter) {
+        String stated = parameter.getAnnotation(RequestParam.class).name();
+        return stated.isEmpty() ? parameter.getName() : stated;
     }
 
     private static List<String> row(Method endpoint) {

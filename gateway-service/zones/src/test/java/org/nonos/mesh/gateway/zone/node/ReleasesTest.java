@@ -20,8 +20,10 @@ import org.nonos.mesh.gateway.zone.release.LabelHistory;
 import org.nonos.mesh.gateway.zone.release.MoveOptions;
 import org.nonos.mesh.gateway.zone.release.PatchStore;
 import org.nonos.mesh.gateway.zone.release.ReleaseGuards;
+import org.nonos.mesh.gateway.zone.release.ReleasePruner;
 import org.nonos.mesh.gateway.zone.release.ReleaseStore;
 import org.nonos.mesh.gateway.zone.release.Revision;
+import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -553,5 +555,68 @@ class ReleasesTest extends WithMesh {
         releases.undoToLastGood(STABLE, USUAL);
 
         assertNames(first);
+    }
+
+    private Bytes32 publishPrivately(LabelName name, String content) {
+        Bytes32 id = upload(name, content, 10);
+        store.privateOnes.add(id);
+        releases.release(name, id, USUAL);
+        return id;
+    }
+
+    @Test
+    void aPrivateReleaseNamesItsSourceAndGetsItsKeyAgainAfterALoss() {
+        Bytes32 id = publishPrivately(STABLE, "a");
+        AccessKey key = owner.owned("shop").address().accessKey();
+        assertThat(owner.owned("shop").content().labels())
+                .containsEntry(STABLE.label(), new LabelTarget.Capsule(id, Optional.of(owner.context.self())));
+        assertThat(store.keys.get(id)).containsExactly(key);
+
+        store.keys.clear();
+        releases.review();
+
+        assertThat(store.keys.get(id)).containsExactly(key);
+    }
+
+    @Test
+    void aWithdrawnZoneEndsOnlyTheReleasesThatAreItsOwn() {
+        LabelName other = new LabelName(STABLE.label(), new Petname("other"));
+        Bytes32 own = publish("a");
+        publish("promoted");
+        releases.promote(STABLE, other, USUAL);
+        set(store.add("published by itself", 10).hex(), USUAL);
+        Bytes32 hidden = publishPrivately(STABLE, "b");
+        releases.promote(STABLE, other, USUAL);
+
+        releases.withdraw("shop");
+        releases.review();
+
+        assertThat(store.withdrawn).containsExactly(own);
+        assertThat(store.keys.get(hidden))
+                .containsExactly(owner.owned("other").address().accessKey());
+    }
+
+    @Test
+    void aTokenDisplacesOnlyThePatchesOfItsOwnLabel() {
+        publish("a");
+        publish(CANARY, "b", USUAL);
+        store.quotaBytes = 3 * MemoryCapsules.BYTES;
+        ReleasePruner.Room limited = new ReleasePruner.Room() {
+            @Override
+            public Optional<String> shortage(long bytes) {
+                return store.shortage(bytes);
+            }
+
+            @Override
+            public boolean isLimited() {
+                return true;
+            }
+        };
+
+        assertThat(releases.makeRoom(
+                        CANARY, Optional.empty(), Optional.of(MemoryCapsules.BYTES), Optional.empty(), limited))
+                .isPresent();
+        assertThat(store.patches).hasSize(2);
+        assertThat(makeRoom(CANARY, MemoryCapsules.BYTES, USUAL)).isEmpty();
     }
 }

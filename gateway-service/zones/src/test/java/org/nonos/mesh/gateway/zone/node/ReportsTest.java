@@ -397,4 +397,21 @@ class ReportsTest extends WithMesh {
 
         assertThat(status().outcome(1)).isEqualTo(outcome);
     }
+
+    @Test
+    void aPublicLabelInAnOpenMeshCountsOnlyAcceptedNodesAndNamesTheOthers() {
+        owner.roles.reportReader().accepted().askWhetherMeshIsOpen(() -> true);
+        send("laptop", State.FAILED, GOOD);
+        assertThat(status().outcome(1)).isEqualTo(RolloutSummary.Outcome.PENDING);
+        assertThat(status().members().ignored())
+                .extracting(it -> it.report().name())
+                .containsExactly("laptop");
+
+        service().accept(label, List.of("laptop"), List.of());
+        assertThat(status().outcome(1)).isEqualTo(RolloutSummary.Outcome.FAILED);
+
+        service().acceptAnybody(label);
+        assertThat(standings()).containsExactly(Standing.FAILED);
+        assertThat(service().keepersOf(label, false)).rejects(reader.context.self());
+    }
 }

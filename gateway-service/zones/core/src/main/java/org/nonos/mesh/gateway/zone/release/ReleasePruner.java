@@ -118,26 +118,34 @@ public final class ReleasePruner {
         List<Bytes32> obsolete =
                 planned.retain() == ReleaseCopies.RETAIN_ALL ? List.of() : obsolete(planned, ticket, room.isLimited());
 
-        if (room.shortage(Math.max(0, bytes - patchBytes() - deletableBytes(obsolete, history.kept())))
+        // A token may cost only its own label something.
+        Predicate<PatchStore.Patch> deletable = it -> !room.isLimited()
+                || history.revisionOf(it.name().target()).isPresent()
+                || history.copies().upload(it.name().target()).isPresent();
+        if (room.shortage(Math.max(0, bytes - patchBytes(deletable) - deletableBytes(obsolete, history.kept())))
                 .isPresent()) {
             return shortage;
         }
         // If deleting every patch would not save a release, the releases go first and the patches may stay.
         BooleanSupplier patchesSuffice =
-                () -> room.shortage(Math.max(0, bytes - patchBytes())).isEmpty();
+                () -> room.shortage(Math.max(0, bytes - patchBytes(deletable))).isEmpty();
         if (!patchesSuffice.getAsBoolean()) {
             delete(history, obsolete, patchesSuffice);
         }
-        deletePatches(() -> room.shortage(bytes).isEmpty());
+        deletePatches(deletable, () -> room.shortage(bytes).isEmpty());
         return room.shortage(bytes);
     }
 
-    private long patchBytes() {
-        return store.patches().stream().mapToLong(PatchStore.Patch::bytes).sum();
+    private long patchBytes(Predicate<PatchStore.Patch> deletable) {
+        return store.patches().stream()
+                .filter(deletable)
+                .mapToLong(PatchStore.Patch::bytes)
+                .sum();
     }
 
-    private void deletePatches(BooleanSupplier enough) {
+    private void deletePatches(Predicate<PatchStore.Patch> deletable, BooleanSupplier enough) {
         Iterator<PatchStore.Patch> largestFirst = store.patches().stream()
+                .filter(deletable)
                 .sorted(Comparator.comparingLong(PatchStore.Patch::bytes).reversed())
                 .iterator();
         while (largestFirst.hasNext() && !enough.getAsBoolean()) {
