@@ -122,7 +122,7 @@ class PublishingIT {
             browser.open(node.client().loginUrl() + "#operator");
             PageIT.shows(browser, "document.getElementById('live').textContent", "live");
             new PageUser(browser).press("#parts", "State");
-            PageIT.shows(browser, "document.body.innerText.includes('cannot be recalled')", "true");
+            PageIT.shows(browser, "document.body.innerText.includes('without a label is public')", "true");
 
             browser.choose("file", Files.copy(other.resolve("gateway/identity.key"), folder.resolve("unwanted.jpg")));
             assertThat(submit(browser)).contains("contains a node's identity key");

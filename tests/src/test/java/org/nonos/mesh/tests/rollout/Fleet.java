@@ -110,7 +110,36 @@ final class Fleet implements HolderClient {
         }
     }
 
-    private void apply(Event event) {
+    /** Releases a public label in an open mesh, where a node that nobody has accepted reports that the release has failed. */
+ static void liveBesideAStranger(long seed) throws IOException {
+ Path folder = Folders.createInMemory();
+ Fleet fleet = new Fleet(folder, seed, false);
+ try {
+ fleet.awaitSuccess();
+ fleet.outlastAStrangersReport();
+ } finally {
+ fleet.servers.forEach(FleetServer::close);
+ FileSystemUtils.deleteRecursively(folder);
+ }
+ }
+
+ private void outlastAStrangersReport() {
+ List<NodeRoles> readers = Stream.concat(Stream.of(home), servers.stream().map(it -> it.machine)).map(it -> it.zone.roles).toList();
+ readers.forEach(it -> it.reportReader().accepted().askWhetherMeshIsOpen(() -> true));
+ release(false);
+ pass(60);
+ assertThat(servers).as("before they have a list").noneMatch(it -> it.service.equals(publisher.label()));
+
+ FollowerReport refusal = new FollowerReport("laptop", "folder", FollowerReport.State.FAILED, publisher.label().map(Published::id), Optional.empty(), "", home.zone.owned("shop").head().version(), "");
+ reports().send("laptop", label(), refusal, OptionalLong.empty());
+ List<NodeId> own = servers.stream().map(it -> it.machine.zone.context.self()).toList();
+ readers.forEach(it -> it.reportReader().accepted().change(label(), own, List.of()));
+
+ awaitSuccess();
+ assertThat(reports().status(label()).members().ignored()).hasSize(1);
+ }
+
+ private void apply(Event event) {
         FleetServer any = servers.get(random.nextInt(SERVERS));
         switch (event) {
             case GOOD_RELEASE -> release(false);

@@ -78,4 +78,9 @@ class RolloutModelTest {
                     .isGreaterThanOrEqualTo(Fleet.Event.values().length);
         }
     }
+
+@Test
+ void rollingServersOfAPublicLabelHeedOnlyAcceptedNodes() throws IOException {
+ Fleet.liveBesideAStranger(Long.getLong("model.seed", SEED));
+ }
 }

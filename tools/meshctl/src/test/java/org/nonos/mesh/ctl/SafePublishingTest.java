@@ -158,7 +158,7 @@ class SafePublishingTest extends WithFakeNode {
                   1.50 kB  a
                  left out  b/ (--exclude)
                 would publish 1 file as "x.folder.zip", 1.60 kB; nothing was published
-                """, "a capsule is public, carries this node's name and cannot be recalled\n"));
+                """, "this capsule is public: every node of the mesh can read it, and it carries this node's name\n"));
         assertThat(publish(folder, "--dry-run", "--exclude", "b", "--json").out())
                 .isEqualToIgnoringWhitespace("""
                 {"name":"x.folder.zip","length":1600,"files":[{"path":"a","length":1500}],

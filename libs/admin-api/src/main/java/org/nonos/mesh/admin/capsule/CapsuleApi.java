@@ -37,7 +37,7 @@ public final class CapsuleApi {
         return show(capsuleId).query("fetch", true).timeout(Duration.ofSeconds(75));
     }
 
-    /** Publishes bytes as a capsule, which is public and cannot be recalled. */
+    /** Publishes bytes as a public capsule. */
     public static Call<PublishedJson> publish(byte[] content, String name, String version) {
         return publish(HttpRequest.BodyPublishers.ofByteArray(content), name, version, DEFAULT_DATA_SHARDS);
     }

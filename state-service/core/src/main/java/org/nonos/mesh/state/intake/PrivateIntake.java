@@ -72,7 +72,9 @@ public final class PrivateIntake {
             Bytes32 id = manifest.capsuleId();
             manifest(manifest, out);
             boolean keyless = catalogue.access().keys(id).isEmpty();
-            if (keyless || (!catalogue.holds(id) && !catalogue.isOwn(manifest))) {
+            // The lookup itself uses the first capsule. Any other that is in use is being fetched under its present key.
+ boolean isFree = !catalogue.holds(id) && !catalogue.isOwn(manifest) && (manifest.equals(manifests.getFirst()) || !catalogue.isInUse(id));
+ if (keyless || isFree) {
                 catalogue.access().bind(id, key, writes);
             }
             if (keyless && catalogue.holds(id)) {

@@ -18,7 +18,7 @@ import org.nonos.mesh.protocol.text.Plurals;
 public final class RealmText {
 
     public static final String PUBLISH_NOTICE =
-            "the mesh is closed: every node with its realm key can read a capsule, now or later; a capsule carries this node's name and cannot be recalled";
+            "the mesh is closed: every node with its realm key can read a capsule, now or later, and a capsule carries this node's name";
 
     private RealmText() {}
 

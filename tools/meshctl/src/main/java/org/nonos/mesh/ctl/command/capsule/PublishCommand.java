@@ -119,7 +119,7 @@ public final class PublishCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** A capsule cannot be recalled, so it is compared before its upload. A stream can be read only once, so only the node compares it. */
+    /** Copies of a public capsule cannot be recalled, so it is compared before its upload. A stream can be read only once, so only the node compares it. */
     private void requireApproved(Approvals approvals) {
         if (Source.isDescriptor(file) || !(isFolder() || Files.isRegularFile(file))) {
             return;

@@ -215,7 +215,7 @@ public final class ReleaseService {
         return view;
     }
 
-    /** A capsule cannot be recalled, so this refuses a label that cannot be moved before anything is uploaded. */
+    /** Copies of a public capsule cannot be recalled, so this refuses a label that cannot be moved before anything is uploaded. */
     public Beginning begin(LabelName typed) {
         LabelName name = labels.name(typed);
 
