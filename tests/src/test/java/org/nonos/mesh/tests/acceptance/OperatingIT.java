@@ -241,7 +241,7 @@ class OperatingIT {
         assertThat(Typed.launcher(folder, "config", "check"))
                 .matches(it -> it.status() == 78 && it.err().contains("link-port"));
         DataFolder.open(folder.resolve("layer")).close();
-        Files.writeString(folder.resolve("layer/format"), "5\n");
+        Files.writeString(folder.resolve("layer/format"), "6\n");
         assertThatThrownBy(() -> DataFolder.open(folder.resolve("layer"))).hasMessageContaining("later release");
     }
 

@@ -41,7 +41,7 @@ import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.ZoneLink;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The main job among four processes, as typed: an owner, its mirror, a friend and a bystander. The steps build on each other. */
+/** The main job among five processes, as typed: an owner, its mirror, a friend and two bystanders. The steps build on each other. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Weight(Weight.HEAVY)
@@ -70,7 +70,7 @@ class ShareIT {
         Files.createFile(folder.resolve("nothing"));
         assertThat(Files.writeString(folder.resolve("run"), MARKER).toFile().setExecutable(true))
                 .isTrue();
-        mesh = TestMesh.of(4)
+        mesh = TestMesh.of(5)
                 .allProcesses()
                 .settings("--logging.level.org.nonos=debug", "--logging.level.org.springframework.web=debug")
                 .start();

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -21,6 +22,7 @@ import org.nonos.mesh.gateway.signal.HolderClient;
 import org.nonos.mesh.gateway.signal.SignalInbox;
 import org.nonos.mesh.gateway.signal.SignalSender;
 import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.gateway.zone.node.VirtualNodeAccess;
 import org.nonos.mesh.gateway.zone.report.ReportedLabel;
@@ -30,6 +32,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.tests.model.Folders;
+import org.nonos.mesh.zone.FollowerReport;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -111,35 +114,47 @@ final class Fleet implements HolderClient {
     }
 
     /** Releases a public label in an open mesh, where a node that nobody has accepted reports that the release has failed. */
- static void liveBesideAStranger(long seed) throws IOException {
- Path folder = Folders.createInMemory();
- Fleet fleet = new Fleet(folder, seed, false);
- try {
- fleet.awaitSuccess();
- fleet.outlastAStrangersReport();
- } finally {
- fleet.servers.forEach(FleetServer::close);
- FileSystemUtils.deleteRecursively(folder);
- }
- }
+    static void liveBesideAStranger(long seed) throws IOException {
+        Path folder = Folders.createInMemory();
+        Fleet fleet = new Fleet(folder, seed, false);
+        try {
+            fleet.awaitSuccess();
+            fleet.outlastAStrangersReport();
+        } finally {
+            fleet.servers.forEach(FleetServer::close);
+            FileSystemUtils.deleteRecursively(folder);
+        }
+    }
 
- private void outlastAStrangersReport() {
- List<NodeRoles> readers = Stream.concat(Stream.of(home), servers.stream().map(it -> it.machine)).map(it -> it.zone.roles).toList();
- readers.forEach(it -> it.reportReader().accepted().askWhetherMeshIsOpen(() -> true));
- release(false);
- pass(60);
- assertThat(servers).as("before they have a list").noneMatch(it -> it.service.equals(publisher.label()));
+    private void outlastAStrangersReport() {
+        List<NodeRoles> readers = Stream.concat(
+                        Stream.of(home), servers.stream().map(it -> it.machine))
+                .map(it -> it.zone.roles)
+                .toList();
+        readers.forEach(it -> it.reportReader().accepted().askWhetherMeshIsOpen(() -> true));
+        release(false);
+        pass(60);
+        assertThat(servers).as("before they have a list").noneMatch(it -> it.service.equals(publisher.label()));
 
- FollowerReport refusal = new FollowerReport("laptop", "folder", FollowerReport.State.FAILED, publisher.label().map(Published::id), Optional.empty(), "", home.zone.owned("shop").head().version(), "");
- reports().send("laptop", label(), refusal, OptionalLong.empty());
- List<NodeId> own = servers.stream().map(it -> it.machine.zone.context.self()).toList();
- readers.forEach(it -> it.reportReader().accepted().change(label(), own, List.of()));
+        FollowerReport refusal = new FollowerReport(
+                "laptop",
+                "folder",
+                FollowerReport.State.FAILED,
+                publisher.label().map(Published::id),
+                Optional.empty(),
+                "",
+                home.zone.owned("shop").head().version(),
+                "");
+        reports().send("laptop", label(), refusal, OptionalLong.empty());
+        List<NodeId> own =
+                servers.stream().map(it -> it.machine.zone.context.self()).toList();
+        readers.forEach(it -> it.reportReader().accepted().change(label(), own, List.of()));
 
- awaitSuccess();
- assertThat(reports().status(label()).members().ignored()).hasSize(1);
- }
+        awaitSuccess();
+        assertThat(reports().status(label()).members().ignored()).hasSize(1);
+    }
 
- private void apply(Event event) {
+    private void apply(Event event) {
         FleetServer any = servers.get(random.nextInt(SERVERS));
         switch (event) {
             case GOOD_RELEASE -> release(false);

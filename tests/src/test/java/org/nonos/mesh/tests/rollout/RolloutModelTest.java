@@ -79,8 +79,8 @@ class RolloutModelTest {
         }
     }
 
-@Test
- void rollingServersOfAPublicLabelHeedOnlyAcceptedNodes() throws IOException {
- Fleet.liveBesideAStranger(Long.getLong("model.seed", SEED));
- }
+    @Test
+    void rollingServersOfAPublicLabelHeedOnlyAcceptedNodes() throws IOException {
+        Fleet.liveBesideAStranger(Long.getLong("model.seed", SEED));
+    }
 }

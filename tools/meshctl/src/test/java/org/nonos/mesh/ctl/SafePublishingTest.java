@@ -154,11 +154,15 @@ class SafePublishingTest extends WithFakeNode {
         write("b/c", "x");
 
         assertThat(publish(folder, "--dry-run", "--exclude", "b"))
-                .isEqualTo(new Ran(0, """
+                .isEqualTo(
+                        new Ran(
+                                0,
+                                """
                   1.50 kB  a
                  left out  b/ (--exclude)
                 would publish 1 file as "x.folder.zip", 1.60 kB; nothing was published
-                """, "this capsule is public: every node of the mesh can read it, and it carries this node's name\n"));
+                """,
+                                "this capsule is public: every node of the mesh can read it, and it carries this node's name\n"));
         assertThat(publish(folder, "--dry-run", "--exclude", "b", "--json").out())
                 .isEqualToIgnoringWhitespace("""
                 {"name":"x.folder.zip","length":1600,"files":[{"path":"a","length":1500}],

@@ -72,9 +72,12 @@ public final class PrivateIntake {
             Bytes32 id = manifest.capsuleId();
             manifest(manifest, out);
             boolean keyless = catalogue.access().keys(id).isEmpty();
-            // The lookup itself uses the first capsule. Any other that is in use is being fetched under its present key.
- boolean isFree = !catalogue.holds(id) && !catalogue.isOwn(manifest) && (manifest.equals(manifests.getFirst()) || !catalogue.isInUse(id));
- if (keyless || isFree) {
+            // The lookup itself uses the first capsule. Any other that is in use is being fetched under its present
+            // key.
+            boolean isFree = !catalogue.holds(id)
+                    && !catalogue.isOwn(manifest)
+                    && (manifest.equals(manifests.getFirst()) || !catalogue.isInUse(id));
+            if (keyless || isFree) {
                 catalogue.access().bind(id, key, writes);
             }
             if (keyless && catalogue.holds(id)) {
