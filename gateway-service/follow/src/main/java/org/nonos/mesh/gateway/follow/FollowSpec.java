@@ -3,6 +3,11 @@ package org.nonos.mesh.gateway.follow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.nonos.mesh.admin.follow.NewFollowJson;
+import org.nonos.mesh.protocol.text.Durations;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.follow.FollowDelay;
 import org.nonos.mesh.zone.follow.LabelName;
@@ -66,6 +71,45 @@ public record FollowSpec(
                 direct,
                 listen,
                 folder);
+    }
+
+    FollowSpec linked(Optional<ZoneLink> other) {
+        return new FollowSpec(name, other, terms, delay, probePath, live, reportAs, replica, direct, listen, folder);
+    }
+
+    /** Returns the request that repeats this follow. It has no link, which a follow keeps by itself. */
+    public NewFollowJson options() {
+        return new NewFollowJson(
+                action(),
+                null,
+                terms.atNode(),
+                terms.listed(),
+                terms.allowed().isEmpty() ? null : String.join(",", terms.allowed()),
+                terms.required(),
+                delay.equals(FollowDelay.NONE) ? null : typed(delay),
+                terms.serves() ? probePath : null,
+                live,
+                null,
+                reportAs.isPresent(),
+                reportAs.filter(it -> !it.isEmpty()).orElse(null),
+                direct,
+                listen.map(ListenAddress::text).orElse(null),
+                replica);
+    }
+
+    private static String typed(FollowDelay delay) {
+        return LongStream.of(delay.minMillis(), delay.maxMillis())
+                .distinct()
+                .mapToObj(FollowSpec::inLargestUnit)
+                .collect(Collectors.joining(".."));
+    }
+
+    private static String inLargestUnit(long millis) {
+        String unit = Stream.of("d", "h", "m", "s")
+                .filter(it -> millis % Durations.unitMillis(it) == 0)
+                .findFirst()
+                .orElse("ms");
+        return millis == 0 ? "0s" : millis / Durations.unitMillis(unit) + unit;
     }
 
     public String action() {

@@ -89,6 +89,34 @@ public final class FollowTable {
                 open(stored);
             }
         }
+        if (!dormant) {
+            storeBorrowedLinks();
+        }
+    }
+
+    /** A row of release 0.6.0 may rely on the link of another follow, which can be stopped. */
+    private void storeBorrowedLinks() {
+        for (FollowRow row :
+                follows.values().stream().map(it -> it.follow().row()).toList()) {
+            FollowSpec spec = withKnownLink(row.spec());
+            if (!row.declared() && !spec.equals(row.spec())) {
+                FollowRow linked = new FollowRow(spec, false, row.state());
+                parts.rows().put(FollowRow.key(spec.name()), linked);
+                open(linked);
+            }
+        }
+    }
+
+    /**
+     * Gives options without a link the one that the follow has already, so that it stays with its zone. If only other follows know the zone's
+     * name, the follow gets their link, and so outlives them.
+     */
+    private FollowSpec withKnownLink(FollowSpec spec) {
+        Petname zone = spec.name().zone();
+        return spec.linked(spec.link()
+                .or(() -> Optional.ofNullable(follows.get(spec.name()))
+                        .flatMap(it -> it.follow().spec().link()))
+                .or(() -> linkOf(zone).filter(_ -> !parts.labels().isNamed(zone))));
     }
 
     private FollowRow changed(Optional<FollowRow> before, FollowSpec spec, boolean declared) {
@@ -168,13 +196,14 @@ public final class FollowTable {
 
     /**
      * Begins a follow or replaces its options. A new follow is stored only if its label can be read and names a capsule. An existing one
-     * takes new options even while its label has expired.
+     * takes new options even while its label has expired, and keeps its link unless they have another.
      *
      * @param dropRequirement whether a follow that requires a proof is to stop doing so; otherwise it keeps its requirement unless
      *     the new options have another
      */
-    public FollowStatus put(FollowSpec spec, boolean dropRequirement) {
-        requireChangeable(spec.name());
+    public FollowStatus put(FollowSpec asked, boolean dropRequirement) {
+        requireChangeable(asked.name());
+        FollowSpec spec = withKnownLink(asked);
         RolloutInput lookup;
         try {
             Sighting sighting = parts.labels().lookUp(spec, false).sighting();

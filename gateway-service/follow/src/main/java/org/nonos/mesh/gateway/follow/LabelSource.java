@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.follow;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.ZoneSignals;
@@ -22,6 +23,11 @@ public interface LabelSource {
 
     /** Returns whether the zone had no label at all when this node last read it. It asks no other node. */
     default boolean hasNoLabels(FollowSpec spec) {
+        return false;
+    }
+
+    /** Returns whether this is a petname or the name of an own zone. It asks no other node. */
+    default boolean isNamed(Petname zone) {
         return false;
     }
 

@@ -9,6 +9,7 @@ import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.LabelTarget;
+import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.ZoneSignals;
@@ -24,6 +25,11 @@ public record ZoneLabels(NodeRoles roles) implements LabelSource {
         } catch (ZoneFailure _) {
             return Optional.empty();
         }
+    }
+
+    @Override
+    public boolean isNamed(Petname zone) {
+        return roles.names().find(zone).isPresent() || roles.owned().named(zone).isPresent();
     }
 
     private ZoneLink linkOf(FollowSpec spec) {

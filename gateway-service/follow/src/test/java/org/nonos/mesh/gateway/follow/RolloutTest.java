@@ -9,6 +9,7 @@ import static org.nonos.mesh.zone.rollout.RolloutStatus.Phase.WAITING;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -540,5 +541,71 @@ class RolloutTest {
         round();
 
         assertThat(requests).hasSize(1);
+    }
+
+    private static FollowSpec withoutLink(String entry) {
+        return FollowSyntax.entry(List.of(entry.split(" ")));
+    }
+
+    private Optional<Bytes32> wantedAfterCheck(FollowSpec of) {
+        table.check(of.name());
+        return table.status(of.name()).rollout().state().wanted().map(Release::capsule);
+    }
+
+    @Test
+    void newOptionsWithoutALinkKeepTheFollowAtItsZone() {
+        restart();
+        put("start stable.shop", false);
+        node.setLabel("shop", "stable", THREE.hex());
+
+        table.put(withoutLink("start stable.shop listen=8081"), false);
+        restart();
+        point(TWO);
+
+        assertThat(wantedAfterCheck(spec)).contains(TWO);
+    }
+
+    @Test
+    void aFollowOutlivesTheOneFromWhichItGotItsLink() {
+        owner.setLabel("shop", "canary", TWO.hex());
+        FollowSpec canary = withoutLink("seed canary.shop");
+        restart();
+        put("start stable.shop", false);
+        node.roles.resolver().fallBackTo(table::linkOf);
+        table.put(canary, false);
+
+        table.remove(spec.name());
+        restart();
+        owner.setLabel("shop", "canary", THREE.hex());
+
+        assertThat(wantedAfterCheck(canary)).contains(THREE);
+    }
+
+    @Test
+    void aStoredFollowThatReliesOnAnothersLinkGetsItAtTheStart() {
+        owner.setLabel("shop", "canary", TWO.hex());
+        FollowSpec canary = withoutLink("seed canary.shop");
+        restart();
+        put("start stable.shop", false);
+        table.parts().rows().put(FollowRow.key(canary.name()), new FollowRow(canary, false, RolloutState.EMPTY));
+
+        restart();
+        table.remove(spec.name());
+        restart();
+
+        assertThat(wantedAfterCheck(canary)).contains(TWO);
+    }
+
+    @Test
+    void aFollowByPetnameTakesNoLinkFromAnotherFollow() {
+        owner.setLabel("other", "canary", TWO.hex());
+        FollowSpec canary = withoutLink("seed canary.shop");
+        restart();
+        put("start stable.shop", false);
+        node.roles.addName(
+                canary.name().zone(), ZoneLink.to(owner.owned("other").address()), false);
+
+        assertThat(table.put(canary, false).spec().link()).isEmpty();
+        assertThat(wantedAfterCheck(canary)).contains(TWO);
     }
 }

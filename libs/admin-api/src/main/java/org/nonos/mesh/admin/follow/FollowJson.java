@@ -31,6 +31,8 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param folder the folder that a declared follow writes; its link {@code current} leads to the version's files
  * @param waitsFor why the follow does not switch although no delay holds it, such as another server's turn or a restore
  * @param approvalProblem why the follow has refused the approvals that the label carries now
+ * @param options the request that repeats a site or seed, without its link; change it and send it to change one option
+ * @param hasLink whether a site or seed has a link of its own; otherwise it follows whatever the zone's name means on this node
  */
 public record FollowJson(
         String name,
@@ -60,7 +62,9 @@ public record FollowJson(
         @Nullable String listen,
         @Nullable String folder,
         @Nullable String waitsFor,
-        @Nullable String approvalProblem) {
+        @Nullable String approvalProblem,
+        @Nullable NewFollowJson options,
+        @Nullable Boolean hasLink) {
 
     /** The action of a follow that a command runs. */
     public static final String FOLDER = "folder";
@@ -68,6 +72,69 @@ public record FollowJson(
     /** A node of release 0.4.0 does not send the requirement. */
     public FollowJson {
         require = Objects.requireNonNullElse(require, List.of());
+    }
+
+    /** Describes a follow as release 0.6.0 did. */
+    public FollowJson(
+            String name,
+            String action,
+            boolean declared,
+            boolean listed,
+            String state,
+            @Nullable FollowedVersionJson wanted,
+            @Nullable FollowedVersionJson running,
+            @Nullable FollowedVersionJson previous,
+            @Nullable String address,
+            long switchAtMillis,
+            long switchedAtMillis,
+            long confirmedAtMillis,
+            long expiresAtMillis,
+            boolean stale,
+            @Nullable String problem,
+            @Nullable String problemCode,
+            @Nullable String lookupProblem,
+            List<String> require,
+            @Nullable FollowedVersionJson suspended,
+            long behindSinceMillis,
+            boolean expiresSoon,
+            long switches,
+            @Nullable String jobId,
+            boolean direct,
+            @Nullable String listen,
+            @Nullable String folder,
+            @Nullable String waitsFor,
+            @Nullable String approvalProblem) {
+        this(
+                name,
+                action,
+                declared,
+                listed,
+                state,
+                wanted,
+                running,
+                previous,
+                address,
+                switchAtMillis,
+                switchedAtMillis,
+                confirmedAtMillis,
+                expiresAtMillis,
+                stale,
+                problem,
+                problemCode,
+                lookupProblem,
+                require,
+                suspended,
+                behindSinceMillis,
+                expiresSoon,
+                switches,
+                jobId,
+                direct,
+                listen,
+                folder,
+                waitsFor,
+                approvalProblem,
+                null,
+                null);
     }
 
     /** Describes a follow as release 0.5.0 did. */

@@ -33,6 +33,8 @@ public final class FollowJsonBuilder {
     private @Nullable String folder;
     private @Nullable String waitsFor;
     private @Nullable String approvalProblem;
+    private @Nullable NewFollowJson options;
+    private @Nullable Boolean hasLink;
 
     public FollowJsonBuilder name(String name) {
         this.name = name;
@@ -174,6 +176,16 @@ public final class FollowJsonBuilder {
         return this;
     }
 
+    public FollowJsonBuilder options(@Nullable NewFollowJson options) {
+        this.options = options;
+        return this;
+    }
+
+    public FollowJsonBuilder hasLink(@Nullable Boolean hasLink) {
+        this.hasLink = hasLink;
+        return this;
+    }
+
     public FollowJson build() {
         return new FollowJson(
                 name,
@@ -203,6 +215,8 @@ public final class FollowJsonBuilder {
                 listen,
                 folder,
                 waitsFor,
-                approvalProblem);
+                approvalProblem,
+                options,
+                hasLink);
     }
 }

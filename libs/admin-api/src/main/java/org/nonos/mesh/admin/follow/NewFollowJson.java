@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A request to follow a label. Only the action is required.
  *
  * @param action {@code start} serves each version, and {@code seed} holds and offers it
- * @param link the zone's link, if the node has no name for the zone
+ * @param link the zone's link, if the node has no name for the zone; without one, an existing follow keeps its own
  * @param atNode whether the site is served at the node's own address instead of a hidden one
  * @param listed whether a hidden site fetches in public, which reveals its host
  * @param allow the permissions that a version may ask for, such as {@code clock,random}

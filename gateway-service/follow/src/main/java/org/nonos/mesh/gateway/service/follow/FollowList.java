@@ -101,6 +101,11 @@ public final class FollowList implements FollowedLabels {
                 .direct(follow.spec().direct())
                 .listen(follow.spec().listen().map(ListenAddress::text).orElse(null))
                 .folder(follow.spec().folder().orElse(null))
+                .options(follow.folder().isPresent() ? null : follow.spec().options())
+                .hasLink(
+                        follow.folder().isPresent()
+                                ? null
+                                : follow.spec().link().isPresent())
                 .jobId(follow.folder().map(FollowStatus.Folder::jobId).orElse(null));
         return follow.folder().filter(FollowStatus.Folder::silent).isPresent()
                 ? FolderFollows.silenced(described)

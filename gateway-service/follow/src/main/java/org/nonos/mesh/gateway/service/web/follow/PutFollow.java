@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary =
                 "Starts following a label, or replaces the options of the follow, and responds once the"
-                        + " label has been read. A follow keeps its requirement unless `require` names another or `dropRequire` is true. The status is 409 `conflict` if the settings declare this follow.")
+                        + " label has been read. A follow keeps its link unless `link` gives another, and its requirement unless `require` names another or `dropRequire` is true. The status is 409 `conflict` if the settings declare this follow.")
 record PutFollow(FollowTable follows, FollowList list, FollowMetrics metrics) {
 
     @PutMapping("/follows/{name}")
