@@ -176,7 +176,7 @@ class MistakesTest extends WithMesh {
         mesh.advance(Intervals.HOUR);
         assertThat(owner.roles
                         .tickets()
-                        .refreshed()
+                        .refreshed(_ -> {})
                         .getFirst()
                         .quota()
                         .orElseThrow()

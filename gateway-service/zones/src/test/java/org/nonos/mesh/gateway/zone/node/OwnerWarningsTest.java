@@ -16,6 +16,7 @@ import org.nonos.mesh.gateway.zone.mirror.Grant;
 import org.nonos.mesh.gateway.zone.owner.OwnerWarning;
 import org.nonos.mesh.gateway.zone.owner.OwnerWarning.Kind;
 import org.nonos.mesh.gateway.zone.owner.ShareRequest;
+import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.WebAddress;
 import org.nonos.mesh.zone.ZoneEntry;
@@ -160,5 +161,36 @@ class OwnerWarningsTest extends WithMesh {
         assertThat(owner.owned(other).holders()).containsExactly(small.id);
         mesh.advance(Intervals.SECOND);
         assertThat(warnings(other)).containsExactly(Kind.MIRROR_REFUSES);
+    }
+
+    private void listMirrors() {
+        mesh.advance(11, Intervals.SECOND);
+        owner.roles.tickets().refreshed(owner.roles.ownerUpkeep()::doubt);
+        mesh.advance(3, Intervals.SECOND);
+    }
+
+    @Test
+    void aCopyUnderARevokedTicketCountsUntilTheMirrorDeletesIt() {
+        mesh.advance(3, Intervals.HOUR);
+        mirror.roles.mirror().revoke(grant, false);
+        small.roles.mirror().revoke(smallGrant, false);
+        listMirrors();
+        assertThat(owner.owned(link).holders()).containsExactlyInAnyOrder(mirror.id, small.id);
+
+        mirror.roles.mirror().revoke(grant, true);
+        small.roles.mirror().revoke(smallGrant, true);
+        listMirrors();
+        assertThat(owner.owned(link).holders()).isEmpty();
+        assertThat(owner.status(link).state()).isEqualTo(ZoneStatus.State.LOCAL);
+        assertThat(reader.get(link)).isEqualTo(FIRST);
+    }
+
+    @Test
+    void aMirrorThatReportsLessStoredDataIsChecked() {
+        mesh.advance(3, Intervals.HOUR);
+        listMirrors();
+        mirror.roles.deny(List.of(owner.owned(link).hash()));
+        listMirrors();
+        assertThat(owner.owned(link).holders()).containsExactly(small.id);
     }
 }

@@ -282,9 +282,9 @@ public final class OwnerService {
         return owner.useMirror(ticket);
     }
 
-    /** Returns the tickets with the quotas that their mirrors report. */
+    /** Returns the tickets with the quotas that their mirrors report. The zones of a mirror that may have deleted copies are checked. */
     public List<TicketTable.HeldTicket> mirrors() {
-        return roles.tickets().refreshed();
+        return roles.tickets().refreshed(roles.ownerUpkeep()::doubt);
     }
 
     public void forgetMirror(NodeId mirror) {

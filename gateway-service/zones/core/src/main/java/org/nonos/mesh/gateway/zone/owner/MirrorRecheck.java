@@ -1,8 +1,11 @@
 package org.nonos.mesh.gateway.zone.owner;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
 import org.nonos.mesh.protocol.bound.BoundedMap;
@@ -11,7 +14,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.HeadSettings;
 
 /**
- * Checks the other zones at a mirror that has refused one. Its operator may have revoked the ticket and deleted all of them, and the
+ * Checks the zones at a mirror that has refused one, or that reports a revoked ticket or less stored data. Its operator may have revoked the ticket and deleted all of them, and the
  * owner should not learn that only at the next daily check.
  */
 final class MirrorRecheck {
@@ -32,16 +35,32 @@ final class MirrorRecheck {
         if (!isDue(mirror, justChanged)) {
             return;
         }
-        List<Bytes32> held = parts.store().zones().stream()
-                .filter(zone -> !zone.equals(refusedZone))
-                .filter(zone -> parts.store()
-                        .find(zone)
-                        .filter(it -> !it.head().isWithdrawn() && it.holders().contains(mirror))
-                        .isPresent())
-                .toList();
+        List<Bytes32> held =
+                heldBy(mirror).filter(zone -> !zone.equals(refusedZone)).toList();
         held.forEach(parts.settled()::remove);
         held.stream().limit(MAX_CHECKED_AT_ONCE).forEach(zone -> check(zone, mirror));
         visitSoon.accept(held);
+    }
+
+    /** A revoked ticket is reported again and again while its copies stay, so the zones get full visits only once a copy is missing. */
+    void doubt(NodeId mirror) {
+        List<Bytes32> held = heldBy(mirror).toList();
+        held.stream().limit(MAX_CHECKED_AT_ONCE).forEach(zone -> check(zone, mirror));
+        if (!heldBy(mirror).collect(Collectors.toSet()).containsAll(held)) {
+            held.forEach(parts.settled()::remove);
+            visitSoon.accept(held);
+        }
+    }
+
+    /** Returns the live zones for which the mirror counts as a copy, beginning with the one that was changed last. */
+    private Stream<Bytes32> heldBy(NodeId mirror) {
+        return parts.store().zones().stream()
+                .flatMap(zone -> parts.store().find(zone).stream())
+                .filter(it -> it.head().isLive(parts.context().nowMillis())
+                        && it.holders().contains(mirror))
+                .sorted(Comparator.comparingLong((OwnedZone it) -> it.head().signedAtMillis())
+                        .reversed())
+                .map(OwnedZone::hash);
     }
 
     /** Each recheck finds further refusals, and a refused zone is offered again every hour; neither starts another round. */

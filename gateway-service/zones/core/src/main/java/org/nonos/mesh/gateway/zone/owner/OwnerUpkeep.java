@@ -13,6 +13,7 @@ import org.nonos.mesh.gateway.zone.Schedule;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.remote.Route;
 import org.nonos.mesh.gateway.zone.store.Scrubber;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
@@ -88,6 +89,11 @@ public final class OwnerUpkeep {
     /** Each further zone adds a second, so that the visits are spread out. */
     private void visitWithin(Collection<Bytes32> zones, long millis) {
         zones.forEach(zone -> schedule.wake(zone, context.jitter(millis + (zones.size() - 1) * Intervals.SECOND)));
+    }
+
+    /** Checks that a mirror still has the copies that it is counted for. It blocks. */
+    public void doubt(NodeId mirror) {
+        recheck.doubt(mirror);
     }
 
     public StatusTable statuses() {

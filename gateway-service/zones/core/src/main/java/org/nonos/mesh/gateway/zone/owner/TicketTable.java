@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -276,15 +277,28 @@ public final class TicketTable {
                 "This node has no ticket for that mirror; mesh mirror list shows those that it has.");
     }
 
-    /** Asks the mirrors for their quotas unless it has just done so, and waits briefly for them. */
-    public List<HeldTicket> refreshed() {
+    /**
+     * Asks the mirrors for their quotas unless it has just done so, and waits briefly for them.
+     *
+     * @param onDoubt is given each mirror whose answer shows that it may have deleted copies; it may block
+     */
+    public List<HeldTicket> refreshed(Consumer<NodeId> onDoubt) {
         long now = context.steadyMillis();
         List<HeldTicket> asked =
                 refreshAtMillis.getAndUpdate(due -> due <= now ? now + REFRESH_MILLIS : due) <= now ? all() : List.of();
         Mailbox<HeldTicket> ended = context.executor().newMailbox();
         asked.forEach(held -> context.executor().execute(() -> {
-            check(held.ticket()).ifPresent(reply -> update(held.ticket(), reply));
-            ended.put(held);
+            try {
+                check(held.ticket())
+                        .flatMap(reply -> update(held.ticket(), reply))
+                        .filter(quota -> quota.quotaBytes() == 0
+                                || held.quota()
+                                        .filter(before -> quota.usedBytes() < before.usedBytes())
+                                        .isPresent())
+                        .ifPresent(_ -> onDoubt.accept(held.ticket().mirror()));
+            } finally {
+                ended.put(held);
+            }
         }));
         asked.forEach(_ -> ended.take(now + REFRESH_TIMEOUT_MILLIS - context.steadyMillis()));
         return all();
@@ -297,11 +311,13 @@ public final class TicketTable {
                 new ZoneRequest.CheckTicket(ticket.secret()));
     }
 
-    private synchronized void update(Ticket ticket, ZoneReply reply) {
+    private synchronized Optional<ZoneReply.Quota> update(Ticket ticket, ZoneReply reply) {
         if ((reply == ZoneReply.Refusal.NO_CONSENT ? new ZoneReply.Quota(0, 0) : reply) instanceof ZoneReply.Quota quota
                 && Arrays.equals(secretFor(ticket.mirror()), ticket.secret())) {
             table.put(ticket.mirror().key(), new HeldTicket(ticket, Optional.of(quota)));
+            return Optional.of(quota);
         }
+        return Optional.empty();
     }
 
     public List<HeldTicket> all() {
