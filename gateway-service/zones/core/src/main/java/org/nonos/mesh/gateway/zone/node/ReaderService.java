@@ -2,6 +2,8 @@ package org.nonos.mesh.gateway.zone.node;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import org.nonos.mesh.gateway.zone.reader.FoundZone;
 import org.nonos.mesh.gateway.zone.reader.LookupMode;
 import org.nonos.mesh.gateway.zone.reader.NameLookup;
 import org.nonos.mesh.gateway.zone.reader.PetnameTable;
@@ -37,10 +39,14 @@ public final class ReaderService {
      * @param whole whether the whole zone is fetched, so that its mirror does not learn which part is wanted
      */
     public Opened open(String typed, boolean stale, boolean whole, DirectChoice choice, LookupMode mode) {
-        NameLookup lookup = new NameLookup(link -> roles.lookup().find(link, stale, choice, mode));
+        Function<ZoneLink, FoundZone> find = link -> roles.lookup().find(link, stale, choice, mode);
+        NameLookup lookup = new NameLookup(find);
         return switch (roles.resolver().resolve(typed, lookup::find)) {
-            case Resolution.Zone(ZoneLink link) ->
-                new Opened.Files(reads().open(lookup.find(link), link.path(), whole));
+            case Resolution.Zone(ZoneLink link) -> {
+                ReadTable.Read read = reads().open(lookup.find(link), link.path(), whole);
+                reads().lookups().note(read, () -> findAgain(typed, link.path(), find), mode != LookupMode.SINGLE);
+                yield new Opened.Files(read);
+            }
             case Resolution.Target target ->
                 new Opened.Label(
                         target,
@@ -48,6 +54,13 @@ public final class ReaderService {
                         lookup.last().filter(_ -> mode != LookupMode.SINGLE).map(reads()::openLabels));
             case Resolution.Pending _ -> throw new IllegalStateException("a label is unresolved");
         };
+    }
+
+    private Optional<FoundZone> findAgain(String typed, String path, Function<ZoneLink, FoundZone> find) {
+        return roles.resolver().resolve(typed, find) instanceof Resolution.Zone(ZoneLink link)
+                        && link.path().equals(path)
+                ? Optional.of(find.apply(link))
+                : Optional.empty();
     }
 
     /** Returns the reads that are open. */

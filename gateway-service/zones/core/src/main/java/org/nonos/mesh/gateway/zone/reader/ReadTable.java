@@ -38,7 +38,7 @@ import org.nonos.mesh.zone.ZoneReader;
 
 /** The reads that are open. Each stays with one version, and shares its legs among its downloads. */
 public final class ReadTable {
-    private static final int MAX_READS = 256;
+    static final int MAX_READS = 256;
 
     /** A larger download that is saved whole would only evict what is read again. */
     private static final long MAX_CACHED_COPY_BYTES = 32L << 20;
@@ -89,6 +89,7 @@ public final class ReadTable {
 
     private final DenyList denied;
     private final Map<String, Read> reads = Collections.synchronizedMap(new BoundedMap<>(MAX_READS));
+    private final ReadLookups lookups;
     private final DownloadQueue downloads;
     private final Semaphore chunksAhead = new Semaphore(MAX_CHUNKS_AHEAD);
 
@@ -98,6 +99,7 @@ public final class ReadTable {
         this.own = own;
         this.cache = cache;
         this.denied = denied;
+        this.lookups = new ReadLookups(context);
         this.downloads = new DownloadQueue(context.executor());
     }
 
@@ -191,7 +193,12 @@ public final class ReadTable {
                 .findFirst();
     }
 
+    public ReadLookups lookups() {
+        return lookups;
+    }
+
     public Read require(String id) {
+        lookups.touch(id);
         return Optional.ofNullable(reads.get(id))
                 .orElseThrow(() -> new ZoneFailure(
                         ZoneFailure.Reason.NO_SUCH_READ, "This read has expired; open the link again."));

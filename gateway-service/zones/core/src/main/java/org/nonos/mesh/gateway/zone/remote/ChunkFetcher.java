@@ -88,7 +88,7 @@ public final class ChunkFetcher {
                     .orElseThrow(
                             () -> new ZoneFailure(
                                     ZoneFailure.Reason.UNREACHABLE,
-                                    "The link is valid, but no node that has its files could be reached; try again when its owner or a mirror is online."));
+                                    "No node that has these files could be reached; try again when its owner or a mirror is online."));
         } finally {
             cancel(pending);
         }

@@ -24,6 +24,15 @@ final class Downloads {
 
     private Downloads() {}
 
+    /** Returns the read for a request of its files. */
+    static Mono<ReadTable.Read> begin(ReadTable reads, String id) {
+        return ZoneCalls.call(() -> {
+            ReadTable.Read read = reads.require(id);
+            reads.lookups().begin(read);
+            return read;
+        });
+    }
+
     /** @param all whether the body has all files of the read */
     static Mono<Void> send(ReadTable reads, ReadTable.Read read, boolean all, ServerHttpResponse response, Body body) {
         response.getHeaders().setContentType(MediaType.APPLICATION_OCTET_STREAM);

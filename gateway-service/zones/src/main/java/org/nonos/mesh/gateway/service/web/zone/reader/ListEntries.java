@@ -3,7 +3,6 @@ package org.nonos.mesh.gateway.service.web.zone.reader;
 import java.util.HexFormat;
 import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.zone.ZoneEntry;
 import org.springframework.http.server.reactive.ServerHttpResponse;
@@ -21,7 +20,7 @@ record ListEntries(ReaderService reader) {
 
     @GetMapping("/reads/{id}/entries")
     Mono<Void> listEntries(@PathVariable String id, ServerHttpResponse response) {
-        return ZoneCalls.call(() -> reader.reads().require(id))
+        return Downloads.begin(reader.reads(), id)
                 .flatMap(read -> Downloads.send(reader.reads(), read, false, response, (files, out) -> {
                     // Not closed after a failure, which would complete the array.
                     JsonGenerator json =

@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.archive.TarSink;
 import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
@@ -35,7 +34,7 @@ record ReadArchive(ReaderService reader) {
         if (from < 0 || offset < 0) {
             throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "from and offset must be 0 or more.");
         }
-        return ZoneCalls.call(() -> reads.require(id))
+        return Downloads.begin(reads, id)
                 .flatMap(read -> Downloads.send(reads, read, only.isEmpty(), response, (files, out) -> {
                     TarSink tar = new TarSink(out, read.zone().head().signedAtMillis());
                     read.selection().orElseThrow().copy(files, only, from, offset, tar);

@@ -5,7 +5,6 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.ByteRange;
-import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.gateway.zone.reader.Selection;
 import org.nonos.mesh.zone.ZoneEntry;
@@ -27,7 +26,7 @@ record ReadFile(ReaderService reader) {
             @PathVariable String id,
             @RequestHeader(name = HttpHeaders.RANGE, required = false) @Nullable String range,
             ServerHttpResponse response) {
-        return ZoneCalls.call(() -> reader.reads().require(id)).flatMap(read -> {
+        return Downloads.begin(reader.reads(), id).flatMap(read -> {
             ZoneEntry file = read.selection()
                     .flatMap(Selection::file)
                     .orElseThrow(() -> CallFailure.conflict(

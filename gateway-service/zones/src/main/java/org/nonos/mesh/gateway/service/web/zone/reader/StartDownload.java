@@ -24,6 +24,7 @@ import reactor.netty.http.server.HttpServerResponse;
 
 @ApiEndpoint(
         summary = "Returns the file, or the folder as a ZIP archive, as an attachment with the given name."
+                + " It first repeats the lookup, unless that is less than two seconds old. The status is 409 `conflict` if the owner has replaced the files since then."
                 + " It needs the admin token.",
         adminOnly = true)
 @Import(DownloadTable.class)
@@ -44,6 +45,24 @@ record StartDownload(ReaderService reader, DownloadTable downloads) {
                         CallFailure.notFound(ErrorCodes.NO_SUCH_FILE, "This zone has only labels; read one of them."));
         DownloadProgress progress = downloads.of(read);
         progress.start();
+        return requireCurrent(read)
+                .then(Mono.defer(() -> stream(read, selection, name, progress, response)))
+                .doOnError(e -> progress.fail(e instanceof CallFailure failure ? failure.detail() : INTERRUPTED))
+                .doFinally(_ -> progress.fail(INTERRUPTED))
+                .or(progress.whenCancelled().then(disconnect(response)));
+    }
+
+    private Mono<Void> requireCurrent(ReadTable.Read read) {
+        return ZoneCalls.run(() -> reader.reads().lookups().requireCurrent(read));
+    }
+
+    /** Holders delete withdrawn and replaced files, so a download that finds none asks whether that is the cause. */
+    private Mono<Void> stream(
+            ReadTable.Read read,
+            Selection selection,
+            String name,
+            DownloadProgress progress,
+            ServerHttpResponse response) {
         selection.file().ifPresent(file -> response.getHeaders().setContentLength(file.bytes()));
         response.getHeaders()
                 .setContentDisposition(ContentDisposition.attachment()
@@ -54,9 +73,10 @@ record StartDownload(ReaderService reader, DownloadTable downloads) {
                 .map(file -> file(file, progress))
                 .orElseGet(() -> zip(selection, name, read.zone().head().signedAtMillis(), progress));
         return Downloads.send(reader.reads(), read, true, response, body)
-                .doOnError(e -> progress.fail(e instanceof CallFailure failure ? failure.detail() : INTERRUPTED))
-                .doFinally(_ -> progress.fail(INTERRUPTED))
-                .or(progress.whenCancelled().then(disconnect(response)));
+                .onErrorResume(
+                        CallFailure.class,
+                        e -> (e.code().equals(ErrorCodes.LINK_UNREACHABLE) ? requireCurrent(read) : Mono.<Void>empty())
+                                .then(Mono.error(e)));
     }
 
     private static Downloads.Body file(ZoneEntry file, DownloadProgress progress) {
