@@ -330,8 +330,11 @@ public final class ErrorCodes {
     /** 409: the release is empty or has lost most of its files; {@code allowShrink} accepts it. */
     public static final String RELEASE_SHRUNK = "release-shrunk";
 
-    /** 409: the label has a change that began after this publish; {@code allowOlder} replaces that change. */
+    /** 409: the label has a change that began after this publish, which {@code allowOlder} replaces, or it does not name the expected capsule. */
     public static final String RELEASE_SUPERSEDED = "release-superseded";
+
+    /** 409: the release has failed on a server or was undone, and the request does not name it. */
+    public static final String RELEASE_FAILED = "release-failed";
 
     /** 403: the token can only publish under its label. */
     public static final String PUBLISH_ONLY_TOKEN = "publish-only-token";

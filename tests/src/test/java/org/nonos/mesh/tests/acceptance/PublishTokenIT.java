@@ -91,8 +91,8 @@ class PublishTokenIT {
         assertThat(second.err()).contains("a publish token cannot lower that");
         assertThat(withToken(token, "rollout", "undo", LABEL).done())
                 .contains(first.id().substring(0, 8));
-        assertThat(withToken(token, "rollout", "undo", LABEL).refused())
-                .contains("only a release that it has published");
+        assertThat(withToken(token, "rollout", "undo", LABEL).done())
+                .contains("already names capsule " + first.id().substring(0, 8));
         assertThat(withToken(token, "rollout", "status", LABEL, "--wait", "--capsule", second.id())
                         .status())
                 .isEqualTo(ExitCode.CANNOT_TELL);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.follow.ReportApi;
@@ -72,11 +73,35 @@ class RolloutStatusIT {
         Typed failed = awaitRollout();
         assertThat(failed.status()).as(failed.toString()).isEqualTo(ExitCode.FAILED);
         assertThat(failed.out()).containsPattern("web-1: .*status 3");
+        aFailedReleaseMovesOnlyByName();
 
         publish("three");
         assertThat(status().knownState()).isEqualTo(RolloutStatusJson.State.PENDING);
         follow("exit 0").done();
         assertThat(awaitRollout().done()).contains("(three)");
+    }
+
+    private void aFailedReleaseMovesOnlyByName() {
+        String bad = status().capsuleId().substring(0, 8);
+        Object[] job = {"capsule", "publish", work.resolve("site"), "--as", LABEL, "--version-label", "two"};
+        assertThat(publisher.mesh("rollout", "promote", LABEL, "prod.shop").refused())
+                .contains("has failed", "--retry " + bad);
+        assertThat(publisher.mesh(job).refused()).contains("has failed", "--retry " + bad);
+        assertThat(publisher
+                        .mesh("rollout", "undo", LABEL, "--if-current", "0123abcd")
+                        .refused())
+                .contains("not the expected one");
+
+        assertThat(publisher.mesh("rollout", "undo", LABEL, "--if-current", bad).done())
+                .contains("now names", "(one)");
+        assertThat(publisher.mesh("rollout", "undo", LABEL).done()).contains("already names", "(one)");
+        assertThat(publisher.mesh(job).refused()).contains("--retry " + bad);
+
+        assertThat(publisher
+                        .mesh(Stream.concat(Stream.of(job), Stream.of("--retry", bad))
+                                .toArray())
+                        .err())
+                .contains("now names this capsule");
     }
 
     private void aFolderThatChangesItsLabelSignsOff() {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param allowOlder accepts a publish that began before the label's latest change
  * @param noPatches moves the label without making patches
  * @param approvals holds the text of each maintainer's approval
+ * @param retry is the whole or short id of the label's release with the same bytes, if that one has failed or was undone
  */
 public record NewReleaseJson(
         @Nullable String capsuleId,
@@ -19,7 +20,20 @@ public record NewReleaseJson(
         @Nullable Boolean allowShrink,
         @Nullable Boolean allowOlder,
         @Nullable Boolean noPatches,
-        @Nullable List<String> approvals) {
+        @Nullable List<String> approvals,
+        @Nullable String retry) {
+
+    /** Asks for a move that is refused if the same bytes have failed before. */
+    public NewReleaseJson(
+            @Nullable String capsuleId,
+            @Nullable Integer retain,
+            @Nullable Boolean allowShrink,
+            @Nullable Boolean allowOlder,
+            @Nullable Boolean noPatches,
+            @Nullable List<String> approvals) {
+        this(capsuleId, retain, allowShrink, allowOlder, noPatches, approvals, null);
+    }
+
     /** Asks for a move with patches. */
     public NewReleaseJson(
             @Nullable String capsuleId,

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param noPatches moves the label without making patches
  * @param approvals holds the text of each maintainer's approval
  * @param ifComplete refuses a release whose rollout under the other label has not completed
+ * @param capsuleId is the whole or short id of the release to promote; the node refuses if the other label names another one
+ * @param retry is the whole or short id of a release that is to be promoted although it has failed or was undone
  */
 public record PromotionJson(
         @Nullable String from,
@@ -21,9 +23,23 @@ public record PromotionJson(
         @Nullable Boolean allowMissing,
         @Nullable Boolean noPatches,
         @Nullable List<String> approvals,
-        @Nullable Boolean ifComplete) {
+        @Nullable Boolean ifComplete,
+        @Nullable String capsuleId,
+        @Nullable String retry) {
 
-    /** Asks for a move whatever the other label's servers have reported. */
+    /** Asks for whichever release the other label names now, unless it has failed. */
+    public PromotionJson(
+            @Nullable String from,
+            @Nullable Integer retain,
+            @Nullable Boolean allowShrink,
+            @Nullable Boolean allowMissing,
+            @Nullable Boolean noPatches,
+            @Nullable List<String> approvals,
+            @Nullable Boolean ifComplete) {
+        this(from, retain, allowShrink, allowMissing, noPatches, approvals, ifComplete, null, null);
+    }
+
+    /** Asks for a move even if the other label's rollout has not completed yet. */
     public PromotionJson(
             @Nullable String from,
             @Nullable Integer retain,

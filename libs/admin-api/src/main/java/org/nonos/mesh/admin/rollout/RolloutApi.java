@@ -121,7 +121,7 @@ public final class RolloutApi {
                 .timeout(MOVE_TIMEOUT);
     }
 
-    /** Points the label at an earlier release. A second undo without a target reverses the first, so do not retry it blindly. */
+    /** Points the label at an earlier release. Repeating the call changes nothing, unless the label has moved in between; {@code ifCurrent} guards against that. */
     public static Call<LabelMoveJson> undo(String name, UndoJson undo) {
         return Call.post(LabelMoveJson.class, "rollouts/{name}/undo", name)
                 .json(undo)

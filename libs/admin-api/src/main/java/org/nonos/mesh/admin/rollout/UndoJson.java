@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for a label to go back. Without a target, it goes back to the previous release.
+ * Asks for a label to go back. Without a target, it goes back to the previous release, unless that one has failed or an undo has just left it.
  *
  * @param toRevision is a revision of the history; 0 means the previous release
  * @param to is the whole or short id of a capsule in the history
@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param noPatches moves the label without making patches
  * @param approvals holds the text of each maintainer's approval
  * @param lastGood goes to the newest release whose rollout has completed, and excludes a target
+ * @param ifCurrent is the whole or short id of the release to take back; the node refuses to replace any other
  */
 public record UndoJson(
         @Nullable Long toRevision,
@@ -19,9 +20,21 @@ public record UndoJson(
         @Nullable Boolean allowMissing,
         @Nullable Boolean noPatches,
         @Nullable List<String> approvals,
-        @Nullable Boolean lastGood) {
+        @Nullable Boolean lastGood,
+        @Nullable String ifCurrent) {
     /** This request goes back to the previous release. */
     public static final UndoJson PREVIOUS = new UndoJson(null, null, null);
+
+    /** Asks for a move whichever release the label names now. */
+    public UndoJson(
+            @Nullable Long toRevision,
+            @Nullable String to,
+            @Nullable Boolean allowMissing,
+            @Nullable Boolean noPatches,
+            @Nullable List<String> approvals,
+            @Nullable Boolean lastGood) {
+        this(toRevision, to, allowMissing, noPatches, approvals, lastGood, null);
+    }
 
     /** Asks for the previous release, or for a target. */
     public UndoJson(

@@ -53,6 +53,16 @@ public final class ReleaseOptions {
         public boolean allowed;
     }
 
+    /** Overrides the guard against a release that is known to be bad. It takes an id, so that a script cannot give it for all releases. */
+    public static final class Retry {
+        @Option(
+                names = "--retry",
+                paramLabel = "ID",
+                description =
+                        "Release this capsule or its content again, although it has failed on a server or was undone. The refusal names the id.")
+        public @Nullable String capsule;
+    }
+
     /** Switches off the patches of one move. */
     public static final class Patches {
         @Option(

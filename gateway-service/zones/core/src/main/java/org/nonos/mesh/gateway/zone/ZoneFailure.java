@@ -29,6 +29,7 @@ public final class ZoneFailure extends RuntimeException {
         NO_SUCH_CAPSULE,
         SHRUNK,
         SUPERSEDED,
+        KNOWN_BAD,
         UNAPPROVED,
         NO_ROOM
     }

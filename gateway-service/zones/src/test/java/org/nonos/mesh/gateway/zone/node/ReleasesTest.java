@@ -473,13 +473,14 @@ class ReleasesTest extends WithMesh {
     }
 
     @Test
-    void theLastGoodReleaseIsFoundBehindTwoBadOnesAndAPlainUndoWarns() {
+    void theLastGoodReleaseIsFoundBehindTwoBadOnesWhichAnUndoMustName() {
         Bytes32 good = publishWithOutcome("good", Revision.Outcome.COMPLETE);
         publishWithOutcome("bad", Revision.Outcome.FAILED);
         publishWithOutcome("worse", Revision.Outcome.FAILED);
         restart();
 
-        assertThat(releases.undo(STABLE, Optional.empty(), Optional.empty(), USUAL)
+        assertFails(Reason.KNOWN_BAD, this::undo);
+        assertThat(releases.undo(STABLE, Optional.of(2L), Optional.empty(), USUAL)
                         .failedUnder())
                 .contains(STABLE);
         assertThat(releases.undoToLastGood(STABLE, USUAL).failedUnder()).isEmpty();
@@ -494,7 +495,8 @@ class ReleasesTest extends WithMesh {
 
         releases.record(STABLE, capsule, Revision.Outcome.FAILED);
         assertFails(ZoneFailure.Reason.CONFLICT, () -> releases.promote(STABLE, CANARY, true, USUAL));
-        assertThat(releases.promote(STABLE, CANARY, USUAL).failedUnder()).contains(STABLE);
+        assertThat(releases.promote(STABLE, CANARY, retry(capsule)).failedUnder())
+                .contains(STABLE);
 
         releases.record(STABLE, capsule, Revision.Outcome.COMPLETE);
         assertThat(releases.promote(STABLE, CANARY, true, USUAL).failedUnder()).isEmpty();
@@ -527,22 +529,25 @@ class ReleasesTest extends WithMesh {
                 () -> releases.undo(STABLE, Optional.empty(), Optional.empty(), USUAL.by(Optional.of("other"))));
         releases.undo(STABLE, Optional.empty(), Optional.empty(), own);
         assertNames(operators);
-        assertFails(ZoneFailure.Reason.CONFLICT, () -> releases.undo(STABLE, Optional.empty(), Optional.empty(), own));
+        assertThat(releases.undo(STABLE, Optional.empty(), Optional.empty(), own)
+                        .changed())
+                .isFalse();
+        assertNames(operators);
     }
 
     @Test
-    void aRepeatedPublishOfAFailedReleaseIsANewOneThatDisplacesNoOther() {
+    void aRetryOfAFailedReleaseIsANewOneThatDisplacesNoOther() {
         Bytes32 earlier = publish(STABLE, "a", retain(2));
         Bytes32 failed = publishWithOutcome("b", Revision.Outcome.FAILED);
 
-        Bytes32 again = publish("b");
+        Bytes32 again = publish(STABLE, "b", retry(failed));
 
         assertThat(again).isNotEqualTo(failed);
         assertThat(store.held).containsExactlyInAnyOrder(earlier, again);
     }
 
     @Test
-    void aReleaseThatFailsAfterItHasCompletedIsLeftButStaysAWayBack() {
+    void aReleaseThatFailsAfterItHasCompletedIsLeftAndReturnsOnlyByName() {
         Bytes32 first = publishWithOutcome("a", Revision.Outcome.COMPLETE);
         releases.record(STABLE, first, Revision.Outcome.UNHEALTHY);
         publishWithOutcome("never complete", Revision.Outcome.UNHEALTHY);
@@ -552,9 +557,139 @@ class ReleasesTest extends WithMesh {
                 .as("a repeated publish, which would restart nothing")
                 .isEqualTo(third);
 
-        releases.undoToLastGood(STABLE, USUAL);
+        assertFails(Reason.KNOWN_BAD, () -> releases.undoToLastGood(STABLE, USUAL));
+        releases.undo(STABLE, Optional.empty(), Optional.of(first.hex()), USUAL);
 
         assertNames(first);
+    }
+
+    private static MoveOptions retry(Bytes32 capsule) {
+        return USUAL.retrying(ShortId.print(capsule));
+    }
+
+    @Test
+    void aRepeatedUndoChangesNothingAndLetsARepairPass() {
+        publish("a");
+        Bytes32 second = publish("b");
+        publish("c");
+        undo();
+        Bytes32 repair = upload(STABLE, "d", 10);
+        restart();
+
+        undo();
+
+        assertNames(second);
+        assertThat(history()).hasSize(4);
+        releases.release(STABLE, repair, USUAL);
+        assertNames(repair);
+    }
+
+    @Test
+    void aRepeatedUndoOfARemovalGoesNoFurther() {
+        publish("a");
+        Bytes32 second = publish("b");
+        releases.removeLabel("shop", STABLE.label());
+        undo();
+        undo();
+        assertNames(second);
+    }
+
+    @Test
+    void aNamedReturnToAnUndoneReleaseCanBeUndone() {
+        Bytes32 first = publish("a");
+        publish("b");
+        undo();
+        releases.undo(STABLE, Optional.of(2L), Optional.empty(), USUAL);
+        undo();
+        undo();
+        assertNames(first);
+    }
+
+    @Test
+    void aRepeatedUndoToTheLastGoodReleaseDoesNotReturnToTheOneThatItLeft() {
+        Bytes32 first = publishWithOutcome("a", Revision.Outcome.COMPLETE);
+        releases.record(STABLE, publishWithOutcome("b", Revision.Outcome.COMPLETE), Revision.Outcome.UNHEALTHY);
+        releases.undoToLastGood(STABLE, USUAL);
+
+        assertThat(releases.undoToLastGood(STABLE, USUAL).changed()).isFalse();
+        assertNames(first);
+    }
+
+    @Test
+    void anUndoReplacesOnlyTheExpectedRelease() {
+        publish("a");
+        Bytes32 seen = publish("b");
+        Bytes32 newer = publish("c");
+        MoveOptions stale = USUAL.expecting(seen.hex());
+
+        assertFails(Reason.SUPERSEDED, () -> releases.undo(STABLE, Optional.of(1L), Optional.empty(), stale));
+        assertFails(Reason.SUPERSEDED, () -> releases.undo(STABLE, Optional.empty(), Optional.empty(), stale));
+        assertFails(Reason.SUPERSEDED, () -> releases.promote(STABLE, CANARY, stale));
+        assertNames(newer);
+
+        MoveOptions fresh = USUAL.expecting(ShortId.print(newer));
+        releases.promote(STABLE, CANARY, fresh);
+        releases.undo(STABLE, Optional.empty(), Optional.empty(), fresh);
+        assertThat(releases.undo(STABLE, Optional.empty(), Optional.empty(), fresh)
+                        .changed())
+                .isFalse();
+        assertNames(seen);
+    }
+
+    @Test
+    void aPublishThatEndsWhileAnUndoIsEncodedIsNotReplacedUnseen() {
+        publish("a");
+        Bytes32 seen = publish("b");
+        Bytes32 newer = upload(STABLE, "c", 10);
+        store.whileEncoding.add(() -> releases.release(STABLE, newer, USUAL));
+
+        assertFails(
+                Reason.SUPERSEDED,
+                () -> releases.undo(STABLE, Optional.empty(), Optional.empty(), USUAL.expecting(seen.hex())));
+        assertNames(newer);
+    }
+
+    @Test
+    void aFailureUnderAnyLabelStopsAPromotionUntilTheReleaseIsNamed() {
+        LabelName beta = new LabelName(new Label("beta"), STABLE.zone());
+        Bytes32 good = publish("a");
+        Bytes32 bad = publish(CANARY, "b", USUAL);
+        releases.promote(CANARY, beta, USUAL);
+        releases.record(CANARY, bad, Revision.Outcome.FAILED);
+        restart();
+
+        assertFails(Reason.KNOWN_BAD, () -> releases.promote(CANARY, STABLE, USUAL));
+        assertFails(Reason.KNOWN_BAD, () -> releases.promote(CANARY, STABLE, USUAL.expecting(bad.hex())));
+        assertFails(Reason.KNOWN_BAD, () -> releases.promote(CANARY, STABLE, retry(good)));
+        assertFails(Reason.KNOWN_BAD, () -> releases.promote(beta, STABLE, USUAL));
+        assertNames(good);
+
+        releases.promote(CANARY, STABLE, retry(bad));
+        assertNames(bad);
+    }
+
+    @Test
+    void aRepeatedJobDoesNotShipWhatHasFailedOrWasUndone() {
+        Bytes32 good = publish("a");
+        Bytes32 promoted = publish(CANARY, "b", USUAL);
+        releases.record(CANARY, promoted, Revision.Outcome.COMPLETE);
+        releases.promote(CANARY, STABLE, USUAL);
+        assertThat(releases.promote(CANARY, STABLE, USUAL).changed()).isFalse();
+        undo();
+        assertFails(Reason.KNOWN_BAD, () -> releases.promote(CANARY, STABLE, USUAL));
+        assertFails(Reason.KNOWN_BAD, () -> publish("b"));
+        assertNames(good);
+
+        Bytes32 failed = publishWithOutcome("c", Revision.Outcome.FAILED);
+        assertFails(Reason.KNOWN_BAD, () -> publish("c"));
+        Bytes32 repair = publish("d");
+        assertFails(Reason.KNOWN_BAD, () -> publish("c"));
+        assertNames(repair);
+
+        Bytes32 retried = publish(STABLE, "c", retry(failed));
+        assertNames(retried);
+        releases.record(STABLE, retried, Revision.Outcome.FAILED);
+        assertFails(Reason.KNOWN_BAD, () -> publish(STABLE, "c", retry(failed)));
     }
 
     private Bytes32 publishPrivately(LabelName name, String content) {

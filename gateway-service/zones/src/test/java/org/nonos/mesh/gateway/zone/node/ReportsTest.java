@@ -18,6 +18,10 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.message.RequestCodec;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
+import org.nonos.mesh.gateway.zone.release.MoveOptions;
+import org.nonos.mesh.gateway.zone.release.Revision;
+import org.nonos.mesh.gateway.zone.report.AcceptedNodes;
 import org.nonos.mesh.gateway.zone.report.ReportStore;
 import org.nonos.mesh.gateway.zone.report.ReportedLabel;
 import org.nonos.mesh.gateway.zone.report.RolloutSummary;
@@ -29,11 +33,13 @@ import org.nonos.mesh.zone.FollowerDetails;
 import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.FollowerReport.State;
 import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.ReportKey;
 import org.nonos.mesh.zone.ReportRemoval;
 import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.SealedReport;
 import org.nonos.mesh.zone.ZoneAddress;
+import org.nonos.mesh.zone.follow.LabelName;
 
 /** The reader follows the owner's label and reports on it. */
 @Tag("slow")
@@ -101,6 +107,39 @@ class ReportsTest extends WithMesh {
 
     private SealedReport sealed(String name) {
         return sealed(label.link().address(), "stable", name);
+    }
+
+    @Test
+    void aRefusalThatNobodyReadInTimeStopsAnUndoUnlessAStrangerReportedIt() {
+        LabelName name = new LabelName(new Label("stable"), new Petname("shop"));
+        MemoryCapsules store = new MemoryCapsules();
+        OwnerService zones = new OwnerService(
+                owner.roles, new LabelledCapsules(owner.context, owner.network, owner.roles.owned(), store));
+        ReleaseService releases = new ReleaseService(owner.context, owner.roles, zones, owner.storage.keys(), store);
+        RolloutOutcomes outcomes = new RolloutOutcomes(owner.context, owner.roles, releases, false);
+        for (Bytes32 capsule : List.of(BAD, GOOD)) {
+            releases.setLabel(
+                    "shop", name.label(), store.add(capsule, capsule.hex(), 1).hex(), MoveOptions.DEFAULT);
+        }
+        FollowerDetails details =
+                new FollowerDetails(false, false, 0, FollowerDetails.brief(BAD), 0, List.of(), Optional.empty());
+        reader.roles
+                .reportSender()
+                .submit("a", label, report("a", State.CURRENT, GOOD).with(details), OptionalLong.empty());
+        AcceptedNodes accepted = owner.roles.reportReader().accepted();
+
+        accepted.change(label, List.of(mirror.id), List.of());
+        outcomes.refreshForUndo(name);
+        assertThat(releases.recorded(name).outcomeOf(BAD)).isEqualTo(Revision.Outcome.UNKNOWN);
+
+        accepted.change(label, List.of(reader.id), List.of(mirror.id));
+        outcomes.refreshForUndo(name);
+        current("a");
+        outcomes.refresh(name);
+        assertFails(
+                ZoneFailure.Reason.KNOWN_BAD,
+                () -> releases.undo(name, Optional.empty(), Optional.empty(), MoveOptions.DEFAULT));
+        assertThat(releases.recorded(name).outcomeOf(GOOD)).isEqualTo(Revision.Outcome.COMPLETE);
     }
 
     @Test

@@ -77,6 +77,14 @@ public final class ReleaseText {
                         + move.name() + " goes to the newest one that has completed");
     }
 
+    /** Somebody who repeats an undo may mean to go back a second step. */
+    public static Optional<String> undoneAlready(LabelMoveJson move) {
+        return Optional.of(
+                        "note: an earlier undo has led to this release; to go to another one, choose it from mesh rollout history "
+                                + move.name() + ", and give it to mesh rollout undo --to")
+                .filter(_ -> !move.changed() && move.revision().cause().equals("undo"));
+    }
+
     /** Describes a command that has given new approvals to the release that the label names already. */
     public static Optional<String> renewed(LabelMoveJson move) {
         return Optional.of("the label now carries these approvals; mesh rollout status --wait " + move.name()

@@ -149,7 +149,8 @@ record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, Pub
                 options.shrink.allowed,
                 options.allowOlder,
                 noPatches ? true : null,
-                options.approval.texts());
+                options.approval.texts(),
+                options.retry.capsule);
     }
 
     /** @param patchProblem comes from {@link #makePatches}, and keeps the node from repeating work that has just failed */

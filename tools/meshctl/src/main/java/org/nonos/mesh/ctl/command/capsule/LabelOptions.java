@@ -43,6 +43,9 @@ final class LabelOptions {
             description = "Move the label even if a later publish or an undo has moved it since this command began.")
     boolean allowOlder;
 
+    @Mixin
+    ReleaseOptions.Retry retry = new ReleaseOptions.Retry();
+
     @Option(
             names = "--rescan",
             description =
@@ -51,9 +54,11 @@ final class LabelOptions {
 
     /** Returns the label, and refuses the other options if there is none. */
     Optional<LabelName> name() {
-        if ((retain.count() != null || shrink.allowed || allowOlder || patches.off) && as == null) {
+        if ((retain.count() != null || shrink.allowed || allowOlder || patches.off || retry.capsule != null)
+                && as == null) {
             throw new CtlFailure(
-                    ExitCode.USAGE, "--retain, --no-patches, --allow-shrink and --allow-older apply only with --as");
+                    ExitCode.USAGE,
+                    "--retain, --retry, --no-patches, --allow-shrink and --allow-older apply only with --as");
         }
         if (approval.isGiven() && as == null) {
             throw new CtlFailure(ExitCode.USAGE, "approvals are for a label, so --approval needs --as LABEL.ZONE");

@@ -216,7 +216,8 @@ public final class PublishCommand implements Callable<Integer> {
             NodeClient client, GuardedLabel label, String usualName, Optional<AttachedProof> attached)
             throws IOException {
         Answer<UploadedJson> uploaded = uploadFor(client, label, usualName, attached);
-        if (!uploaded.value().capsule().capsuleId().equals(label.begun().failedCapsuleId())
+        if ((release.retry.capsule == null && !release.approval.isGiven())
+                || !uploaded.value().capsule().capsuleId().equals(label.begun().failedCapsuleId())
                 || Source.isDescriptor(file)
                 || !(isFolder() || Files.isRegularFile(file))) {
             return uploaded;

@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl.command.rollout;
 
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.rollout.PromotionJson;
 import org.nonos.mesh.admin.rollout.RolloutApi;
 import org.nonos.mesh.ctl.option.ApprovalOption;
@@ -15,7 +16,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "promote",
         mixinStandardHelpOptions = true,
-        description = "Points a label at the release that another label names.")
+        description =
+                "Points a label at the release that another label names, unless that release has failed or was undone.")
 final class PromoteCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
@@ -30,6 +32,16 @@ final class PromoteCommand implements Callable<Integer> {
             names = "--if-complete",
             description = "Refuse a release whose rollout under the first label has not completed.")
     boolean ifComplete;
+
+    @Option(
+            names = "--capsule",
+            paramLabel = "ID",
+            description = "Refuse if the first label names another capsule than this one. Its short id is enough.")
+    @Nullable
+    String capsule;
+
+    @Mixin
+    ReleaseOptions.Retry retry = new ReleaseOptions.Retry();
 
     @Mixin
     ReleaseOptions.Retain retain = new ReleaseOptions.Retain();
@@ -56,7 +68,9 @@ final class PromoteCommand implements Callable<Integer> {
                 missing.allowed,
                 patches.noPatches(),
                 approval.texts(),
-                ifComplete ? Boolean.TRUE : null);
+                ifComplete ? Boolean.TRUE : null,
+                capsule,
+                retry.capsule);
         return RolloutCommand.move(node, name, approval, RolloutApi.promote(name.text(), promotion));
     }
 }

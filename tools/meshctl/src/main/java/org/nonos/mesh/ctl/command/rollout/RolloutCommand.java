@@ -60,6 +60,7 @@ public final class RolloutCommand {
             LabelMoveJson move = answer.value();
             node.show(System.out, answer, it -> System.out.println(ReleaseText.moved(it)));
             ReleaseText.failedBefore(move).ifPresent(System.err::println);
+            ReleaseText.undoneAlready(move).filter(_ -> !approval.isGiven()).ifPresent(System.err::println);
             ReleaseText.renewed(move).filter(_ -> approval.isGiven()).ifPresent(System.err::println);
             ReleaseText.cost(move).ifPresent(System.err::println);
             ReleaseText.patchProblem(move.patchProblem()).ifPresent(System.err::println);
@@ -91,7 +92,7 @@ public final class RolloutCommand {
                     ExitCode.TRY_LATER,
                     "the change is stored here, but "
                             + (move.undelivered() ? "no other node has it yet" : "it is not complete")
-                            + "; do not repeat this command, but "
+                            + "; you need not repeat this command, but "
                             + (onDemand ? "run mesh up" : "keep the node online")
                             + ", because the node keeps trying while it runs");
         }

@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "undo",
         mixinStandardHelpOptions = true,
-        description = "Points a label back at its previous release, or at another one of its history. This makes a"
-                + " new revision, so a second undo reverses the first.")
+        description = "Points a label back at its previous release, or at another one of its history. It goes to a"
+                + " release that has failed only if you name that release. Repeating the command changes nothing.")
 final class UndoCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
@@ -43,6 +43,14 @@ final class UndoCommand implements Callable<Integer> {
             description = "Go to the newest release whose rollout has completed. Repeating this changes nothing.")
     boolean lastGood;
 
+    @Option(
+            names = "--if-current",
+            paramLabel = "ID",
+            description =
+                    "Take back only this capsule, and refuse if the label has moved on to another. Its short id is enough.")
+    @Nullable
+    String ifCurrent;
+
     @Mixin
     ReleaseOptions.Missing missing = new ReleaseOptions.Missing();
 
@@ -58,6 +66,7 @@ final class UndoCommand implements Callable<Integer> {
             throw new CtlFailure(ExitCode.USAGE, "choose one of --to-revision, --to and --last-good");
         }
         LabelName name = RolloutCommand.name(label);
+
         return RolloutCommand.move(
                 node,
                 name,
@@ -70,6 +79,7 @@ final class UndoCommand implements Callable<Integer> {
                                 missing.allowed,
                                 patches.noPatches(),
                                 approval.texts(),
-                                lastGood ? Boolean.TRUE : null)));
+                                lastGood ? Boolean.TRUE : null,
+                                ifCurrent)));
     }
 }

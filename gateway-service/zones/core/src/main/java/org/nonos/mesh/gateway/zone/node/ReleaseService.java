@@ -4,12 +4,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.owner.OwnerStore;
+import org.nonos.mesh.gateway.zone.release.FailedReleases;
 import org.nonos.mesh.gateway.zone.release.HistoryTable;
 import org.nonos.mesh.gateway.zone.release.LabelHistory;
 import org.nonos.mesh.gateway.zone.release.MoveOptions;
@@ -65,7 +69,9 @@ public final class ReleaseService {
         }
     }
 
-    private record Move(Bytes32 capsule, Revision.Cause cause, String source, long ticket) {}
+    /** @param condition throws if the label's history forbids the move. It is applied again just before the label moves */
+    private record Move(
+            Bytes32 capsule, Revision.Cause cause, String source, long ticket, Consumer<LabelHistory> condition) {}
 
     /** Holds a move that has passed the guards, and the history at that time. */
     private record Planned(Move move, LabelHistory history) {}
@@ -88,6 +94,7 @@ public final class ReleaseService {
     private final LabelApprovals approvals;
     private final LateCompression compression;
     private final ZoneAccess access;
+    private final FailedReleases failures;
     private volatile BiConsumer<LabelName, Revision> onUnpatched = (_, _) -> {};
 
     public ReleaseService(
@@ -102,6 +109,7 @@ public final class ReleaseService {
         roles.resolver().tellHeadsTo(access::read);
         this.pruner = new ReleasePruner(context, table, store);
         this.patches = new ReleasePatches(store);
+        this.failures = new FailedReleases(table, store);
         this.approvals = new LabelApprovals(context, labels, table, store);
         this.compression = new LateCompression(context, table, labels, patches);
     }
@@ -318,38 +326,59 @@ public final class ReleaseService {
         if (!history.names(capsule)) {
             new ReleaseGuards(store, history, options).requireNewest(ticket);
         }
-        return new Move(capsule, Revision.Cause.PUBLISH, "", ticket);
+        return new Move(capsule, Revision.Cause.PUBLISH, "", ticket, it -> failures.checkPublish(it, capsule, options));
     }
 
+    /** Goes to the named release, or else to the previous one. Repeating this changes nothing. */
     public Moved undo(LabelName name, Optional<Long> revision, Optional<String> id, MoveOptions options) {
         return move(labels.name(name), options, label -> {
             LabelHistory history = requireReleases(label);
-            if (options.token().isPresent() && (revision.isPresent() || id.isPresent())) {
+            boolean named = revision.isPresent() || id.isPresent();
+            if (options.token().isPresent() && named) {
                 throw new ZoneFailure(
                         ZoneFailure.Reason.CONFLICT,
                         "A publish token can go back only to the previous release or to the last good one. Leave the target out.");
             }
-            requireOwnRelease(history, options);
             Optional<Bytes32> unrecorded =
                     id.filter(_ -> revision.isEmpty()).flatMap(it -> ReleaseChoice.inGap(history, it, store));
             if (unrecorded.isPresent()) {
-                return new Move(unrecorded.get(), Revision.Cause.SET, "", label.ticket());
+                return new Move(
+                        unrecorded.get(),
+                        Revision.Cause.SET,
+                        "",
+                        label.ticket(),
+                        it -> requireReplaceable(it, unrecorded.get(), options));
             }
-            Revision earlier = ReleaseChoice.forUndo(history, revision, id);
-            return new Move(earlier.capsule(), Revision.Cause.UNDO, String.valueOf(earlier.number()), label.ticket());
+            return goingBack(label, ReleaseChoice.forUndo(history, revision, id), named, options);
         });
     }
 
     /** Goes to the newest release that has completed. Repeating this changes nothing. */
     public Moved undoToLastGood(LabelName name, MoveOptions options) {
-        return move(labels.name(name), options, label -> {
-            LabelHistory history = requireReleases(label);
-            Revision good = ReleaseChoice.lastGood(history);
-            if (!history.names(good.capsule())) {
-                requireOwnRelease(history, options);
+        return move(
+                labels.name(name),
+                options,
+                label -> goingBack(label, ReleaseChoice.lastGood(requireReleases(label)), false, options));
+    }
+
+    private Move goingBack(OwnLabels.Locked label, Revision target, boolean named, MoveOptions options) {
+        Bytes32 capsule = target.capsule();
+        // A repeated undo takes no new ticket, which would supersede the publish of a repair.
+        boolean repeated = label.history().endsWithUndo() && label.history().names(capsule);
+        long ticket = repeated ? label.history().ticket() : label.ticket();
+        return new Move(capsule, Revision.Cause.UNDO, String.valueOf(target.number()), ticket, history -> {
+            requireReplaceable(history, capsule, options);
+            if (!named) {
+                failures.checkUndo(history, capsule, options);
             }
-            return new Move(good.capsule(), Revision.Cause.UNDO, String.valueOf(good.number()), label.ticket());
         });
+    }
+
+    private void requireReplaceable(LabelHistory history, Bytes32 target, MoveOptions options) {
+        if (!history.names(target)) {
+            requireOwnRelease(history, options);
+            new ReleaseGuards(store, history, options).requireExpected(history.name());
+        }
     }
 
     private static void requireOwnRelease(LabelHistory history, MoveOptions options) {
@@ -370,9 +399,9 @@ public final class ReleaseService {
 
     /** @param ifComplete refuses a release whose rollout under the first label has not completed */
     public Moved promote(LabelName from, LabelName to, boolean ifComplete, MoveOptions options) {
-        Revision source = labels.locked(labels.name(from), ReleaseService::requireReleases)
-                .current()
-                .orElseThrow(() -> noRelease(from));
+        LabelHistory origin = labels.locked(labels.name(from), ReleaseService::requireReleases);
+        Revision source = origin.current().orElseThrow(() -> noRelease(from));
+        new ReleaseGuards(store, origin, options).requireExpected(to);
         if (ifComplete && source.outcome() != Revision.Outcome.COMPLETE) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,
@@ -383,8 +412,14 @@ public final class ReleaseService {
         Moved moved = move(
                 labels.name(to),
                 options,
-                it -> new Move(source.capsule(), Revision.Cause.PROMOTE, from.text(), it.ticket()));
-        return source.outcome().hasFailed() ? moved.failed(from) : moved;
+                it -> new Move(
+                        source.capsule(),
+                        Revision.Cause.PROMOTE,
+                        from.text(),
+                        it.ticket(),
+                        history ->
+                                failures.checkPromotion(table.of(origin.name()), history, source.capsule(), options)));
+        return origin.outcomeOf(source.capsule()).hasFailed() ? moved.failed(from) : moved;
     }
 
     /** An unused name makes a new zone that has only this label. */
@@ -395,7 +430,7 @@ public final class ReleaseService {
                 .<LabelTarget>map(it -> new LabelTarget.Capsule(ReleaseChoice.expand(it, table.of(name), store)))
                 .orElseGet(() -> roles.typed().target(target));
         return value instanceof LabelTarget.Capsule(Bytes32 id, var _)
-                ? move(name, options, it -> new Move(id, Revision.Cause.SET, "", it.ticket()))
+                ? move(name, options, it -> new Move(id, Revision.Cause.SET, "", it.ticket(), _ -> {}))
                         .zone()
                 : end(name, Optional.of(value));
     }
@@ -481,6 +516,7 @@ public final class ReleaseService {
     }
 
     private Revision.Contents guard(LabelHistory before, Move move, MoveOptions options) {
+        move.condition().accept(before);
         ReleaseGuards guards = new ReleaseGuards(store, before, options);
         Revision.Contents contents = guards.requireAvailable(move.capsule());
         if (move.cause() == Revision.Cause.PUBLISH
@@ -540,11 +576,22 @@ public final class ReleaseService {
 
     /** Records how the servers have fared with this capsule. The label keeps a complete release until the next one has got that far. */
     void record(LabelName name, Bytes32 capsule, Revision.Outcome outcome) {
+        amend(name, history -> history.names(capsule) ? history.concluded(outcome) : history);
+    }
+
+    /** Records the refusals that servers remember, whichever capsule the label names by now. */
+    void recordRefusals(LabelName name, Predicate<Bytes32> isRefused) {
+        amend(name, history -> history.refused(isRefused));
+    }
+
+    /** Returns a label's history as it is stored, without waiting for a move that is under way. */
+    LabelHistory recorded(LabelName name) {
+        return table.of(labels.name(name));
+    }
+
+    private void amend(LabelName name, UnaryOperator<LabelHistory> change) {
         try {
-            labels.locked(labels.name(name), label -> {
-                LabelHistory history = label.history();
-                return history.names(capsule) ? table.put(history.concluded(outcome)) : history;
-            });
+            labels.locked(labels.name(name), label -> table.put(change.apply(label.history())));
         } catch (ZoneFailure _) {
             // The zone is somebody else's, or the disk is full. The status that led here is true in both cases.
         }

@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.release.LabelHistory;
 import org.nonos.mesh.gateway.zone.release.Revision;
 import org.nonos.mesh.gateway.zone.report.RolloutSummary;
+import org.nonos.mesh.zone.FollowerDetails;
 import org.nonos.mesh.zone.follow.LabelName;
 
 /**
@@ -70,6 +73,33 @@ public final class RolloutOutcomes {
         }
     }
 
+    /**
+     * Reads a label's reports unless its release has completed, and returns whether it did. A server remembers only its last refusal, so this
+     * precedes the next release. A label on which no server has ever reported is not kept waiting.
+     */
+    public boolean refreshIfUnsettled(LabelName name) {
+        LabelHistory history = releases.recorded(name);
+        boolean unsettled = history.current()
+                        .filter(it -> it.outcome() != Revision.Outcome.COMPLETE)
+                        .isPresent()
+                && history.revisions().stream().anyMatch(it -> it.outcome() != Revision.Outcome.UNKNOWN);
+        if (unsettled) {
+            refresh(name);
+        }
+        return unsettled;
+    }
+
+    /** Reads a label's reports unless the history knows how the previous release has fared, so that most undos do not wait. */
+    public void refreshForUndo(LabelName name) {
+        LabelHistory history = releases.recorded(name);
+        if (history.endsWithUndo()
+                || history.previous()
+                        .filter(it -> history.outcomeOf(it.capsule()) == Revision.Outcome.UNKNOWN)
+                        .isPresent()) {
+            refresh(name);
+        }
+    }
+
     /** Records what a reading of the reports has shown. */
     public void record(LabelName name, RolloutSummary summary, RolloutSummary.Outcome outcome) {
         if (!summary.servers().isEmpty() || !summary.members().missing().isEmpty()) {
@@ -86,6 +116,11 @@ public final class RolloutOutcomes {
                                     : Revision.Outcome.FAILED;
                         case PENDING, OVERFLOW -> Revision.Outcome.PENDING;
                     });
+            Set<Long> refused = summary.servers().stream()
+                    .map(it -> it.report().details().refused())
+                    .filter(it -> it != 0)
+                    .collect(Collectors.toSet());
+            releases.recordRefusals(name, capsule -> refused.contains(FollowerDetails.brief(capsule)));
         }
     }
 }

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -141,6 +142,47 @@ public record LabelHistory(
                 .filter(it -> it.hasCompleted() || it.hasFailed())
                 .findFirst()
                 .orElse(Revision.Outcome.UNKNOWN);
+    }
+
+    /**
+     * Records that servers have refused these capsules at some time. The label may have moved on before anybody read their reports. A
+     * capsule that has a result keeps it, because the refusal may be older than that result.
+     */
+    public LabelHistory refused(Predicate<Bytes32> isRefused) {
+        return with(
+                policy,
+                it -> isRefused.test(it.capsule())
+                                && outcomeOf(it.capsule()) == Revision.Outcome.UNKNOWN
+                                && revisionOf(it.capsule()).equals(Optional.of(it))
+                        ? it.with(it.token(), Revision.Outcome.FAILED)
+                        : it);
+    }
+
+    /** Returns whether the label has last left this capsule through an undo to an older release. */
+    public boolean wasUndone(Bytes32 capsule) {
+        int next = revisionOf(capsule).map(revisions::indexOf).orElse(revisions.size()) + 1;
+        return next < revisions.size() && goesBack(next);
+    }
+
+    /** Returns whether the current revision is an undo that went to an older release, or that restored a removed label. */
+    public boolean endsWithUndo() {
+        return active && revisions.size() > 1 && goesBack(revisions.size() - 1);
+    }
+
+    /** An undo with a target can also go forward, to a release that an earlier undo has left. */
+    private boolean goesBack(int index) {
+        return revisions.get(index).cause() == Revision.Cause.UNDO
+                && releasedAs(revisions.get(index).capsule(), index)
+                        <= releasedAs(revisions.get(index - 1).capsule(), index);
+    }
+
+    /** Returns the number of the capsule's last revision before this index that was no undo, or 0 if the history has forgotten it. */
+    private long releasedAs(Bytes32 capsule, int beforeIndex) {
+        return revisions.subList(0, beforeIndex).stream()
+                .filter(it -> it.capsule().equals(capsule) && it.cause() != Revision.Cause.UNDO)
+                .mapToLong(Revision::number)
+                .max()
+                .orElse(0);
     }
 
     /** Returns the copies that other labels must not prune. A label that has ended needs no releases. */

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.zone.release;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 
 /**
@@ -13,6 +14,8 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
  * @param cancelled says whether the caller has gone, in which case a label that waits for its patches does not move
  * @param approvals holds the text of each maintainer's approval
  * @param token is the id of the caller's publish token, and is empty for the operator
+ * @param retry is the whole or short id of a release that the caller wants although it has failed or was undone
+ * @param expected is the whole or short id of the release that an undo is to replace, or that a promotion is to take
  */
 public record MoveOptions(
         Optional<Integer> retain,
@@ -22,7 +25,9 @@ public record MoveOptions(
         boolean patches,
         BooleanSupplier cancelled,
         List<String> approvals,
-        Optional<String> token) {
+        Optional<String> token,
+        Optional<String> retry,
+        Optional<String> expected) {
 
     public static final MoveOptions DEFAULT = new MoveOptions(Optional.empty(), false, false, false);
 
@@ -35,18 +40,68 @@ public record MoveOptions(
     }
 
     public MoveOptions(Optional<Integer> retain, boolean allowShrink, boolean allowOlder, boolean allowMissing) {
-        this(retain, allowShrink, allowOlder, allowMissing, true, () -> false, List.of(), Optional.empty());
+        this(
+                retain,
+                allowShrink,
+                allowOlder,
+                allowMissing,
+                true,
+                () -> false,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public MoveOptions withPatches(boolean wanted, BooleanSupplier callerHasGone) {
-        return new MoveOptions(retain, allowShrink, allowOlder, allowMissing, wanted, callerHasGone, approvals, token);
+        return new MoveOptions(
+                retain,
+                allowShrink,
+                allowOlder,
+                allowMissing,
+                wanted,
+                callerHasGone,
+                approvals,
+                token,
+                retry,
+                expected);
     }
 
     public MoveOptions withApprovals(List<String> texts) {
-        return new MoveOptions(retain, allowShrink, allowOlder, allowMissing, patches, cancelled, texts, token);
+        return new MoveOptions(
+                retain, allowShrink, allowOlder, allowMissing, patches, cancelled, texts, token, retry, expected);
     }
 
     public MoveOptions by(Optional<String> tokenId) {
-        return new MoveOptions(retain, allowShrink, allowOlder, allowMissing, patches, cancelled, approvals, tokenId);
+        return new MoveOptions(
+                retain, allowShrink, allowOlder, allowMissing, patches, cancelled, approvals, tokenId, retry, expected);
+    }
+
+    public MoveOptions retrying(@Nullable String id) {
+        return new MoveOptions(
+                retain,
+                allowShrink,
+                allowOlder,
+                allowMissing,
+                patches,
+                cancelled,
+                approvals,
+                token,
+                Optional.ofNullable(id),
+                expected);
+    }
+
+    public MoveOptions expecting(@Nullable String id) {
+        return new MoveOptions(
+                retain,
+                allowShrink,
+                allowOlder,
+                allowMissing,
+                patches,
+                cancelled,
+                approvals,
+                token,
+                retry,
+                Optional.ofNullable(id));
     }
 }

@@ -11,7 +11,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 public final class ReleaseChoice {
     private ReleaseChoice() {}
 
-    /** Returns the revision to which an undo goes back. Without a number or an id, that is the previous release. */
+    /** Returns the revision to which an undo goes back. Without a number or an id, that is the previous release, or the current one if an undo has led there. */
     public static Revision forUndo(LabelHistory history, Optional<Long> number, Optional<String> id) {
         if (number.isPresent() && id.isPresent()) {
             throw new ZoneFailure(
@@ -30,6 +30,9 @@ public final class ReleaseChoice {
                     .flatMap(history::revisionOf)
                     .orElseThrow(() -> lacks(history, "release with that id"));
         }
+        if (history.endsWithUndo()) {
+            return history.current().orElseThrow();
+        }
         Revision previous = history.previous().orElseThrow(() -> lacks(history, "earlier release"));
         if (history.mayHaveGapAfter(previous.number())) {
             throw new ZoneFailure(
@@ -43,11 +46,12 @@ public final class ReleaseChoice {
         return previous;
     }
 
-    /** Returns the newest revision that has completed, unless a server has refused its release since. That is the current one only while it is healthy. */
+    /** Returns the newest revision that has completed, unless its release has since been refused or undone. That is the current one only while it is healthy. */
     public static Revision lastGood(LabelHistory history) {
         return history.revisions().reversed().stream()
                 .filter(it -> it.outcome().hasCompleted()
-                        && history.outcomeOf(it.capsule()).hasCompleted())
+                        && history.outcomeOf(it.capsule()).hasCompleted()
+                        && !history.wasUndone(it.capsule()))
                 .filter(it ->
                         !history.names(it.capsule()) || history.outcomeOf(it.capsule()) == Revision.Outcome.COMPLETE)
                 .findFirst()
@@ -74,6 +78,14 @@ public final class ReleaseChoice {
                                 ZoneFailure.Reason.NO_SUCH_CAPSULE,
                                 "This node knows no capsule whose id begins with " + id.digits()
                                         + ". Check it with mesh capsule list, or give the whole id and --allow-missing (allowMissing over REST)."));
+    }
+
+    /** Returns whether the text is the whole or short id of this capsule. */
+    public static boolean isIdOf(String typed, Bytes32 capsule) {
+        return TypedId.parse(typed)
+                .asOptional()
+                .map(capsule::equals)
+                .orElseGet(() -> shortId(typed).matches(capsule.hex()));
     }
 
     private static Optional<Bytes32> find(ShortId id, LabelHistory history, ReleaseStore store) {

@@ -6,6 +6,7 @@ import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.ArchiveNames;
+import org.nonos.mesh.zone.follow.LabelName;
 
 /** Refuses a publisher's likely mistakes before her label moves. Each refusal names its override. */
 public record ReleaseGuards(ReleaseStore store, LabelHistory history, MoveOptions options) {
@@ -30,6 +31,23 @@ public record ReleaseGuards(ReleaseStore store, LabelHistory history, MoveOption
                     "The label " + history.name().text() + " " + now + " because of a change that began after this "
                             + (cause == Revision.Cause.PUBLISH ? "publish" : "one")
                             + ", so it was not moved. To replace that change, " + remedy);
+        }
+    }
+
+    /** Refuses to go on if the label does not name the release that the caller has seen there. */
+    public void requireExpected(LabelName moved) {
+        Optional<Bytes32> current = history.current().map(Revision::capsule);
+        if (options.expected()
+                .filter(id -> current.filter(it -> ReleaseChoice.isIdOf(id, it)).isEmpty())
+                .isPresent()) {
+            String name = history.name().text();
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.SUPERSEDED,
+                    moved.text() + " was not moved, because " + name
+                            + current.map(it ->
+                                            " names capsule " + ShortId.print(it) + " now, and not the expected one")
+                                    .orElse(" was removed")
+                            + "; mesh rollout history " + name + " shows its changes.");
         }
     }
 

@@ -113,6 +113,7 @@ public final class ZoneCalls {
             case NO_SUCH_CAPSULE -> CallFailure.notFound(ErrorCodes.NO_SUCH_CAPSULE, detail);
             case SHRUNK -> CallFailure.conflict(ErrorCodes.RELEASE_SHRUNK, detail);
             case SUPERSEDED -> CallFailure.conflict(ErrorCodes.RELEASE_SUPERSEDED, detail);
+            case KNOWN_BAD -> CallFailure.conflict(ErrorCodes.RELEASE_FAILED, detail);
             case UNAPPROVED -> new CallFailure(CallFailure.Kind.UNPROCESSABLE, ErrorCodes.PROOF_REQUIRED, detail);
             case NO_ROOM -> new CallFailure(CallFailure.Kind.NO_ROOM, ErrorCodes.RESOURCE_EXHAUSTED, detail);
         };

@@ -24,7 +24,8 @@ record AddRelease(ReleaseService releases) {
                 name,
                 () -> ReleaseMapper.options(body.retain(), body.allowShrink(), body.allowOlder(), false)
                         .withApprovals(ReleaseMapper.texts(body.approvals()))
-                        .by(PublishScope.tokenOf(request)),
+                        .by(PublishScope.tokenOf(request))
+                        .retrying(body.retry()),
                 body.noPatches(),
                 (label, options) -> releases.release(label, capsule, options));
     }

@@ -6,17 +6,24 @@ import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.node.ReleaseService;
+import org.nonos.mesh.gateway.zone.node.RolloutOutcomes;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.follow.LabelName;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "Begins a publish under a label. The ticket orders it among the label's other changes.")
-record BeginPublish(ReleaseService releases, RealmService realm, MeshProperties mesh, ZoneContext context) {
+record BeginPublish(
+        ReleaseService releases,
+        RolloutOutcomes outcomes,
+        RealmService realm,
+        MeshProperties mesh,
+        ZoneContext context) {
     @PostMapping("/rollouts/{name}/begin")
     Mono<PublishTicketJson> beginPublish(@PathVariable String name) {
-        return ZoneCalls.call(() -> releases.begin(ReleaseMapper.name(name)))
+        return ZoneCalls.call(() -> begin(ReleaseMapper.name(name)))
                 .map(it -> new PublishTicketJson(
                         it.ticket(),
                         it.capsuleName().orElse(null),
@@ -24,6 +31,18 @@ record BeginPublish(ReleaseService releases, RealmService realm, MeshProperties 
                         it.needsApprovals(),
                         it.failed().map(Bytes32::hex).orElse(null),
                         untilNextCycleMillis()));
+    }
+
+    /** The ticket is taken before the reports are read, so that a slow reading cannot change the order of two publishes. */
+    private ReleaseService.Beginning begin(LabelName label) {
+        ReleaseService.Beginning first = releases.begin(label);
+        return outcomes.refreshIfUnsettled(label)
+                ? new ReleaseService.Beginning(
+                        first.ticket(),
+                        first.capsuleName(),
+                        first.needsApprovals(),
+                        releases.begin(label).failed())
+                : first;
     }
 
     private long untilNextCycleMillis() {

@@ -28,7 +28,9 @@ record PreparePatches(ReleaseService releases) {
         Bytes32 capsule = Params.capsule(Objects.requireNonNullElse(body.capsuleId(), ""));
         return ZoneCalls.cancellable(cancelled -> {
             MoveOptions options = ReleaseMapper.options(body.retain(), body.allowShrink(), body.allowOlder(), false)
-                    .withPatches(!Boolean.TRUE.equals(body.noPatches()), cancelled);
+                    .withPatches(!Boolean.TRUE.equals(body.noPatches()), cancelled)
+                    .withApprovals(ReleaseMapper.texts(body.approvals()))
+                    .retrying(body.retry());
             return ReleaseMapper.of(releases.preparePatches(
                     ReleaseMapper.name(name),
                     capsule,

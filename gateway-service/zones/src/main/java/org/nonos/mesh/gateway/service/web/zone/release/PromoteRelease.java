@@ -13,7 +13,9 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "Points a label at the capsule that the label `from` names.")
+@ApiEndpoint(
+        summary =
+                "Points a label at the capsule that the label `from` names, unless that release has failed or was undone.")
 record PromoteRelease(ReleaseService releases, RolloutOutcomes outcomes) {
     @PostMapping("/rollouts/{name}/promote")
     Mono<LabelMoveJson> promoteRelease(@PathVariable String name, @RequestBody PromotionJson body) {
@@ -24,11 +26,14 @@ record PromoteRelease(ReleaseService releases, RolloutOutcomes outcomes) {
         return ReleaseMapper.move(
                 name,
                 () -> ReleaseMapper.options(body.retain(), body.allowShrink(), false, body.allowMissing())
-                        .withApprovals(ReleaseMapper.texts(body.approvals())),
+                        .withApprovals(ReleaseMapper.texts(body.approvals()))
+                        .retrying(body.retry())
+                        .expecting(body.capsuleId()),
                 body.noPatches(),
                 (label, options) -> {
                     LabelName from = ReleaseMapper.name(body.from());
                     outcomes.refresh(from);
+                    outcomes.refreshIfUnsettled(label);
                     return releases.promote(from, label, Boolean.TRUE.equals(body.ifComplete()), options);
                 });
     }

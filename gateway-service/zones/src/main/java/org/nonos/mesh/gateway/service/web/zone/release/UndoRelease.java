@@ -19,7 +19,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "Points a label back at its previous release, at the last one that has completed, or at another one of its history.")
+                "Points a label back at its previous release, at the last one that has completed, or at another one of its history. Only a target can be a release that has failed. Repeating the call changes nothing.")
 record UndoRelease(ReleaseService releases, RolloutOutcomes outcomes) {
 
     @PostMapping("/rollouts/{name}/undo")
@@ -34,11 +34,20 @@ record UndoRelease(ReleaseService releases, RolloutOutcomes outcomes) {
                 () -> ReleaseMapper.options(
                                 null, false, false, PublishScope.limits(request) ? null : body.allowMissing())
                         .withApprovals(ReleaseMapper.texts(body.approvals()))
-                        .by(PublishScope.tokenOf(request)),
+                        .by(PublishScope.tokenOf(request))
+                        .expecting(body.ifCurrent()),
                 body.noPatches(),
                 (label, options) -> lastGood
                         ? undoToLastGood(label, options)
-                        : releases.undo(label, revision, Optional.ofNullable(body.to()), options));
+                        : undo(label, revision, Optional.ofNullable(body.to()), options));
+    }
+
+    private ReleaseService.Moved undo(
+            LabelName label, Optional<Long> revision, Optional<String> id, MoveOptions options) {
+        if (revision.isEmpty() && id.isEmpty()) {
+            outcomes.refreshForUndo(label);
+        }
+        return releases.undo(label, revision, id, options);
     }
 
     /** The current release may have failed since the node last read the reports. */
