@@ -13,7 +13,7 @@ public sealed interface Modem permits RNode, KissTnc, SatelliteReceiver {
         return new byte[0];
     }
 
-    /** What to write every few seconds so that it keeps a TCP connection open; empty if it has no idle timeout. */
+    /** What to write every few seconds to check its state, and so that it keeps a TCP connection open; may be empty. */
     default byte[] keepAlive() {
         return new byte[0];
     }

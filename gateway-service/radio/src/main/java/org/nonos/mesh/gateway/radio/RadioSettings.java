@@ -59,7 +59,7 @@ public record RadioSettings(
 
     public Modem modem(PortAddress port) {
         return switch (port.kind()) {
-            case RNODE -> new RNode(region.orElseThrow(), spreadingFactor, powerDbm);
+            case RNODE -> new RNode(region.orElseThrow(), spreadingFactor, powerDbm, transmit);
             case KISS -> new KissTnc(callSign, bitsPerSecond);
             case UDP -> new SatelliteReceiver();
         };

@@ -74,8 +74,7 @@ final class RadioPort {
         modem.opened();
         long setupAtNanos = nanos.getAsLong();
         long keepAliveAtNanos = setupAtNanos;
-        // A serial line has no timeout, and each query would light an RNode's display.
-        byte[] keepAlive = address.port() == 0 ? new byte[0] : modem.keepAlive();
+        byte[] keepAlive = modem.keepAlive();
         while (!stopped) {
             trouble = modem.trouble();
             if (trouble.isEmpty()) {
@@ -86,7 +85,10 @@ final class RadioPort {
                 }
             } else if (nanos.getAsLong() - setupAtNanos >= 0) {
                 // Many boards start anew when their line is opened, and miss what comes first.
-                device.write(modem.setup());
+                byte[] setup = modem.setup();
+                if (setup.length > 0) {
+                    device.write(setup);
+                }
                 setupAtNanos = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
             }
             if (keepAlive.length > 0 && nanos.getAsLong() - keepAliveAtNanos >= 0) {

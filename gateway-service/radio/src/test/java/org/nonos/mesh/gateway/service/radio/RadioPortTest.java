@@ -2,12 +2,12 @@ package org.nonos.mesh.gateway.service.radio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.gateway.radio.EmulatedRNode;
 import org.nonos.mesh.gateway.radio.PortAddress;
 import org.nonos.mesh.gateway.radio.RNode;
 import org.nonos.mesh.gateway.radio.Region;
@@ -22,9 +22,9 @@ class RadioPortTest {
             0);
     private long nowMillis;
 
-    /** Repeats settings, answers that its radio is on, and hangs up on a silent host, as the firmware does over TCP. */
+    /** Hangs up on a silent host, as the firmware does over TCP. */
     private final class Firmware implements Device {
-        private final ByteArrayOutputStream answers = new ByteArrayOutputStream();
+        private final EmulatedRNode board = new EmulatedRNode(Map.of(), 0);
         private long heardAtMillis;
 
         @Override
@@ -36,16 +36,13 @@ class RadioPortTest {
             if (nowMillis >= 60_000) {
                 port.stop();
             }
-            byte[] bytes = answers.toByteArray();
-            answers.reset();
-            return bytes;
+            return board.read();
         }
 
         @Override
         public void write(byte[] bytes) {
             heardAtMillis = nowMillis;
-            HexFormat hex = HexFormat.of();
-            answers.writeBytes(hex.parseHex(hex.formatHex(bytes).replace("c006ffc0", "c00601c0")));
+            board.write(bytes);
         }
 
         @Override
