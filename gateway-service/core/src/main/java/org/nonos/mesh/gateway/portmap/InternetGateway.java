@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 
@@ -20,9 +21,15 @@ record InternetGateway(Router router, String base, String service, String contro
     private static final Pattern CONNECTION =
             Pattern.compile("urn:schemas-upnp-org:service:WAN(IP|PPP)Connection:[12]");
     private static final int INVALID_ARGUMENTS = 402;
+    private static final int NO_SUCH_ENTRY = 714;
     private static final int CONFLICT = 718;
     private static final int ONLY_PERMANENT = 725;
     private static final int MOST_SERVICES = 4;
+
+    private static final String DESCRIPTION = "mesh";
+
+    /** A lease that is shorter than this might end before the next renewal. */
+    private static final long SHORT_LEASE_SECONDS = 2 * PortMapper.LONGEST_PAUSE_SECONDS;
 
     /** Another machine of the home may have the port already. */
     private static final int PORTS_TRIED = 4;
@@ -46,7 +53,8 @@ record InternetGateway(Router router, String base, String service, String contro
                         .limit(MOST_SERVICES));
     }
 
-    Mapping map(int port, long lifetimeSeconds) {
+    /** @param granted the outside port that the router has granted before, which is tried first; 0 if there is none */
+    Mapping map(int port, int granted, long lifetimeSeconds) {
         String address = call("GetExternalIPAddress", "");
         if (!address.contains("GetExternalIPAddressResponse")) {
             return refusal(address);
@@ -55,23 +63,78 @@ record InternetGateway(Router router, String base, String service, String contro
         if (!Endpoint.isPublic(host + ":" + port)) {
             return new Mapping.NotOutermost();
         }
-        for (int outside = port; ; outside++) {
-            String answer = add(port, outside, lifetimeSeconds);
-            // Some routers that have only permanent leases call any other an invalid argument.
-            if (errorCode(answer) == ONLY_PERMANENT || errorCode(answer) == INVALID_ARGUMENTS) {
-                answer = add(port, outside, 0);
+        int[] candidates = IntStream.concat(IntStream.of(granted), IntStream.range(port, port + PORTS_TRIED))
+                .filter(outside -> outside > 0 && outside <= 0xffff)
+                .distinct()
+                .toArray();
+        for (int outside : candidates) {
+            String answer = lease(port, outside, lifetimeSeconds);
+            if (errorCode(answer) == CONFLICT) {
+                String entry = entry(outside);
+                if (!isOwn(entry, port, outside == granted)) {
+                    continue;
+                }
+                // This router refuses to renew a lease. Deleting it may cut connections, so that waits until the lease
+                // is nearly over.
+                if (!endsSoon(entry)) {
+                    return Mapping.granted("UPnP", host, outside, lifetimeSeconds);
+                }
+                call("DeletePortMapping", which(outside));
+                answer = lease(port, outside, lifetimeSeconds);
             }
-            if (answer.contains("AddPortMappingResponse")) {
-                return Mapping.granted("UPnP", host, outside, lifetimeSeconds);
-            }
-            if (errorCode(answer) != CONFLICT || outside + 1 == port + PORTS_TRIED) {
-                return refusal(answer);
-            }
+            return answer.contains("AddPortMappingResponse")
+                    ? Mapping.granted("UPnP", host, outside, lifetimeSeconds)
+                    : refusal(answer);
+        }
+        return new Mapping.Refused("UPnP", CONFLICT);
+    }
+
+    /** A router that has restarted may have given the port to another machine, whose mapping must stay. */
+    void unmap(int port, int outside) {
+        String entry = entry(outside);
+        if (!isEntry(entry) || leadsHere(entry, port)) {
+            call("DeletePortMapping", which(outside));
         }
     }
 
-    void unmap(int outsidePort) {
-        call("DeletePortMapping", which(outsidePort));
+    private String entry(int outside) {
+        return call("GetSpecificPortMappingEntry", which(outside));
+    }
+
+    /**
+     * A forwarding that the user has entered at the router is not the node's, even if it leads here.
+     *
+     * @param grantedBefore decides if the router does not say who has the port
+     */
+    private boolean isOwn(String entry, int port, boolean grantedBefore) {
+        if (!isEntry(entry)) {
+            return grantedBefore && errorCode(entry) != NO_SUCH_ENTRY;
+        }
+        return leadsHere(entry, port)
+                && (grantedBefore || element(entry, "NewPortMappingDescription").equals(DESCRIPTION));
+    }
+
+    private static boolean isEntry(String answer) {
+        return !element(answer, "NewInternalClient").isEmpty();
+    }
+
+    private boolean leadsHere(String entry, int port) {
+        return element(entry, "NewInternalClient").equals(router.ownAddress().getHostAddress())
+                && element(entry, "NewInternalPort").equals(String.valueOf(port));
+    }
+
+    /** A duration of 0 means that the lease is permanent. */
+    private static boolean endsSoon(String entry) {
+        String seconds = element(entry, "NewLeaseDuration");
+        return seconds.matches("[1-9]\\d{0,9}") && Long.parseLong(seconds) < SHORT_LEASE_SECONDS;
+    }
+
+    private String lease(int port, int outside, long lifetimeSeconds) {
+        String answer = add(port, outside, lifetimeSeconds);
+        // Some routers that have only permanent leases call any other an invalid argument.
+        return errorCode(answer) == ONLY_PERMANENT || errorCode(answer) == INVALID_ARGUMENTS
+                ? add(port, outside, 0)
+                : answer;
     }
 
     private String add(int port, int outside, long lifetimeSeconds) {
@@ -81,7 +144,7 @@ record InternetGateway(Router router, String base, String service, String contro
                         + argument("InternalPort", port)
                         + argument("InternalClient", router.ownAddress().getHostAddress())
                         + argument("Enabled", 1)
-                        + argument("PortMappingDescription", "mesh")
+                        + argument("PortMappingDescription", DESCRIPTION)
                         + argument("LeaseDuration", lifetimeSeconds));
     }
 

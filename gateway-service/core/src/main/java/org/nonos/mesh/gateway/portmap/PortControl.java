@@ -21,8 +21,8 @@ public final class PortControl {
 
     private PortControl() {}
 
-    /** @param nonce the same for each renewal and for the deletion, which has a lifetime of 0 */
-    static Mapping byPcp(Router router, int port, long lifetimeSeconds, byte[] nonce) {
+    /** @param nonce the same for each renewal and for the deletion, which has a lifetime and a suggested port of 0 */
+    static Mapping byPcp(Router router, int port, int suggestedPort, long lifetimeSeconds, byte[] nonce) {
         byte[] request = new ByteWriter()
                 .u8(PCP_VERSION)
                 .u8(PCP_MAP)
@@ -34,7 +34,7 @@ public final class PortControl {
                 .u8(TCP)
                 .bytes(new byte[3])
                 .u16(port)
-                .u16(port)
+                .u16(suggestedPort)
                 .bytes(IPV4_IN_IPV6)
                 .u32(0)
                 .toArray();
@@ -61,12 +61,12 @@ public final class PortControl {
                 : code == PCP_NETWORK_FAILURE ? new Mapping.NotOutermost() : new Mapping.Refused("PCP", code);
     }
 
-    static Mapping byNatPmp(Router router, int port, long lifetimeSeconds) {
+    static Mapping byNatPmp(Router router, int port, int suggestedPort, long lifetimeSeconds) {
         byte[] request = new ByteWriter()
                 .u16(PMP_MAP_TCP)
                 .u16(0)
                 .u16(port)
-                .u16(lifetimeSeconds == 0 ? 0 : port)
+                .u16(suggestedPort)
                 .u32(lifetimeSeconds)
                 .toArray();
         return router.ask(new byte[] {0, PMP_ADDRESS})

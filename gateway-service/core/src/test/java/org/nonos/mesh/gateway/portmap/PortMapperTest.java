@@ -7,6 +7,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -100,5 +101,93 @@ class PortMapperTest {
         controlUrl = answering;
         assertThat(mapper.map(router("203.0.113.1", _ -> "AddPortMappingResponse")))
                 .isInstanceOf(Mapping.Mapped.class);
+    }
+
+    private static final EmulatedRouter.Entry NEIGHBOUR = new EmulatedRouter.Entry("192.168.1.9", 40_511, "mesh", 0);
+
+    private int mappedPort(Router router) {
+        return ((Mapping.Mapped) mapper.map(router)).outside().port();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PCP", "NAT-PMP", "UPnP"})
+    void theGrantedPortIsKeptWhenTheNodesOwnBecomesFreeAndWhenTheRouterRestarts(String protocol) {
+        EmulatedRouter router = new EmulatedRouter(protocol);
+        router.table.put(40_511, NEIGHBOUR);
+        assertThat(mappedPort(router)).isEqualTo(40_512);
+        router.table.remove(40_511);
+        assertThat(mappedPort(router)).isEqualTo(40_512);
+        router.table.clear();
+        assertThat(mappedPort(router)).isEqualTo(40_512);
+        mapper.unmap();
+        assertThat(router.table).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRouterThatRefusesRenewalsKeepsOnePortOpenForADay(boolean namesOwners) {
+        EmulatedRouter router = new EmulatedRouter("UPnP");
+        router.refusesRenewals = true;
+        router.namesOwners = namesOwners;
+        for (int renewal = 0; renewal < 24 * 12; renewal++) {
+            assertThat(mappedPort(router)).isEqualTo(40_511);
+            assertThat(router.table).containsOnlyKeys(40_511);
+            router.pass(300);
+            if (namesOwners) {
+                assertThat(router.table).as("the lease has not run out").isNotEmpty();
+            }
+        }
+        assertThat(router.deletions).isLessThan(14);
+    }
+
+    @Test
+    void theMappingOfAKilledNodeIsTakenOverButAUsersOwnForwardingIsNot() {
+        EmulatedRouter router = new EmulatedRouter("UPnP");
+        router.refusesRenewals = true;
+        router.table.put(40_511, new EmulatedRouter.Entry(EmulatedRouter.HERE, 40_511, "by hand", 0));
+        router.table.put(40_512, new EmulatedRouter.Entry(EmulatedRouter.HERE, 40_512, "mesh", 0));
+        router.table.put(40_513, new EmulatedRouter.Entry(EmulatedRouter.HERE, 40_511, "mesh", 0));
+        assertThat(mappedPort(router)).isEqualTo(40_513);
+        mapper.unmap();
+        assertThat(router.table).containsOnlyKeys(40_511, 40_512);
+    }
+
+    @Test
+    void aPortThatHasGoneToAnotherMachineIsLeftToIt() {
+        EmulatedRouter router = new EmulatedRouter("UPnP");
+        assertThat(mappedPort(router)).isEqualTo(40_511);
+        router.table.put(40_511, NEIGHBOUR);
+        assertThat(mappedPort(router)).isEqualTo(40_512);
+        router.table.put(40_512, NEIGHBOUR);
+        mapper.unmap();
+        assertThat(router.table).containsOnlyKeys(40_511, 40_512);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PCP", "NAT-PMP", "UPnP"})
+    void noPortStaysOpenOnARouterWithAPrivateAddress(String protocol) {
+        EmulatedRouter router = new EmulatedRouter(protocol);
+        assertThat(mappedPort(router)).isEqualTo(40_511);
+        router.outside = "100.64.0.9";
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(mapper.map(router)).isEqualTo(new Mapping.NotOutermost());
+            assertThat(router.table).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PCP", "NAT-PMP", "UPnP"})
+    void aMappingIsReleasedAfterAnUnansweredRenewalAndAfterAChangeOfRouter(String protocol) {
+        EmulatedRouter first = new EmulatedRouter(protocol);
+        EmulatedRouter second = new EmulatedRouter(protocol);
+        assertThat(mappedPort(first)).isEqualTo(40_511);
+        assertThat(mappedPort(second)).isEqualTo(40_511);
+        assertThat(first.table).isEmpty();
+
+        second.protocols = Set.of();
+        assertThat(mapper.map(second)).isEqualTo(new Mapping.Silent());
+        second.protocols = Set.of(protocol);
+        mapper.unmap();
+        assertThat(second.table).isEmpty();
     }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.portmap.Mapping;
 import org.nonos.mesh.gateway.portmap.PortControl;
 import org.nonos.mesh.gateway.portmap.PortMapper;
+import org.nonos.mesh.gateway.portmap.Router;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.discovery.Endpoint;
@@ -33,7 +34,7 @@ public final class MappingService implements AutoCloseable {
     public static final String INVITED_FILE = "invited";
 
     private static final Logger LOG = LoggerFactory.getLogger(MappingService.class);
-    private static final long GOODBYE_MILLIS = 1_000;
+    private static final long GOODBYE_MILLIS = 2_000;
 
     /** A router that speaks only UPnP first leaves the two other protocols unanswered. */
     private static final long FIRST_ANSWER_MILLIS = 8_000;
@@ -120,14 +121,11 @@ public final class MappingService implements AutoCloseable {
         if (number == round.get()) {
             PortMapper asking = Objects.requireNonNullElseGet(mapper, () -> new PortMapper(port, nonce));
             mapper = asking;
-            if (!mayAsk() && last instanceof Mapping.Mapped) {
+            Optional<Router> present = router.get().filter(_ -> mayAsk()).flatMap(RouterSockets::to);
+            if (present.isEmpty()) {
                 asking.unmap();
             }
-            last = router.get()
-                    .filter(_ -> mayAsk())
-                    .flatMap(RouterSockets::to)
-                    .map(asking::map)
-                    .orElseGet(Mapping.NotAsked::new);
+            last = present.map(asking::map).orElseGet(Mapping.NotAsked::new);
             thread.schedule(
                     () -> ask(port, number, earlierAttempts + 1),
                     PortMapper.pauseSeconds(last, earlierAttempts),
@@ -142,7 +140,7 @@ public final class MappingService implements AutoCloseable {
     @Override
     public void close() {
         thread.execute(() -> {
-            if (mapper != null && last instanceof Mapping.Mapped) {
+            if (mapper != null) {
                 mapper.unmap();
             }
         });

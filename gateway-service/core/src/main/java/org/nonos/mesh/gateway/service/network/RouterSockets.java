@@ -114,6 +114,8 @@ record RouterSockets(InetAddress address, InetAddress ownAddress) implements Rou
         HttpClient client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .proxy(HttpClient.Builder.NO_PROXY)
+                // After a move, the former router's address may belong to another machine, which must get nothing.
+                .localAddress(ownAddress)
                 .build();
         try {
             URI target = URI.create(base).resolve(url);
