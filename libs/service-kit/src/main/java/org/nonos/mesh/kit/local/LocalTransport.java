@@ -55,6 +55,15 @@ public sealed interface LocalTransport {
         /** Nothing may answer at a container's former address, and Netty would wait there for 30 seconds. */
         private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
+        /**
+         * Each end pings a connection that has been silent for this long, which is the least that a gRPC client allows. Without pings, a layer
+         * that only watches a stream would never notice that its peer has vanished without closing the connection.
+         */
+        private static final int PING_SECONDS = 10;
+
+        /** A busy or paused JVM may answer late, and a closed connection ends all its calls. */
+        private static final int PING_TIMEOUT_SECONDS = 20;
+
         /** By default, gRPC closes a connection after 30 minutes without a call. It takes this value to mean never. */
         private static final int NEVER_IDLE_DAYS = 30;
 
@@ -83,6 +92,11 @@ public sealed interface LocalTransport {
         @Override
         public ServerBuilder<?> server() {
             return NettyServerBuilder.forAddress(new InetSocketAddress(properties.host(), port))
+                    .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+                    .keepAliveTimeout(PING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    // By default, a server hangs up on a client that pings more often than every five minutes.
+                    .permitKeepAliveTime(PING_SECONDS / 2, TimeUnit.SECONDS)
+                    .permitKeepAliveWithoutCalls(true)
                     .executor(executor)
                     .maxInboundMessageSize(MAX_MESSAGE_BYTES);
         }
@@ -93,6 +107,9 @@ public sealed interface LocalTransport {
                     .usePlaintext()
                     .defaultLoadBalancingPolicy(BALANCER)
                     .idleTimeout(NEVER_IDLE_DAYS, TimeUnit.DAYS)
+                    .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+                    .keepAliveTimeout(PING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .keepAliveWithoutCalls(true)
                     .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                     .executor(executor)
                     .maxInboundMessageSize(MAX_MESSAGE_BYTES);
