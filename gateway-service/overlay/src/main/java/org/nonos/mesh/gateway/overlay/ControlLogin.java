@@ -90,6 +90,9 @@ final class ControlLogin {
         byte[] nonce = new byte[COOKIE_BYTES];
         random.nextBytes(nonce);
         ControlPort.Reply reply = port.ask("AUTHCHALLENGE SAFECOOKIE " + HEX.formatHex(nonce));
+        if (!reply.isOk()) {
+            throw new IOException("it refuses AUTHCHALLENGE with " + reply.refusal());
+        }
         byte[] signed = new ByteWriter()
                 .bytes(cookie)
                 .bytes(nonce)

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -17,6 +18,8 @@ final class ControlPort {
     private static final long REPLY_MILLIS = 30_000;
     private static final Pattern LINE = Pattern.compile("(\\d{3})([ +-])(.*)");
     private static final int EVENT = 650;
+    private static final int MAX_REASON_CHARS = 200;
+    private static final Pattern KEY_LIKE = Pattern.compile("[A-Za-z0-9+/=]{32,}");
 
     private final ControlWire wire;
     private final Consumer<String> events;
@@ -32,7 +35,23 @@ final class ControlPort {
 
         /** The first group. */
         Optional<String> find(String pattern) {
-            return Pattern.compile(pattern).matcher(text).results().findFirst().map(found -> found.group(1));
+            return findAll(pattern).stream().findFirst();
+        }
+
+        /** Returns the first group of each match. */
+        List<String> findAll(String pattern) {
+            return Pattern.compile(pattern)
+                    .matcher(text)
+                    .results()
+                    .map(found -> found.group(1))
+                    .toList();
+        }
+
+        /** Returns the status and the daemon's explanation. A daemon may quote the command, so whatever could be a key is left out. */
+        String refusal() {
+            String why = KEY_LIKE.matcher(text.strip().replace('\n', ' ')).replaceAll("...");
+            return "status " + status
+                    + (why.isEmpty() ? "" : " (" + why.substring(0, Math.min(why.length(), MAX_REASON_CHARS)) + ")");
         }
     }
 

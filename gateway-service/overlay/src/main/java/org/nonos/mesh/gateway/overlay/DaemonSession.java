@@ -28,10 +28,10 @@ public final class DaemonSession {
     public record Service(OnionKey key, int port, int targetPort, boolean forLinks) {}
 
     /**
-     * @param socks "address:port" of its first SOCKS port on TCP; empty if it has none
+     * @param socks "address:port" of each of its SOCKS ports on TCP
      * @param open its control port lets in anybody
      */
-    public record Daemon(String version, String socks, boolean open) {}
+    public record Daemon(String version, List<String> socks, boolean open) {}
 
     private final OverlayEndpoint.Network network;
     private final ControlPort port;
@@ -53,9 +53,8 @@ public final class DaemonSession {
         this.port = new ControlPort(wire, this::event);
         boolean open = ControlLogin.run(port, wire, network, password, random);
         String version = need("GETINFO version").find("version=(\\S{1,40})").orElse("unknown");
-        String socks = need("GETINFO net/listeners/socks")
-                .find("\"((?:[\\d.]{7,15}|\\[[\\p{XDigit}:]{2,39}]):\\d{1,5})\"")
-                .orElse("");
+        List<String> socks =
+                need("GETINFO net/listeners/socks").findAll("\"((?:[\\d.]{7,15}|\\[[\\p{XDigit}:]{2,39}]):\\d{1,5})\"");
         need("SETEVENTS HS_DESC");
         this.daemon = new Daemon(version, socks, open);
         // Anyone's addresses ended in .anon before 0.4.10.
@@ -68,7 +67,7 @@ public final class DaemonSession {
     private ControlPort.Reply need(String command) throws IOException {
         ControlPort.Reply reply = port.ask(command);
         if (!reply.isOk()) {
-            throw new IOException("it refuses " + command.split(" ", 2)[0] + " with status " + reply.status());
+            throw new IOException("it refuses " + command.split(" ", 2)[0] + " with " + reply.refusal());
         }
         return reply;
     }

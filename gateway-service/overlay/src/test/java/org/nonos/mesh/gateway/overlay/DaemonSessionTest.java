@@ -71,7 +71,7 @@ class DaemonSessionTest {
                 PASSWORD,
                 "250 OK\r\n",
                 "250-version=0.4.9.11\r\n250 OK\r\n",
-                "250-net/listeners/socks=\"unix:/run/tor/socks\" \"127.0.0.1:9050\"\r\n250 OK\r\n",
+                "250-net/listeners/socks=\"unix:/run/tor/socks\" \"192.168.1.5:9100\" \"127.0.0.1:9050\"\r\n250 OK\r\n",
                 "250 OK\r\n",
                 "513 Invalid argument\r\n",
                 "650 HS_DESC CREATED x\r\n250-ServiceID=" + name(suffix) + "\r\n250 OK\r\n");
@@ -87,7 +87,8 @@ class DaemonSessionTest {
     void aServiceCountsAsPublishedOnlyAfterItsDescriptorWasUploaded() throws IOException {
         Daemon daemon = new Daemon(dialogue("onion"));
         DaemonSession session = session(daemon, TOR);
-        assertThat(session.daemon()).isEqualTo(new DaemonSession.Daemon("0.4.9.11", "127.0.0.1:9050", false));
+        assertThat(session.daemon())
+                .isEqualTo(new DaemonSession.Daemon("0.4.9.11", List.of("192.168.1.5:9100", "127.0.0.1:9050"), false));
         assertThat(daemon.commands).contains("AUTHENTICATE 70");
         assertThat(daemon.commands.getLast()).endsWith("MaxStreams=1 Port=40511,127.0.0.1:5000");
         assertThat(session.isPublished(SERVICE, 999_999)).isFalse();
@@ -163,5 +164,14 @@ class DaemonSessionTest {
     void anUnreadableCookieNamesTheDaemonsGroup(OverlayEndpoint.Network network, String group) {
         Daemon daemon = new Daemon(List.of("250-AUTH METHODS=SAFECOOKIE COOKIEFILE=\"/unreadable\"\r\n250 OK\r\n"));
         assertThatThrownBy(() -> session(daemon, network)).hasMessageContaining(group);
+    }
+
+    @Test
+    void aRefusalHasTheDaemonsExplanationButNoKey() {
+        Daemon daemon = new Daemon(dialogue("onion").subList(0, 6));
+        daemon.answers.add(
+                "512 Bad arguments to ADD_ONION: ED25519-V3:" + SERVICE.key().secret() + "\r\n");
+        assertThatThrownBy(() -> session(daemon, TOR))
+                .hasMessage("it refuses ADD_ONION with status 512 (Bad arguments to ADD_ONION: ED25519-V3:...)");
     }
 }

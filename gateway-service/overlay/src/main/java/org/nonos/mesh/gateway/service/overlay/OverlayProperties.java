@@ -81,6 +81,13 @@ public record OverlayProperties(
                 .filter(it -> it.getAddress().isLoopbackAddress());
     }
 
+    /** A daemon may also listen on other addresses, and names its ports in the order of its configuration. */
+    static Optional<InetSocketAddress> firstLocal(List<String> listeners) {
+        return listeners.stream()
+                .flatMap(it -> local(it.replace("[::]:", "[::1]:")).stream())
+                .findFirst();
+    }
+
     private static Optional<Endpoint> address(String typed) {
         return Endpoint.parse(word(typed)).asOptional().filter(RollLine::isAddress);
     }

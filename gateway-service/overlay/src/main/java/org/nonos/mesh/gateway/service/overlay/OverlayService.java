@@ -143,8 +143,8 @@ public final class OverlayService implements SmartLifecycle, Detour.Source, Find
     }
 
     private void serve(DaemonSession session, DaemonSession.Service own) throws IOException {
-        InetSocketAddress socks = OverlayProperties.local(
-                        properties.socks().isEmpty() ? session.daemon().socks() : properties.socks())
+        InetSocketAddress socks = OverlayProperties.firstLocal(
+                        properties.socks().isEmpty() ? session.daemon().socks() : List.of(properties.socks()))
                 .orElseThrow(() -> new IOException("it has no SocksPort on the loopback interface"));
         session.keep(List.of(own), 1, steadyMillis());
         Connected daemon = new Connected(session, socks);
