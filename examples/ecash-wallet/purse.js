@@ -20,6 +20,21 @@ const isStale = error => error instanceof StaleKeysetError || error instanceof M
  */
 const FINAL_CODES = new Set([10001, 11001, 11005, 11007, 11008, 11009, 11010, 11014, 11015, 12001, 12003]);
 
+/** A secret of the form `[kind, conditions]` locks its note to a key or a preimage (NUT-10), and this wallet has neither. */
+function isLocked({ secret }) {
+  try {
+    return Array.isArray(JSON.parse(secret));
+  } catch {
+    return false;
+  }
+}
+
+/** Nutshell refuses both kinds of claim with code 0, which looks like a passing fault, so the wallet must recognise them itself. */
+function whyUnclaimable({ inputs, keepOutputs }) {
+  if (inputs.some(isLocked)) return 'the token is locked, and this wallet cannot unlock it';
+  return keepOutputs?.length ? undefined : "the mint's fee would take the whole token";
+}
+
 /** Its methods throw where the mint must be asked again later, and answer `{refused: why}` where that would not help. */
 export class Purse {
   #file;
@@ -41,7 +56,12 @@ export class Purse {
 
   /** Answers `{token}`. */
   send(name, amount) {
-    return this.#once(name, mint => mint.prepareSwapToSend(amount, this.#state.notes));
+    return this.#once(name, async mint => {
+      const swap = await mint.prepareSwapToSend(amount, this.#state.notes);
+      const fee = mint.getFeesForKeyset(swap.sendOutputs.length, swap.keysetId);
+      if (fee.greaterThanOrEqual(amount)) throw new Error(`nobody could claim ${amount}, because the mint's fee for that is ${fee}`);
+      return swap;
+    });
   }
 
   /** Answers `{received}`, once the mint has given new notes for the token's. */
@@ -49,6 +69,8 @@ export class Purse {
     return this.#once(name, async mint => {
       const swap = await mint.prepareSwapToReceive(token);
       if (sumProofs(swap.inputs).lessThan(atLeast)) throw new Error(`the token is worth less than ${atLeast}`);
+      const hopeless = whyUnclaimable(swap);
+      if (hopeless) throw new Error(hopeless);
       return swap;
     });
   }
@@ -95,8 +117,10 @@ export class Purse {
         this.#end(name, sends ? unspent : [], undefined);
         throw error;
       }
-      if (!notes && !spent.length && !FINAL_CODES.has(error.code)) throw error;
-      if (!notes) return this.#end(name, sends ? unspent : [], { refused: error.message });
+      // A file of an earlier version may hold a claim that can never succeed.
+      const hopeless = !sends && whyUnclaimable(swap);
+      if (!notes && !spent.length && !hopeless && !FINAL_CODES.has(error.code)) throw error;
+      if (!notes) return this.#end(name, sends ? unspent : [], { refused: hopeless || error.message });
     }
     const { mint: url, currency: unit } = this.#state.settings;
     return this.#end(name, notes.keep, sends

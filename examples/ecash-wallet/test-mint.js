@@ -9,14 +9,19 @@ import {
 } from '@cashu/cashu-ts';
 import { load, Refusal, save, serve } from './loopback.js';
 
-const { port, file } = parseArgs({
-  options: { port: { type: 'string', default: '3338' }, file: { type: 'string', default: 'test-mint.json' } },
+const { port, file, fee } = parseArgs({
+  options: {
+    port: { type: 'string', default: '3338' },
+    file: { type: 'string', default: 'test-mint.json' },
+    // The fee for each note that is spent, in thousandths of a sat. Nutshell's default is 100.
+    fee: { type: 'string', default: '0' },
+  },
 }).values;
 
 const state = load(file, { seed: randomBytes(32).toString('hex'), spent: {}, signed: {} });
 save(file, state);
-const { keysetId: id, pubKeys, privKeys } = createNewMintKeys(24, Buffer.from(state.seed, 'hex'));
-const keyset = { id, unit: 'sat', active: true, input_fee_ppk: 0 };
+const { keysetId: id, pubKeys, privKeys } = createNewMintKeys(24, Buffer.from(state.seed, 'hex'), { input_fee_ppk: Number(fee) });
+const keyset = { id, unit: 'sat', active: true, input_fee_ppk: Number(fee) };
 const keys = { ...keyset, keys: serializeMintKeys(pubKeys) };
 
 const bytes = text => new TextEncoder().encode(text);
@@ -40,7 +45,10 @@ function swap({ inputs, outputs }) {
     throw new Refusal(400, 'a note is not signed by this mint', 10001);
   }
   if (new Set(points).size < points.length || points.some(point => state.spent[point])) throw new Refusal(400, 'a note is spent', 11001);
-  if (total(inputs) !== total(outputs)) throw new Refusal(400, 'inputs and outputs differ', 11005);
+  // Nutshell has no codes for these two refusals.
+  if (!outputs.length) throw new Refusal(400, 'there are no outputs', 0);
+  if (inputs.some(note => note.secret.startsWith('['))) throw new Refusal(400, 'a locked note has no witness', 0);
+  if (total(inputs) !== total(outputs) + Math.ceil(inputs.length * keyset.input_fee_ppk / 1000)) throw new Refusal(400, 'inputs and outputs differ', 11005);
   const signatures = outputs.map(sign);
   points.forEach(point => { state.spent[point] = true; });
   outputs.forEach((output, i) => { state.signed[output.B_] = signatures[i]; });
@@ -64,9 +72,10 @@ serve(Number(port), {
   },
   // The next swap fails as Nutshell's do: its internal faults, too, have status 400, with code 0.
   'POST /fault': ({ code = 0 }) => ({ queued: faults.push(new Refusal(400, 'the swap has failed', code)) }),
-  // mint: the address under which the wallet knows this mint.
-  'POST /faucet': ({ amount, mint = `http://127.0.0.1:${port}` }) => {
-    const proofs = OutputData.createRandomData(amount, keys).map(output => output.toProof(sign(output.blindedMessage), keys));
+  // mint: the address under which the wallet knows this mint. lockTo: a public key, without whose signature the notes cannot be spent.
+  'POST /faucet': ({ amount, lockTo, mint = `http://127.0.0.1:${port}` }) => {
+    const outputs = lockTo ? OutputData.createP2PKData({ pubkey: lockTo }, amount, keys) : OutputData.createRandomData(amount, keys);
+    const proofs = outputs.map(output => output.toProof(sign(output.blindedMessage), keys));
     return { token: getEncodedToken({ mint, unit: keyset.unit, proofs }) };
   },
 });

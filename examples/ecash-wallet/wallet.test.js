@@ -163,3 +163,31 @@ test('a withdrawal is the same token under the same name, and not for web pages 
   assert.equal((await payer.call('/withdraw', asked)).token, token);
   assert.equal((await payee.call('/deposit', { token })).received, 3);
 }));
+
+test('a token that is locked to a key has not paid', () => moves(0, async () => {
+  const lockTo = '0279be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798';
+  const { token } = await mint.call('/faucet', { amount: 8, mint: mintUrl, lockTo });
+  assert.equal(await check(await billFor(8), token), 'no');
+  assert.equal((await payee.call('/deposit', { token })).status, 402);
+}));
+
+test("an amount that only covers the mint's fee is neither paid nor accepted", async t => {
+  const charging = await program('test-mint.js', '--fee', '100');
+  t.after(charging.kill);
+  const wallet = await program('wallet.js', '--mint', `http://127.0.0.1:${charging.port}`);
+  t.after(wallet.kill);
+  const bill = async amount => {
+    const call = { bill: randomBytes(16).toString('hex'), amount, atMost: amount, ...money };
+    return { ...call, request: (await wallet.call('/bill', call)).request };
+  };
+  assert.equal((await wallet.call('/deposit', await charging.call('/faucet', { amount: 64 }))).received, 63);
+
+  assert.equal((await wallet.call('/pay', await bill(1))).status, 402);
+  assert.equal((await wallet.call('/withdraw', { name: 'dust', amount: 1 })).status, 402);
+  const { token } = await charging.call('/faucet', { amount: 1 });
+  assert.equal((await wallet.call('/check', { ...await bill(1), proof: token })).paid, 'no');
+  assert.equal((await wallet.call('/balance')).balance, 63);
+
+  const two = await bill(2);
+  assert.equal((await wallet.call('/check', { ...two, proof: (await wallet.call('/pay', two)).proof })).paid, 'yes');
+});
