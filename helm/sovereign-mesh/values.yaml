@@ -150,6 +150,11 @@ service:
 
 clusterDomain: cluster.local
 
+# These values apply to every host with parentRefs.
+httpRoutes:
+  # Whether each rule switches the gateway's request timeout off. Set false for GKE and for Gateway API 1.0 and 1.1, which refuse the field.
+  timeouts: true
+
 # The web page of the first node. networkPolicy.adminFrom must name the ingress controller.
 ingress:
   host: ""

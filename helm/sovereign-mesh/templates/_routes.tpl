@@ -47,8 +47,10 @@ spec:
         {{- end }}
       backendRefs:
         - {group: "", kind: Service, name: {{ $route.service | quote }}, port: {{ $route.port }}, weight: 1}
-      # Some gateways would end an upload or a download after 15 seconds.
+      {{- /* Some gateways would end an upload or a download after 15 seconds, and others refuse the field. */}}
+      {{- if dig "httpRoutes" "timeouts" true $route.root.Values.AsMap }}
       timeouts: {request: 0s}
+      {{- end }}
     {{- end }}
 {{- else }}
   {{- with .values.className }}

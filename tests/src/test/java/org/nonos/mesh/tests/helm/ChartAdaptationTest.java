@@ -224,6 +224,25 @@ class ChartAdaptationTest {
                 .hasMessageContaining("remove className and tlsSecret");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', true", "'httpRoutes: null', true", "'httpRoutes: {timeouts: false}', false"})
+    void everyRuleSwitchesTheTimeoutOffUnlessTheGatewayLacksTheField(String values, boolean present)
+            throws IOException {
+        var objects = render("""
+                ingress: {host: a.example, encryptedElsewhere: true, parentRefs: [name: public]}
+                web: {host: b.example, contact: me, parentRefs: [name: public]}
+                follows:
+                  existingSecret: links
+                  entries: [{name: stable.shop, action: start, listen: 8080, ingress: {host: c.example, parentRefs: [name: public]}}]
+                """ + values);
+
+        assertThat(MeshChart.ofKind(objects, "HTTPRoute"))
+                .hasSize(3)
+                .flatMap(it -> asMaps(at(it, "spec", "rules")))
+                .allSatisfy(
+                        rule -> assertThat(rule.get("timeouts")).isEqualTo(present ? Map.of("request", "0s") : null));
+    }
+
     @Test
     void egressMayGoToPodsAndToAddresses() throws IOException {
         var objects =
