@@ -43,7 +43,7 @@ import org.nonos.mesh.gateway.service.realm.RealmKeyFile;
 import org.nonos.mesh.gateway.service.traffic.MonthlyTraffic;
 import org.nonos.mesh.gateway.traffic.TrafficStage;
 import org.nonos.mesh.kit.boot.MeshProperties;
-import org.nonos.mesh.kit.boot.QuotedRealm;
+import org.nonos.mesh.kit.boot.RealmSpelling;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
@@ -107,8 +107,8 @@ public class GatewayAutoConfiguration {
             SecureRandom gatewayRandom,
             Findings gatewayFindings) {
         hidden.check(mesh.folder(Layer.GATEWAY));
-        QuotedRealm.record(settings);
-        gatewayFindings.when(QuotedRealm.isKept(settings), GatewayStatus.quotedRealm(mesh.realm()));
+        RealmSpelling.record(settings);
+        gatewayFindings.when(RealmSpelling.isKept(settings), GatewayStatus.keptRealm(mesh.meshRealm()));
         IdentityCustody custody =
                 IdentityCustody.open(mesh.folder(Layer.GATEWAY), properties.passphraseFile(), gatewayRandom);
         hidden.mark(custody.folder().path());

@@ -16,6 +16,7 @@ import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.platform.SystemPermissions;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.layer.Realm;
 
 /** The gateway's own status: what it sees of itself, and what the operator should know. */
 final class GatewayStatus {
@@ -63,7 +64,20 @@ final class GatewayStatus {
                         "Set mesh.gateway.require-post-quantum to true."));
     }
 
-    static Finding quotedRealm(String realm) {
+    /** Explains why a new node with this node's setting would be in another realm. */
+    static Finding keptRealm(Realm realm) {
+        if (realm.setting().equals(realm.name())) {
+            return quotedRealm(realm.name());
+        }
+        return Finding.warning(
+                "GATEWAY-REALM-SPELLING",
+                "The name of this node's realm contains a special space or another character that looks plain or cannot be seen. The node keeps that"
+                        + " realm, because it has already run there, but a new node with the same setting joins the realm with the plain name.",
+                "To stay, write mesh.realm=" + realm.setting()
+                        + " here and on new nodes. To join the realm with the plain name, type the name again.");
+    }
+
+    private static Finding quotedRealm(String realm) {
         String quote = realm.contains("\"") ? "'" : "\"";
         return Finding.warning(
                 "GATEWAY-REALM-QUOTES",

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
+import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Hashes;
 
 /**
@@ -28,6 +29,14 @@ public record Realm(String name) {
     /** The realm with that tag, whatever its name. */
     public static Realm ofTag(long tag) {
         return new Realm(TAG_PREFIX + HexFormat.of().toHexDigits(tag));
+    }
+
+    /**
+     * Returns the value of {@code mesh.realm} that puts a new node into this realm. That is the tag if the name has characters which
+     * {@link TypedText#name} replaces, as the realm of an older data folder may.
+     */
+    public String setting() {
+        return TypedText.name(name).equals(name) ? name : TAG_PREFIX + tagHex();
     }
 
     public byte[] tag() {

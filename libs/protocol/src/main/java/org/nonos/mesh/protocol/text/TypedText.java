@@ -1,5 +1,8 @@
 package org.nonos.mesh.protocol.text;
 
+import java.text.Normalizer;
+import java.util.regex.Pattern;
+
 /**
  * What people typed or pasted, without what surrounds it there: space, quotes, brackets, the {@code >} of a quoted mail,
  * the full stop of the sentence that it stood in.
@@ -10,7 +13,35 @@ public final class TypedText {
     private static final String CLOSING = "\"'`´“”„‘’‚«»‹›>)]}";
     private static final String ENDING = ".,;:!?";
 
+    /** These characters look like a space: no-break and narrow spaces, tabs, line breaks, and the empty Braille pattern. */
+    private static final Pattern BLANK = Pattern.compile("[\\h\\v\\x{2800}&&[^\\x{180e}]]");
+
+    /** These characters show nothing: controls, format characters other than joiners, variation selectors and fillers. */
+    private static final Pattern INVISIBLE =
+            Pattern.compile("[\\p{Cc}\\p{Cf}\\x{34f}\\x{115f}\\x{1160}\\x{17b4}\\x{17b5}\\x{180b}-\\x{180f}"
+                    + "\\x{3164}\\x{fe00}-\\x{fe0f}\\x{ffa0}\\x{e0100}-\\x{e01ef}&&[^\\x{200c}\\x{200d}]]");
+
+    /** A joiner changes the shapes of Arabic and Indic letters and of emoji, and shows nothing after any other character. */
+    private static final Pattern JOINERS = Pattern.compile(
+            "([\\x{600}-\\x{dff}\\p{IsExtended_Pictographic}\\p{IsEmoji_Modifier}][\\x{200c}\\x{200d}])|[\\x{200c}\\x{200d}]");
+
+    private static final Pattern HYPHEN = Pattern.compile("[\\x{2010}\\x{2011}]");
+    private static final Pattern LIGATURE = Pattern.compile("[\\x{fb00}-\\x{fb06}]");
+
     private TypedText() {}
+
+    /**
+     * Returns the one spelling of a name that identifies something, so that names which look the same are equal. Every kind of space
+     * becomes a plain one, invisible characters go, typeset hyphens and ligatures become plain, and accents are composed (NFC). Similar letters of
+     * different alphabets stay different.
+     */
+    public static String name(String typed) {
+        String visible = INVISIBLE.matcher(BLANK.matcher(typed).replaceAll(" ")).replaceAll("");
+        String plain = HYPHEN.matcher(JOINERS.matcher(visible).replaceAll("$1")).replaceAll("-");
+        String letters =
+                LIGATURE.matcher(plain).replaceAll(it -> Normalizer.normalize(it.group(), Normalizer.Form.NFKC));
+        return Normalizer.normalize(strip(letters), Normalizer.Form.NFC);
+    }
 
     /**
      * A value that has no space inside, such as an id, an address, a key or an invitation: all space goes, line breaks

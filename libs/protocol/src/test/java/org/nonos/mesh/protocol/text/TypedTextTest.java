@@ -56,4 +56,37 @@ class TypedTextTest {
         assertThat(Spelling.nearest("Clients", known, 2)).contains("clients");
         assertThat(Spelling.nearest("colour", known, 2)).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "caf\u00e9 fix-it",
+                "cafe\u0301 fix-it",
+                "cafe\u200b\u0301 fix-it",
+                "caf\u00e9\u00a0fix-it",
+                "caf\u00e9\u202ffix-it",
+                "caf\u00e9\u3000fix-it",
+                "caf\u00e9\tfix-it",
+                "caf\u00e9\u2800fix-it",
+                "ca\u00adf\u00e9 f\u200dix-it",
+                "\u3164 caf\u00e9\ufe0f fix-it\u2060",
+                "caf\u00e9 \ufb01x\u2011it",
+                "caf\u00e9 \u200efix\udb40\udc20-it"
+            })
+    void namesThatLookTheSameHaveOneSpelling(String typed) {
+        assertThat(TypedText.name(typed)).isEqualTo("caf\u00e9 fix-it");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Home  2",
+                "m\u00b2",
+                "\u201chome\u201d",
+                "\u0645\u06cc\u200c\u0631\u0648\u0645",
+                "\ud83d\udc69\u200d\ud83d\udcbb"
+            })
+    void whatCanBeSeenInANameStays(String typed) {
+        assertThat(TypedText.name(typed)).isEqualTo(typed);
+    }
 }

@@ -46,8 +46,7 @@ public final class TypedSettings implements EnvironmentPostProcessor, Ordered {
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
         ConfigurationKeys keys = ConfigurationKeys.onClassPath(application.getClassLoader());
         Optional<String> realmWithQuotes = realmAsWritten(environment).flatMap(SettingValue::nameWithQuotes);
-        realmWithQuotes.ifPresent(
-                name -> application.addInitializers(context -> QuotedRealm.resolve(context.getEnvironment(), name)));
+        application.addInitializers(context -> RealmSpelling.resolve(context.getEnvironment(), realmWithQuotes));
         MutablePropertySources sources = environment.getPropertySources();
         for (PropertySource<?> source : List.copyOf(sources.stream().toList())) {
             if (source instanceof EnumerablePropertySource<?> written) {

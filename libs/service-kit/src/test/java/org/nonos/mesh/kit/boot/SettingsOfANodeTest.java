@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.kit.local.LocalProperties;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.layer.Realm;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -65,7 +66,7 @@ class SettingsOfANodeTest {
         CommandLineCheck.check(ConfigurationKeys.onClassPath(Settings.class.getClassLoader()), arguments);
         try (ConfigurableApplicationContext context = application.run(all.toArray(String[]::new))) {
             if (MeshApplication.runsHere(context.getEnvironment(), Layer.GATEWAY)) {
-                QuotedRealm.record(context.getEnvironment());
+                RealmSpelling.record(context.getEnvironment());
             }
             return context.getBean(MeshProperties.class);
         } catch (RuntimeException e) {
@@ -329,5 +330,36 @@ class SettingsOfANodeTest {
         Files.writeString(file, "mesh.relm=home");
         assertThatThrownBy(() -> start("", "--mesh.settings-file=" + file))
                 .hasMessageContainingAll("shared.properties", "mesh.realm");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "mesh.realm=our\u00a0home",
+                "mesh.realm=\"our ho\u200bme\"",
+                "realm=our\u202fhome\nmesh.realm=${realm}"
+            })
+    void aNameThatLooksTheSameIsTheSameRealm(String file) throws IOException {
+        assertThat(start(file).realm()).isEqualTo("our home");
+        makeIdentity();
+        assertThat(start(file).realm()).as("at the second start").isEqualTo("our home");
+    }
+
+    @Test
+    void aFolderThatHasRunWithANoBreakSpaceStaysInItsRealmWhichNewNodesJoinByItsTag() throws IOException {
+        Realm old = new Realm("our\u00a0home");
+        makeIdentity();
+        Files.writeString(home.resolve("node/gateway/realm"), old.name() + "\n");
+        Map<String, Object> shared = Map.of("MESH_REALM", old.name(), "MESH_LOCAL_TOKENFILE", home + "/run/token");
+
+        assertThat(start(home.resolve("node"), new byte[0], shared).meshRealm()).isEqualTo(old);
+        assertThat(start(home.resolve("gossip"), new byte[0], shared, "--mesh.layers=gossip")
+                        .meshRealm())
+                .isEqualTo(old);
+        assertThat(start(home.resolve("new"), new byte[0], Map.of("MESH_REALM", old.setting()))
+                        .meshRealm()
+                        .tag())
+                .isEqualTo(old.tag());
+        assertThat(start("mesh.realm=our home").realm()).isEqualTo("our home");
     }
 }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.text.Normalizer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -16,6 +15,7 @@ import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.text.SavedText;
+import org.nonos.mesh.protocol.text.TypedText;
 
 /**
  * Keeps the names that the operator has given to nodes. Each line of the gateway's file {@code peer-names} has an onion address, a blank
@@ -58,9 +58,13 @@ public final class PeerNames {
 
     private void restore(String line) {
         String[] words = line.strip().split("\\s+", 2);
+        String saved = words.length == 2 ? words[1] : "";
         names.put(
                 NodeId.parse(words[0]).asOptional().orElseThrow(this::damaged),
-                normalise(words.length == 2 ? words[1] : "").orElseThrow(this::damaged));
+                normalise(saved)
+                        // An earlier release accepted names that consist of invisible letters.
+                        .or(() -> Optional.of(saved).filter(NAME.asMatchPredicate()))
+                        .orElseThrow(this::damaged));
     }
 
     private OperatorError damaged() {
@@ -69,9 +73,7 @@ public final class PeerNames {
     }
 
     private static Optional<String> normalise(String typed) {
-        String name = Normalizer.normalize(typed, Normalizer.Form.NFC)
-                .replaceAll("\\h+", " ")
-                .strip();
+        String name = TypedText.name(typed).replaceAll(" +", " ");
         return Optional.of(name).filter(NAME.asMatchPredicate());
     }
 

@@ -5,14 +5,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.local.LocalProperties;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.text.TypedText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -21,18 +26,19 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Keeps a node in its realm where typographic quotes are part of the name, as release 0.1.0 read {@code mesh.realm=“home”}.
+ * Gives the realm's name its {@linkplain TypedText#name one spelling}, but keeps a node in the realm in which it has last run with the same
+ * setting. Release 0.1.0 read typographic quotes as part of the name, and releases up to 0.6.0 did so with no-break spaces and invisible characters.
  *
  * <p>The gateway records the realm of each start in its folder; an identity without that record is of release 0.1.0. Layers in
  * other processes may see neither, and gossip has no folder at all, so they take the gateway's decision from a file beside the
  * local token.
  */
-public final class QuotedRealm {
+public final class RealmSpelling {
 
-    private static final Logger LOG = LoggerFactory.getLogger(QuotedRealm.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RealmSpelling.class);
 
-    /** A property that is there if the realm has two readings, and true if the one with quotes counts. */
-    private static final String KEPT = "quoted-realm.kept";
+    /** A property that is there if the realm has several readings, and true if an earlier one counts. */
+    private static final String KEPT = "realm-spelling.kept";
 
     private static final long POLL_MILLIS = 200;
 
@@ -41,7 +47,7 @@ public final class QuotedRealm {
     private final Path sharedFile;
     private final String realm;
 
-    private QuotedRealm(Environment environment) {
+    private RealmSpelling(Environment environment) {
         Binder settings = Binder.get(environment);
         MeshProperties mesh = settings.bindOrCreate("mesh", MeshProperties.class);
         Path token = settings.bindOrCreate("mesh.local", LocalProperties.class).tokenFileOf(mesh.home());
@@ -51,26 +57,36 @@ public final class QuotedRealm {
         this.realm = mesh.realm();
     }
 
-    /** Chooses between the setting and its reading with quotes, before any bean sees it. Writes nothing. */
-    static void resolve(ConfigurableEnvironment environment, String written) {
-        QuotedRealm node = new QuotedRealm(environment);
-        String withQuotes = environment.resolvePlaceholders(written);
-        if (withQuotes.equals(node.realm) || withQuotes.length() > Realm.MAX_NAME_CHARS) {
+    /**
+     * Chooses among the readings of the setting, before any bean sees it. Writes nothing.
+     *
+     * @param withQuotes is present if the setting stands in typographic quotes
+     */
+    static void resolve(ConfigurableEnvironment environment, Optional<String> withQuotes) {
+        String given = Binder.get(environment).bind("mesh.realm", String.class).orElse("");
+        String plain = TypedText.name(given);
+        List<String> earlier = Stream.concat(
+                        withQuotes.map(environment::resolvePlaceholders).stream(), Stream.of(given))
+                .filter(it -> !it.equals(plain) && it.length() <= Realm.MAX_NAME_CHARS)
+                .toList();
+        if (earlier.isEmpty()) {
             return;
         }
-        boolean kept = MeshApplication.runsHere(environment, Layer.GATEWAY)
-                ? node.livesIn(withQuotes)
-                : node.awaitGateway(withQuotes).equals(withQuotes);
-        String chosen = kept ? withQuotes : node.realm;
-        LOG.info(
-                "mesh.realm is \"{}\"; {}",
-                chosen,
-                kept
-                        ? "this node keeps the quotes as part of the name"
-                        : "nodes of release 0.1.0 treat its quotes as part of the name");
+        RealmSpelling node = new RealmSpelling(environment);
+        String chosen = MeshApplication.runsHere(environment, Layer.GATEWAY)
+                ? earlier.stream().filter(node::livesIn).findFirst().orElse(plain)
+                : node.awaitGateway(it -> it.equals(plain) || earlier.contains(it));
+        boolean kept = !chosen.equals(plain);
+        if (!kept) {
+            LOG.info(
+                    "mesh.realm is \"{}\"; nodes that ran an earlier release with the same setting may be in the realm {}, because they"
+                            + " treat its quotes, special spaces or invisible characters as part of the name",
+                    plain,
+                    Realm.ofTag(NodeFacts.tagOf(new Realm(earlier.getFirst()))).name());
+        }
         environment
                 .getPropertySources()
-                .addFirst(new MapPropertySource("quoted-realm", Map.of(KEPT, kept, "mesh.realm", chosen)));
+                .addFirst(new MapPropertySource("realm-spelling", Map.of(KEPT, kept, "mesh.realm", chosen)));
     }
 
     /** Whether a new node with the same settings would be in another realm. */
@@ -84,7 +100,7 @@ public final class QuotedRealm {
      * @throws OperatorError when the folder is unusable or belongs to a running node
      */
     public static void record(Environment environment) {
-        QuotedRealm node = new QuotedRealm(environment);
+        RealmSpelling node = new RealmSpelling(environment);
         try (DataFolder _ = DataFolder.open(node.gatewayFolder)) {
             node.write(node.recordFile);
             if (environment.containsProperty(KEPT) || Files.exists(node.sharedFile)) {
@@ -98,16 +114,16 @@ public final class QuotedRealm {
     }
 
     /** A file from the gateway's previous start serves too: it stays with whichever reading it had then. */
-    private String awaitGateway(String withQuotes) {
+    private String awaitGateway(Predicate<String> isReading) {
         for (boolean first = true; ; first = false) {
-            Optional<String> chosen = read(sharedFile).filter(it -> it.equals(realm) || it.equals(withQuotes));
+            Optional<String> chosen = read(sharedFile).filter(isReading);
             if (chosen.isPresent()) {
                 return chosen.get();
             }
             if (first) {
                 LOG.warn(
-                        "mesh.realm has typographic quotes, so this service waits for the gateway to record the"
-                                + " realm in {}; start the gateway with the same setting, or write its realm in straight quotes",
+                        "mesh.realm has typographic quotes, special spaces or invisible characters, so this service waits for the gateway to record the"
+                                + " realm in {}; start the gateway with the same setting, or type the name again without them",
                         sharedFile);
             }
             try {
