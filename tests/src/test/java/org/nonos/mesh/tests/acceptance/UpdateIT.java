@@ -187,12 +187,12 @@ class UpdateIT {
         }
         follow();
 
-        assertThat(Files.size(copy.resolve("app.db"))).isLessThan(90_000);
+        assertThat(copy.resolve("app.db-wal")).doesNotExist();
         try (Connection reader = DriverManager.getConnection("jdbc:sqlite:" + copy.resolve("app.db"));
                 Statement sql = reader.createStatement();
                 var row = sql.executeQuery(
                         "select integrity_check || (select count(*) from t) from pragma_integrity_check")) {
-            assertThat(row.getString(1)).isEqualTo("ok1");
+            assertThat(row.getString(1)).isEqualTo("ok3");
         }
     }
 

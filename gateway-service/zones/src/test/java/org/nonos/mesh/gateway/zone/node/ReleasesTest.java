@@ -171,6 +171,7 @@ class ReleasesTest extends WithMesh {
     @Test
     void aPlainSharesLabelIsSetInThatShare() {
         String link = owner.share("", FIRST);
+        zones.combine(link);
         releases.setLabel(link, STABLE.label(), store.add("a", 1).hex(), USUAL);
         assertThat(zones.zones()).hasSize(1);
         assertThat(owner.owned(link).content().labels()).containsOnlyKeys(STABLE.label());

@@ -23,17 +23,14 @@ import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.Archive;
+import org.nonos.mesh.ctl.file.SqliteDriver;
 import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.run.PackagedSettings;
 import org.nonos.mesh.ctl.run.RealmKeySetting;
 import org.nonos.mesh.install.ScratchFolder;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.SystemPaths;
-import org.nonos.mesh.platform.process.LibraryFolder;
-import org.nonos.mesh.platform.process.SqliteLoader;
 import org.nonos.mesh.protocol.backup.BackupRules;
-import org.sqlite.SQLiteJDBCLoader;
-import org.sqlite.util.LibraryLoaderUtil;
 
 /** A data folder as one {@link Archive}, taken while its node runs or not. */
 public final class Backup {
@@ -103,13 +100,8 @@ public final class Backup {
     }
 
     private static void addDatabases(SortedMap<String, Path> databases, Archive archive, Path copy) throws IOException {
-        if (!databases.isEmpty()
-                && !SqliteLoader.load(LibraryLoaderUtil::getNativeLibResourcePath, SQLiteJDBCLoader::initialize)) {
-            throw new CtlFailure(
-                    ExitCode.FAILED,
-                    "SQLite cannot be loaded from " + LibraryFolder.current()
-                            + "; that folder needs free space and must allow programs to run. Name another one with"
-                            + " JDK_JAVA_OPTIONS=-Dmesh.native-dir=FOLDER");
+        if (!databases.isEmpty()) {
+            SqliteDriver.load();
         }
         for (Map.Entry<String, Path> each : databases.entrySet()) {
             try (Connection database = DriverManager.getConnection(

@@ -68,6 +68,9 @@ public final class FolderSelection {
     final boolean keepLinks;
     final SkippedEntries skipped;
 
+    /** Whoever reads the selected files closes this check afterwards. */
+    final DatabaseCheck databases;
+
     /** These links lie in the folder itself, and not in the copy of a linked folder. */
     final List<FolderLink> ownLinks = new ArrayList<>();
 
@@ -91,6 +94,7 @@ public final class FolderSelection {
 
     private FolderSelection(PackingRules rules, boolean watching) {
         this.skipped = new SkippedEntries(watching);
+        this.databases = new DatabaseCheck(skipped);
         this.options = checked(() -> SelectionRules.of(rules.excludes(), rules.includeSecrets()));
         this.unmatchedExcludes = new LinkedHashSet<>(rules.excludes());
         this.secrets = new SecretFilter(rules);
@@ -202,7 +206,7 @@ public final class FolderSelection {
 
     boolean isFolderOrOmitted(String name) {
         return folders.contains(name)
-                || omitted.containsKey(name)
+                || omitted.getOrDefault(name, Omission.JOURNAL) != Omission.JOURNAL
                 || omitted.containsKey(name + "/")
                 || skipped.contains(name);
     }
@@ -221,7 +225,9 @@ public final class FolderSelection {
                     patterns + " is a link to nothing inside the folder, so it is not read; put a copy in its place");
         }
         SelectionRules rules = enter(inherited, folder, prefix);
-        for (Path path : children(folder)) {
+        List<Path> children = children(folder);
+        OtherDatabases.requireClosedFolder(folder, children);
+        for (Path path : children) {
             String name = prefix + path.getFileName();
             attempt(name, path, () -> visit(name, path, rules, followed));
         }
@@ -296,7 +302,7 @@ public final class FolderSelection {
         if (attributes.isSymbolicLink()) {
             addLink(new FolderLink(name, path, rules, followed));
         } else if (attributes.isRegularFile()) {
-            files.put(name, secrets.versionOf(path));
+            files.put(name, databases.examine(secrets.versionOf(path)));
         } else if (NodeSecrets.isDataFolder(path)) {
             dataFolders.add(name);
             skipped.leaveOut(name, "it is a node's data folder; move it away, or exclude it");
@@ -402,6 +408,9 @@ public final class FolderSelection {
     private Optional<Omission> omission(Path path, String name, boolean folder, SelectionRules rules)
             throws IOException {
         options.matchingOptions(name, folder).forEach(unmatchedExcludes::remove);
+        if (!folder && DatabaseCheck.isWorkingFile(path)) {
+            return Optional.of(Omission.JOURNAL);
+        }
         Optional<Exclusion> exclusion = checked(() -> rules.exclusion(name, SystemPaths.text(path), folder));
         if (exclusion.equals(Optional.of(Exclusion.SECRET)) && passesDespiteName(path, folder)) {
             exclusion = checked(() -> rules.withSecrets().exclusion(name, SystemPaths.text(path), folder));

@@ -10,6 +10,7 @@ public enum Omission {
     EXCLUDE_OPTION(Exclusion.EXCLUDE_OPTION, "--exclude"),
     IGNORE_FILE(Exclusion.IGNORE_FILE, SelectionRules.IGNORE_FILE),
     LOCK_FILE("lock-file", "a lock or swap file"),
+    JOURNAL("journal", "a working file of a database, whose changes are in the database"),
     GIT_IGNORED(Exclusion.GIT_IGNORED, "Git ignores it; --include-secrets includes it"),
     OWNER_ONLY("owner-only", "only its owner can read it; --include-secrets includes it"),
     SECRET(Exclusion.SECRET, "may be secret; --include-secrets includes it");

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 
@@ -56,14 +57,17 @@ public final class ReleaseCache {
         return base;
     }
 
-    /** Compares the selected files with the cache. The rules count, because they decide whether a private key may be published. */
-    void compare(Map<String, FileVersion> files, PackingRules rules) {
+    /** Compares the selected files with the cache. The rules count, because they decide whether a private key may be published.
+     *
+     * @param isCopied tells which files are read from a copy, whose length is not known yet
+     */
+    void compare(Map<String, FileVersion> files, Predicate<FileVersion> isCopied, PackingRules rules) {
         MessageDigest digest = Hashes.newSha256();
         int options = rules.includeSecrets() ? 1 : 0;
         String includes = String.join("\n", rules.includes()) + "\0";
         if (file.isPresent()) {
             files.forEach((name, version) -> {
-                if (!version.isAmbiguousAt(now)) {
+                if (!version.isAmbiguousAt(now) && !isCopied.test(version)) {
                     Bytes32 hash = ShareCache.hash(digest, includes + name, version, options);
                     hashes.put(
                             name, ByteBuffer.wrap(hash.toArray(), 0, HASH_BYTES).slice());

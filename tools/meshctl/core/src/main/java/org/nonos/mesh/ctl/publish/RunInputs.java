@@ -31,7 +31,8 @@ public final class RunInputs {
 
     /** @throws CtlFailure if it cannot be read, is too long, or holds a secret */
     public byte[] read(Path file) {
-        try (InputStream in = open(file)) {
+        try (DatabaseCheck database = new DatabaseCheck();
+                InputStream in = open(file, database)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw new CtlFailure(ExitCode.FAILED, file + " is too long: a run's input has at most 16 MiB");
@@ -42,9 +43,13 @@ public final class RunInputs {
         }
     }
 
-    private InputStream open(Path file) throws IOException {
+    private InputStream open(Path file, DatabaseCheck database) throws IOException {
         if (secrets.isPresent()) {
             return ScannedStream.open(file, secrets.get());
+        }
+        Optional<FileVersion> copy = database.copyIfInUse(file);
+        if (copy.isPresent()) {
+            return copy.get().open();
         }
         return file.equals(Source.STANDARD_INPUT) ? System.in : Files.newInputStream(file);
     }
@@ -75,11 +80,18 @@ public final class RunInputs {
 
     private void addFolder(TarArchiveOutputStream tar, String prefix, Path path) throws IOException {
         FolderSelection selection = FolderSelection.of(path, List.of(), false);
+        try (var _ = selection.databases) {
+            addSelection(tar, prefix, path, selection);
+        }
+    }
+
+    private void addSelection(TarArchiveOutputStream tar, String prefix, Path path, FolderSelection selection)
+            throws IOException {
         requireWithinLimit(
                 selection.files.values().stream().mapToLong(FileVersion::bytes).sum());
         ScannedFolder folder = ScannedFolder.scan(selection, secrets.orElse(KnownSecrets.NONE), _ -> {});
-        folder.omitted()
-                .keySet()
+        folder.omitted().keySet().stream()
+                .filter(name -> folder.omitted().get(name) != Omission.JOURNAL)
                 .forEach(name -> System.err.println(
                         "leaving out " + PeerText.plain(path.resolve(name).toString())));
         add(tar, prefix, new byte[0]);

@@ -62,7 +62,7 @@ public record ScannedFolder(
         List<String> secrets = new ArrayList<>();
         selection.dataFolders.forEach(name -> secrets.add(name + "/ is a node's data folder"));
         Iterator<Optional<ScannedFile>> scanned =
-                scanAll(some, selection.skipped, known, progress).iterator();
+                scanAll(some, selection, known, progress).iterator();
         for (Map.Entry<String, FileVersion> each : some.entrySet()) {
             ScannedFile file = scanned.next().orElse(null);
             if (file == null) {
@@ -94,7 +94,10 @@ public record ScannedFolder(
     }
 
     private static List<Optional<ScannedFile>> scanAll(
-            SortedMap<String, FileVersion> files, SkippedEntries skipped, KnownSecrets known, LongConsumer progress) {
+            SortedMap<String, FileVersion> files,
+            FolderSelection selection,
+            KnownSecrets known,
+            LongConsumer progress) {
         AtomicLong total = new AtomicLong();
         return Parallel.map(
                 List.copyOf(files.entrySet()),
@@ -102,13 +105,14 @@ public record ScannedFolder(
                 file -> {
                     AtomicLong reported = new AtomicLong();
                     try {
-                        return Optional.of(ScannedFile.scan(file.getValue(), known, read -> {
-                            synchronized (total) {
-                                progress.accept(total.addAndGet(read - reported.getAndSet(read)));
-                            }
-                        }));
+                        return Optional.of(ScannedFile.scan(
+                                selection.databases.readable(file.getValue()), known, read -> {
+                                    synchronized (total) {
+                                        progress.accept(total.addAndGet(read - reported.getAndSet(read)));
+                                    }
+                                }));
                     } catch (CtlFailure e) {
-                        skipped.holdOrThrow(file.getKey(), e);
+                        selection.skipped.holdOrThrow(file.getKey(), e);
                         return Optional.empty();
                     }
                 });

@@ -16,20 +16,33 @@ public final class ScannedStream extends BlockInputStream {
     private final Path path;
     private final SecretScanner scanner;
     private final Optional<FileVersion> version;
+    private final DatabaseCheck database;
 
-    private ScannedStream(InputStream in, Path path, KnownSecrets known, Optional<FileVersion> version) {
+    private ScannedStream(
+            InputStream in, Path path, KnownSecrets known, Optional<FileVersion> version, DatabaseCheck database) {
         this.in = in;
         this.path = path;
         this.scanner = new SecretScanner(known, path.toString());
         this.version = version;
+        this.database = database;
     }
 
     public static ScannedStream open(Path path, KnownSecrets known) throws IOException {
+        DatabaseCheck database = new DatabaseCheck();
+        return database.closingOnFailure(() -> open(path, known, database));
+    }
+
+    private static ScannedStream open(Path path, KnownSecrets known, DatabaseCheck database) throws IOException {
         boolean standardInput = path.equals(Source.STANDARD_INPUT);
         // A shell may have opened a file for it.
         Path file = standardInput ? SystemPaths.STANDARD_INPUT : path;
         Optional<FileVersion> version = isStored(file) ? Optional.of(FileVersion.of(file)) : Optional.empty();
-        return new ScannedStream(standardInput ? System.in : Files.newInputStream(path), path, known, version);
+        Optional<FileVersion> copy = database.copyIfInUse(path);
+        if (copy.isPresent()) {
+            return new ScannedStream(copy.get().open(), path, known, copy, database);
+        }
+        return new ScannedStream(
+                standardInput ? System.in : Files.newInputStream(path), path, known, version, database);
     }
 
     /** The kernel's own files have no meaningful attributes. */
@@ -49,6 +62,8 @@ public final class ScannedStream extends BlockInputStream {
 
     @Override
     public void close() throws IOException {
-        in.close();
+        try (database) {
+            in.close();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.publish;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -17,8 +18,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.zone.ShareOptions;
@@ -29,6 +30,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.view.NameNotes;
+import org.nonos.mesh.install.Databases;
 import org.nonos.mesh.install.ScratchFolder;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -38,7 +40,7 @@ public final class SharedFiles implements AutoCloseable {
     private final List<Path> paths;
     private final ReadPolicy policy;
     private final Checker checker;
-    private final @Nullable ScratchFolder spool;
+    private final Closeable temporaryFiles;
     private Checked checked;
 
     /** @param content the files that the plan sends */
@@ -50,11 +52,11 @@ public final class SharedFiles implements AutoCloseable {
         Checked check(ShareCache cache);
     }
 
-    private SharedFiles(List<Path> paths, ReadPolicy policy, Checker checker, @Nullable ScratchFolder spool) {
+    private SharedFiles(List<Path> paths, ReadPolicy policy, Checker checker, Closeable temporaryFiles) {
         this.paths = paths;
         this.policy = policy;
         this.checker = checker;
-        this.spool = spool;
+        this.temporaryFiles = temporaryFiles;
         this.checked = checker.check(policy.cache()
                 .filter(_ -> !policy.rescan())
                 .map(ShareCache::load)
@@ -78,8 +80,8 @@ public final class SharedFiles implements AutoCloseable {
         selection.warnOfUnmatchedExcludes(System.err);
         selection.warnOfNames();
         SkippedEntries skipped = selection.skipped;
-        DatabaseCheck databases = new DatabaseCheck(selection.files, selection::isFolderOrOmitted, skipped);
-        databases.holdBusy(policy.busy());
+        DatabaseCheck databases = selection.databases;
+        databases.holdBusy(selection.files, policy.busy());
         Checker checker = cache -> {
             Instant now = Instant.now();
             Function<Set<String>, SharePlan> planner = held ->
@@ -90,47 +92,63 @@ public final class SharedFiles implements AutoCloseable {
                             .mapToLong(FileVersion::bytes)
                             .sum());
             ScannedFolder content = ScannedFolder.scan(selection, plan.sentFiles, checks.known(), checks.progress());
-            databases.verify(content.files().keySet());
+            databases.holdTogether(selection.files, selection::isFolderOrOmitted);
             Set<String> held = skipped.held();
             return new Checked(held.isEmpty() ? plan : planner.apply(held), content.without(held), skipped);
         };
-        return new SharedFiles(paths, policy, checker, null);
+        return databases.closingOnFailure(() -> new SharedFiles(paths, policy, checker, databases::close));
     }
 
     /** A tar header needs the size first, so a pipe or a file of the kernel is copied to a temporary file. */
     public static SharedFiles ofFile(Path path, Source.Checks checks, ReadPolicy policy) throws IOException {
         if (!Source.isDescriptor(path) && ScannedStream.isStored(path)) {
-            return new SharedFiles(List.of(path), policy, checker(path, path.toRealPath(), checks, policy), null);
+            SkippedEntries skipped = new SkippedEntries(policy.watching());
+            DatabaseCheck database = new DatabaseCheck(skipped);
+            return database.closingOnFailure(() -> new SharedFiles(
+                    List.of(path),
+                    policy,
+                    checker(path, path.toRealPath(), checks, policy, skipped, Optional.of(database)),
+                    database::close));
         }
         ScratchFolder spool = ScratchFolder.temporary();
         try (InputStream in = ScannedStream.open(path, checks.known())) {
             Path copy = spool.file("content");
             Files.copy(in, copy);
             ReadPolicy once = new ReadPolicy(Optional.empty(), true, false, Set.of());
-            return new SharedFiles(List.of(path), once, checker(path, copy, checks, once), spool);
+            return new SharedFiles(
+                    List.of(path),
+                    once,
+                    checker(path, copy, checks, once, new SkippedEntries(false), Optional.empty()),
+                    spool::close);
         } catch (IOException | CtlFailure e) {
             spool.close();
             throw e;
         }
     }
 
-    private static Checker checker(Path named, Path stored, Source.Checks checks, ReadPolicy policy)
+    /** @param database is empty for a temporary file, which no other program uses */
+    private static Checker checker(
+            Path named,
+            Path stored,
+            Source.Checks checks,
+            ReadPolicy policy,
+            SkippedEntries skipped,
+            Optional<DatabaseCheck> database)
             throws IOException {
         String name = Source.isDescriptor(named) ? "stdin" : String.valueOf(named.getFileName());
         FolderSelection.refuseOdd(name, named, Files.readAttributes(stored, BasicFileAttributes.class));
         NameNotes.warnSender(Stream.of(name));
-        FileVersion version = FileVersion.of(stored);
-        SkippedEntries skipped = new SkippedEntries(policy.watching());
-        DatabaseCheck database = new DatabaseCheck(Map.of(name, version), _ -> true, skipped);
-        database.holdBusy(policy.busy());
-        database.verify(Set.of(name));
+        FileVersion version =
+                database.isPresent() ? database.get().examine(FileVersion.of(stored)) : FileVersion.of(stored);
+        database.ifPresent(it -> it.holdBusy(Map.of(name, version), policy.busy()));
         return cache -> {
             SharePlan plan =
                     new SharePlan(Map.of(name, version), Map.of(), true, policy, cache, skipped.held(), Instant.now());
             SortedMap<String, ScannedFile> files = new TreeMap<>();
             if (!plan.sentFiles.isEmpty()) {
-                checks.room().accept(version.bytes());
-                ScannedFile file = ScannedFile.scan(version, checks.known(), checks.progress());
+                FileVersion readable = database.map(it -> it.readable(version)).orElse(version);
+                checks.room().accept(readable.bytes());
+                ScannedFile file = ScannedFile.scan(readable, checks.known(), checks.progress());
                 NodeSecrets.refuse(named, file.nodeSecret());
                 files.put(name, file);
             }
@@ -146,6 +164,14 @@ public final class SharedFiles implements AutoCloseable {
     /** Returns the entries that a watch cannot share in this round. */
     public SkippedEntries skipped() {
         return checked.skipped();
+    }
+
+    /** Returns the names that are left out and whose changes do not matter. A journal matters if its database is shared. */
+    public Set<String> unwatched() {
+        Map<String, Omission> omitted = checked.content().omitted();
+        return omitted.keySet().stream()
+                .filter(it -> omitted.get(it) != Omission.JOURNAL || omitted.containsKey(Databases.mainFile(it)))
+                .collect(Collectors.toSet());
     }
 
     /** Of the files that are sent. */
@@ -176,8 +202,7 @@ public final class SharedFiles implements AutoCloseable {
             NodeClient client, ShareOptions options, UnaryOperator<Call<ZoneJson>> extend, LongConsumer progress) {
         SharePlan plan = checked.plan();
         ScannedFolder content = checked.content();
-        try (Source source =
-                new Source(paths.getFirst(), new FolderTar(content, plan, policy.times(), progress), -1, content)) {
+        try (Source source = new Source(paths.getFirst(), tar(progress), -1, content)) {
             Answer<ZoneJson> answer = source.upload(
                     client,
                     body -> extend.apply(plan.base
@@ -194,6 +219,11 @@ public final class SharedFiles implements AutoCloseable {
         }
     }
 
+    /** Returns the archive that the node gets. */
+    InputStream tar(LongConsumer progress) {
+        return new FolderTar(checked.content(), checked.plan(), policy.times(), progress);
+    }
+
     /** The node sees all names but that of a folder that is shared alone. */
     private String title() {
         return paths.size() == 1 && Files.isDirectory(paths.getFirst())
@@ -203,8 +233,6 @@ public final class SharedFiles implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        if (spool != null) {
-            spool.close();
-        }
+        temporaryFiles.close();
     }
 }

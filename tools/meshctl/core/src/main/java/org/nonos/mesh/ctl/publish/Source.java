@@ -26,6 +26,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.install.Databases;
 import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -48,6 +49,7 @@ public final class Source implements AutoCloseable {
     private final Path path;
     private final @Nullable ScannedFolder folder;
     private final PackedLinks links;
+    private DatabaseCheck databases = new DatabaseCheck();
     private Optional<Bytes32> base = Optional.empty();
     private volatile @Nullable CtlFailure failure;
 
@@ -78,17 +80,27 @@ public final class Source implements AutoCloseable {
     /** @throws CtlFailure with one sentence when there is nothing to read, or a check fails */
     public static Source ofFile(Path file, Checks checks) {
         try {
-            if (isDescriptor(file) || !Files.isRegularFile(file) || Files.size(file) <= HEAD_BYTES) {
+            if (isDescriptor(file)
+                    || !Files.isRegularFile(file)
+                    || (Files.size(file) <= HEAD_BYTES && !Databases.isDatabase(file))) {
                 return ofStream(file, ScannedStream.open(file, checks.known()));
             }
-            FileVersion version = FileVersion.of(file);
-            checks.room().accept(version.bytes());
-            ScannedFile scanned = ScannedFile.scan(version, checks.known(), checks.progress());
-            NodeSecrets.refuse(file, scanned.nodeSecret());
-            return new Source(file, scanned.open(), version.bytes(), null);
+            DatabaseCheck database = new DatabaseCheck();
+            return database.closingOnFailure(() -> ofStored(file, checks, database));
         } catch (IOException e) {
             throw FileTrouble.reading(file, e);
         }
+    }
+
+    private static Source ofStored(Path file, Checks checks, DatabaseCheck database) throws IOException {
+        FileVersion original = FileVersion.of(file);
+        FileVersion version = database.copyIfInUse(file).orElse(original);
+        checks.room().accept(version.bytes());
+        ScannedFile scanned = ScannedFile.scan(version, checks.known(), checks.progress());
+        NodeSecrets.refuse(file, scanned.nodeSecret());
+        Source source = new Source(file, scanned.open(), version.bytes(), null);
+        source.databases = database;
+        return source;
     }
 
     /**
@@ -126,12 +138,18 @@ public final class Source implements AutoCloseable {
             Path path, PackingRules rules, Checks checks, ReleaseCache cache, FolderSelection.Use use)
             throws IOException {
         FolderSelection selection = FolderSelection.of(path, rules, use, false);
+        return selection.databases.closingOnFailure(() -> ofSelection(path, rules, checks, cache, selection));
+    }
+
+    private static Source ofSelection(
+            Path path, PackingRules rules, Checks checks, ReleaseCache cache, FolderSelection selection)
+            throws IOException {
         selection.warnOfUnmatchedExcludes(System.err);
         selection.warnOfNames();
         checks.room()
                 .accept(FolderCapsule.length(
                         selection.folders, selection.files, FileVersion::bytes, PackedLinks.none()));
-        cache.compare(selection.files, rules);
+        cache.compare(selection.files, selection.databases::isInUse, rules);
         ScannedFolder folder = ScannedFolder.scanChanged(selection, cache, checks.known(), checks.progress());
         PackedLinks links = PackedLinks.of(path.toRealPath(), selection, folder);
         links.warn();
@@ -143,6 +161,7 @@ public final class Source implements AutoCloseable {
         Source source =
                 new Source(path, new FolderCapsule(folder, links, cache, asDelta), exact ? length : -1, folder, links);
         source.base = cache.base().filter(_ -> asDelta);
+        source.databases = selection.databases;
         return source;
     }
 
@@ -265,7 +284,7 @@ public final class Source implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
+        try (var _ = databases) {
             in.close();
         } catch (IOException e) {
             throw FileTrouble.reading(path, e);

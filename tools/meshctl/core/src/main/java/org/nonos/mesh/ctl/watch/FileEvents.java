@@ -105,8 +105,18 @@ public final class FileEvents implements AutoCloseable {
             String key = String.valueOf(it.fileKey());
             return it.isDirectory()
                     ? List.of(key, Files.isReadable(root), Files.exists(root.resolve(".")))
-                    : List.of(key, it.size(), it.lastModifiedTime());
+                    : List.of(key, it.size(), it.lastModifiedTime(), logStampOf(root));
         } catch (IOException gone) {
+            return List.of();
+        }
+    }
+
+    /** A commit to a database in WAL mode changes only its log. */
+    private static List<?> logStampOf(Path file) {
+        try {
+            BasicFileAttributes it = Files.readAttributes(Path.of(real(file) + "-wal"), BasicFileAttributes.class);
+            return List.of(it.size(), it.lastModifiedTime());
+        } catch (IOException none) {
             return List.of();
         }
     }

@@ -1,7 +1,6 @@
 package org.nonos.mesh.ctl.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +28,7 @@ class WatchRoundTest {
         try {
             for (String name : names) {
                 Files.createDirectories(folder.resolve(name).getParent());
-                Files.writeString(folder.resolve(name), "SQLite format 3\0");
+                Files.writeString(folder.resolve(name), "some content");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -43,8 +42,8 @@ class WatchRoundTest {
     }
 
     @Test
-    void aBusyJournalHoldsItsDatabaseBackEvenAfterItsDeletion() throws IOException {
-        write("a.db", "a.db-wal", "b.db", "quiet.db", "quiet.db-wal", "quiet.db-shm");
+    void aBusyJournalHoldsAFileThatIsNoSqliteDatabaseBackEvenAfterItsDeletion() throws IOException {
+        write("a.db", "a.db-wal", "b.db", "quiet.db", "quiet.db-wal");
         try (SharedFiles files = round(() -> {}, folder.resolve("a.db-wal"), folder.resolve("b.db-wal"))) {
             assertThat(files.preview("").files()).containsOnlyKeys("quiet.db", "quiet.db-wal");
             assertThat(files.skipped().held()).contains("a.db", "a.db-wal", "b.db", "b.db-wal");
@@ -52,24 +51,13 @@ class WatchRoundTest {
     }
 
     @Test
-    void aJournalThatChangesOrAppearsAfterTheListingHoldsItsDatabaseBack() throws IOException {
-        write("a.db", "a.db-wal", "b.db", "other");
+    void aJournalThatChangesAfterTheListingHoldsItsFileBack() throws IOException {
+        write("a.db", "a.db-wal", "other");
         Files.writeString(folder.resolve("a.db-wal"), "short");
-        try (SharedFiles files = round(() -> write("a.db-wal", "b.db-journal"))) {
+        try (SharedFiles files = round(() -> write("a.db-wal"))) {
             assertThat(files.preview("").files()).containsOnlyKeys("other");
-            assertThat(files.skipped().describe()).contains("a.db is held back: a program is writing to it");
+            assertThat(files.skipped().describe()).contains("a.db-wal is held back: a program is writing to it");
         }
-    }
-
-    @Test
-    void aSingleShareFailsIfTheDatabaseChangesWhileOnlyItsJournalIsRead() throws IOException {
-        write("a.db", "a.db-wal");
-        FolderSelection selection = FolderSelection.of(folder, List.of(), false);
-        Files.writeString(folder.resolve("a.db"), "after a checkpoint");
-
-        assertThatThrownBy(() ->
-                        new DatabaseCheck(selection.files, _ -> false, selection.skipped).verify(Set.of("a.db-wal")))
-                .isInstanceOf(FileChanged.class);
     }
 
     @Test

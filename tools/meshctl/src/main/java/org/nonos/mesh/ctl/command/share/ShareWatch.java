@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.nonos.mesh.admin.zone.ChangesJson;
 import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.admin.zone.ShareOptions;
@@ -34,6 +36,7 @@ import org.nonos.mesh.ctl.view.ChangeText;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.watch.FileEvents;
 import org.nonos.mesh.ctl.watch.Settling;
+import org.nonos.mesh.install.Databases;
 import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.zone.selection.SelectionRules;
@@ -44,6 +47,9 @@ final class ShareWatch {
     private static final Backoff RETRIES = new Backoff(5_000, 300_000);
     private static final int MAX_RESTARTS = 16;
     private static final long RESTART_PAUSE_MILLIS = 1_000;
+
+    /** A database that never settles is copied this often. */
+    private static final long BUSY_DATABASE_MILLIS = 60_000;
 
     private final NodeOptions node;
     private final Watch watch;
@@ -87,8 +93,13 @@ final class ShareWatch {
                 while (true) {
                     events.check();
                     Optional<Set<Path>> busy = settling.take(polling.elapsedMillis());
+                    Map<Boolean, List<Path>> longBusy = settling.longBusy().stream()
+                            .collect(Collectors.partitioningBy(ShareWatch::belongsToDatabase));
+                    if (!longBusy.getOrDefault(true, List.of()).isEmpty()) {
+                        settling.rescanAt(polling.elapsedMillis() + BUSY_DATABASE_MILLIS);
+                    }
                     status.observe(
-                            settling.longBusy().stream()
+                            longBusy.getOrDefault(false, List.of()).stream()
                                     .map(it -> nameOf(it, paths))
                                     .toList(),
                             events.isPolling());
@@ -107,6 +118,10 @@ final class ShareWatch {
             report.failed(String.valueOf(e.getMessage()));
             throw e;
         }
+    }
+
+    private static boolean belongsToDatabase(Path file) {
+        return Databases.isDatabase(Path.of(Databases.mainFile(file.toString())));
     }
 
     private Predicate<Path> excludedFolders(Watch.Round.Share round) {
@@ -129,7 +144,7 @@ final class ShareWatch {
     /** Returns the real paths whose changes do not matter. */
     private Set<Path> ignored(SharedFiles files, List<Path> roots) {
         Set<Path> ignored = new HashSet<>(Set.of(FileEvents.real(node.data)));
-        Set<String> omitted = files.preview("").omitted().keySet();
+        Set<String> omitted = files.unwatched();
         for (Path root : roots) {
             Path real = FileEvents.real(root);
             String prefix = roots.size() == 1 ? "" : root.getFileName() + "/";
