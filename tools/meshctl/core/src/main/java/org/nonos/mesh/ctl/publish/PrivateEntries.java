@@ -23,6 +23,7 @@ import org.nonos.mesh.zone.selection.SelectionRules;
  */
 final class PrivateEntries {
     private static final int READ_BY_OTHERS = 0044;
+    private static final int READ_BY_OWNER = 0400;
 
     private final Path root;
     private final boolean share;
@@ -49,8 +50,10 @@ final class PrivateEntries {
         if (git.withholds(name, folder)) {
             return Optional.of(Omission.GIT_IGNORED);
         }
-        // A link is judged by its target, where that lies.
+        // A link is judged by its target. What even the owner cannot read is a fault, for which readers must not lose
+        // their copies.
         return !Files.isSymbolicLink(path)
+                        && (UnixModes.of(path) & READ_BY_OWNER) != 0
                         && isOwnerOnly(UnixModes.of(path))
                         && !(folder && GitIgnores.isBuildName(name))
                         && modesAreChosen()
