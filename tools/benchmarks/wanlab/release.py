@@ -36,7 +36,7 @@ TREES = {"two-files": 0, "real": 1, "tenfold": 10}
 CHANGED_BYTES = 50_000
 # A publish waits until its files are this old, which would burden only the first launcher.
 QUIET_SECONDS = 0.5
-# A server has a spare folder from its third release on, so the fourth is the first usual one.
+# The first releases warm the programs up.
 UNMEASURED_RELEASES = 3
 COLUMNS = {
     "seconds": "seconds",

@@ -81,6 +81,8 @@ public final class ErrorCodes {
 
     public static final String FOLDER_UNWRITABLE = "folder-unwritable";
 
+    public static final String FAILED_ELSEWHERE = "failed-elsewhere";
+
     /** 400: the node exposes as many services as it may. */
     public static final String TOO_MANY_SERVICES = "too-many-services";
 

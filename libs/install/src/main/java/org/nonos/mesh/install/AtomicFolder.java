@@ -22,8 +22,8 @@ import org.nonos.mesh.platform.file.UnixGroups;
 import org.nonos.mesh.platform.file.UnixModes;
 
 /**
- * Installs each release in a new folder, and then points a {@link ReleaseLink} at that folder. Nothing in the installed release can
- * keep the next one out. A release with the same files as the installed one keeps its folder, so that nothing has to be restarted.
+ * Installs each release in a new folder, and then points a {@link ReleaseLink} at that folder. Only an application's data in the installed release
+ * keeps the next one out. A release with the same files as the installed one keeps its folder, so that nothing has to be restarted.
  */
 public final class AtomicFolder implements ReleaseFiles {
     /** @param path is the release's new folder, or nothing if the installed folder has the same files */
@@ -35,33 +35,85 @@ public final class AtomicFolder implements ReleaseFiles {
     private final Staging staging;
     private final OldReleases old;
     private final ReleaseRepair repair;
+    private final Terms terms;
+    private final DataWatch data;
     private final Consumer<String> notes;
     private Optional<Staged> staged = Optional.empty();
 
-    /** This release has given its files to the staged one, and is deleted once nobody waits for the switch. */
-    private Optional<Path> emptied = Optional.empty();
-
-    /** The output path held this tree before the last switch. It is present until {@link #tidy} has run. */
+    /** The output path held this release before the last switch. It is present until {@link #tidy} has run. */
     private Optional<LocalTree> replaced = Optional.empty();
 
     /**
-     * @param ignored matches the added files that a repair leaves in their place
-     * @param notes is given the sentences that the user should see
+     * Says what the operator has asked of the folder.
+     *
+     * @param ignored matches the files that are not data, and that a new release may therefore leave behind
+     * @param checked whether a command runs in each release's folder before the switch
+     * @param hasOptions whether the operator can give the options of {@code mesh follow}
      */
-    public AtomicFolder(
-            FollowedFolder folder, ReleaseFolder verifier, Predicate<String> ignored, Consumer<String> notes) {
+    public record Terms(Predicate<String> ignored, PersistedPaths persisted, boolean checked, boolean hasOptions) {}
+
+    /** @param notes is given the sentences that the user should see */
+    public AtomicFolder(FollowedFolder folder, ReleaseFolder verifier, Terms terms, Consumer<String> notes) {
         this.folder = folder;
         this.verifier = verifier;
+        this.terms = terms;
         this.link = folder.link();
         this.staging = link.staging();
-        this.old = new OldReleases(link, folder.replaced(), notes);
-        this.repair = new ReleaseRepair(link, folder.replaced(), ignored, old);
+        this.old = new OldReleases(link, folder.setAside(), terms.ignored(), notes);
+        this.repair = new ReleaseRepair(link, folder.setAside(), old);
+        this.data = new DataWatch(link, old, terms);
         this.notes = notes;
     }
 
     @Override
     public boolean verify(boolean thorough) throws IOException {
-        return link.target().isPresent() && verifier.verify(thorough);
+        if (link.target().isEmpty()) {
+            return false;
+        }
+        linkData(installed());
+        data.look(installed());
+        return verifier.verify(thorough);
+    }
+
+    /** Returns what the output path holds, under its real path. */
+    private LocalTree installed() throws IOException {
+        LocalTree tree = folder.tree();
+        return new LocalTree(link.target().orElse(tree.root()), staging, tree.listing(), tree.checked());
+    }
+
+    /** Gives a folder that may have been in use the links of {@code --persist} that it lacks. */
+    private void linkData(LocalTree tree) throws IOException {
+        if (!FileTrees.isRealFolder(tree.root())) {
+            return;
+        }
+        if (!terms.persisted().areLinkedIn(tree.root())) {
+            createReleasesFolder();
+            terms.persisted()
+                    .linkIntoUsed(
+                            tree, old.recentOrUsed().stream().map(old::treeOf).toList());
+        }
+        FileListing listing = terms.persisted().withoutLinked(tree).listing();
+        if (tree.root().startsWith(link.releases())
+                && listing.entries().size() != tree.listing().entries().size()) {
+            staging.listings.write(listing, link.listingOf(tree.root()));
+            folder.recover();
+        }
+    }
+
+    @Override
+    public Optional<String> warning() {
+        return data.warning();
+    }
+
+    @Override
+    public void requireNothingLeft(String contentId) throws IOException {
+        if (link.previous()
+                .filter(it -> ReleaseLink.nameOf(it).endsWith(contentId.substring(0, 8))
+                        && old.treeOf(it).listing().contentId().equals(contentId))
+                .isEmpty()) {
+            linkData(installed());
+            data.requireNothingLeft(installed());
+        }
     }
 
     @Override
@@ -70,20 +122,23 @@ public final class AtomicFolder implements ReleaseFiles {
         tidy();
         folder.admit(read);
         createReleasesFolder();
+        old.deleteTrials();
         makeRoom();
-        Optional<Path> spare = chooseSpare();
+        Optional<Path> donor = link.target();
         Path path = link.nextFolder(read.contentId());
         try {
             // A repair may be due to a failing disk, which changes no file's time.
-            KnownFiles known = spare.filter(_ -> !folder.holds(read.contentId()))
+            KnownFiles known = donor.filter(_ -> !folder.holds(read.contentId()))
                     .map(it -> KnownFiles.read(link.digestsOf(it)))
                     .orElseGet(KnownFiles::new);
-            ReleaseWriter writer = new ReleaseWriter(staging.content(), spare, known, source::digests);
+            ReleaseWriter writer =
+                    new ReleaseWriter(staging.content(), donor, known, !terms.checked(), source::digests);
             FileListing listing = download(read, source, writer);
             if (listing.hasSameFiles(folder.tree().listing()) && isRepairable()) {
                 staged = Optional.of(new Staged(folder.tree().listing().at(read), Optional.empty()));
                 return;
             }
+            Files.write(link.trialMarkOf(path), new byte[0]);
             staging.listings.write(listing, link.listingOf(path));
             writer.written.write(link.digestsOf(path));
             repair.keepAdditions(path, List.of());
@@ -94,20 +149,8 @@ public final class AtomicFolder implements ReleaseFiles {
             staged = Optional.of(new Staged(listing, Optional.of(path)));
         } catch (IOException | RuntimeException e) {
             staging.discard();
-            deleteEmptied();
             throw e;
         }
-    }
-
-    /** Returns the newest release to which nothing can return, and deletes the older ones. */
-    private Optional<Path> chooseSpare() throws IOException {
-        Optional<Path> started = link.started();
-        List<Path> unused = old.unused().stream()
-                .filter(it -> !started.equals(Optional.of(it)))
-                .toList();
-        Optional<Path> spare = unused.stream().filter(FileTrees::isRealFolder).findFirst();
-        old.prune(unused.stream().filter(it -> !spare.equals(Optional.of(it))).toList());
-        return spare;
     }
 
     /** Puts a whole release into the staging folder, which is durable when this method returns. */
@@ -121,15 +164,9 @@ public final class AtomicFolder implements ReleaseFiles {
             source.download(Part.whole(read), staging);
         } finally {
             staging.writeWith(Optional.empty());
-            emptied = writer.emptied();
         }
         folder.requireAttached();
-        return writer.finish(read);
-    }
-
-    private void deleteEmptied() {
-        old.prune(emptied.stream().toList());
-        emptied = Optional.empty();
+        return writer.finish(read).without(terms.persisted()::covers);
     }
 
     @Override
@@ -141,10 +178,10 @@ public final class AtomicFolder implements ReleaseFiles {
                 .map(old::treeOf)
                 .filter(it -> it.listing().contentId().equals(read.contentId())
                         && it.listing().entries().size() > 1);
-        if (previous.isEmpty() || !isIntact(previous.get().root())) {
+        if (previous.isEmpty() || !isIntact(previous.get().root(), true)) {
             return false;
         }
-        repair.removeAdditions(previous.get());
+
         FileListing listing = previous.get().listing().at(read);
         staging.listings.write(listing, link.listingOf(previous.get().root()));
         staged = Optional.of(new Staged(listing, previous.map(LocalTree::root)));
@@ -179,23 +216,13 @@ public final class AtomicFolder implements ReleaseFiles {
 
     /** On a small disk the older releases are deleted early. The node may need room for the capsule on the same disk. */
     private void makeRoom() throws IOException {
-        folder.replaced().prune(folder.replaced().clock().millis());
-        staging.reclaimWith(this::freeRoom, FollowedFolder.RESERVE_BYTES);
+        staging.reclaimWith(
+                bytes -> {
+                    old.free(bytes);
+                    return true;
+                },
+                FollowedFolder.RESERVE_BYTES);
         staging.makeRoom(2 * folder.tree().listing().bytes());
-    }
-
-    /** The previous release goes only if deleting the others is not enough. */
-    private boolean freeRoom(long bytes) throws IOException {
-        long beforeBytes = usableBytes();
-        old.pruneAllBut(link.previous());
-        if (usableBytes() - beforeBytes < bytes) {
-            old.pruneAllBut(Optional.empty());
-        }
-        return true;
-    }
-
-    private long usableBytes() throws IOException {
-        return Files.getFileStore(staging.resolve("")).getUsableSpace();
     }
 
     @Override
@@ -206,16 +233,18 @@ public final class AtomicFolder implements ReleaseFiles {
         LocalTree left = replaced.get();
         replaced = Optional.empty();
         folder.beginStep();
-        List<String> local = left.listing().equals(FileListing.EMPTY) ? List.of() : OldReleases.localFiles(left);
-        if (!local.isEmpty() && !link.target().equals(Optional.of(left.root()))) {
-            notes.accept("the new release lacks what was added or edited in " + left.root() + " ("
-                    + FileText.files(local.size()) + ", such as " + FileText.plain(local.getFirst())
-                    + "); keep data and settings outside the release");
+        if (left.root().startsWith(link.releases())) {
+            old.retire(left, folder.tree().listing());
         }
-        deleteEmptied();
-        // A spare is a luxury, so it stays only while the disk has room for the next release and its capsule.
-        boolean hasRoom = usableBytes() > 2 * folder.tree().listing().bytes() + FollowedFolder.RESERVE_BYTES;
-        old.prune(old.unused().stream().skip(hasRoom ? 1 : 0).toList());
+        List<Path> expired = old.expired(folder.tree().listing().bytes());
+        Optional<Path> digests = link.target().map(link::digestsOf);
+        if (!expired.isEmpty() && digests.isPresent()) {
+            KnownFiles known = KnownFiles.read(digests.get());
+            known.outlast(folder.tree(), () -> old.prune(expired));
+            known.write(digests.get());
+        }
+        data.lookFurtherNextTime();
+        data.look(installed());
     }
 
     /** Returns whether the installed folder differs from its release by missing or damaged files at most. */
@@ -236,16 +265,17 @@ public final class AtomicFolder implements ReleaseFiles {
     @Override
     public boolean isCandidateIntact() throws IOException {
         Path path = candidate().orElseThrow();
-        boolean intact = isIntact(path);
-        if (intact) {
-            repair.keepAdditions(path, OldReleases.localFiles(old.treeOf(path)));
+        boolean hasRun = link.previous().equals(Optional.of(path));
+        boolean intact = isIntact(path, hasRun);
+        if (intact && !hasRun) {
+            repair.keepAdditions(path, old.filesOf(old.treeOf(path)).written(""));
         }
         return intact;
     }
 
-    private boolean isIntact(Path release) throws IOException {
+    private boolean isIntact(Path release, boolean hasRun) throws IOException {
         try {
-            return verifier.verify(old.treeOf(release), true);
+            return verifier.verify(old.treeOf(release), true, hasRun);
         } catch (InstallFailure e) {
             notes.accept(String.valueOf(e.getMessage()));
             return false;
@@ -260,9 +290,7 @@ public final class AtomicFolder implements ReleaseFiles {
         FollowOutcome outcome =
                 next.path().isPresent() ? switchTo(next.path().get(), next.listing()) : relabel(next.listing());
         staging.discard();
-        if (next.path().isEmpty()) {
-            deleteEmptied();
-        }
+
         folder.recover();
         return outcome;
     }
@@ -270,14 +298,13 @@ public final class AtomicFolder implements ReleaseFiles {
     private FollowOutcome switchTo(Path path, FileListing listing) throws IOException {
         Map<String, String> before = filesOf(folder.tree().listing());
         Map<String, String> after = filesOf(listing);
-        Optional<Path> live = link.target();
-        LocalTree leaving = new LocalTree(
-                live.orElse(folder.root()),
-                staging,
-                live.isPresent() ? folder.tree().listing() : FileListing.EMPTY,
-                new HashMap<>());
+        LocalTree leaving = installed();
         if (link.previous().equals(Optional.of(path))) {
+            linkData(old.treeOf(path));
             repair.renewTimes(old.treeOf(path), folder.tree().listing());
+            data.lookFurtherNextTime();
+        } else {
+            terms.persisted().linkIntoNew(new LocalTree(path, staging, listing, new HashMap<>()));
         }
         link.switchTo(path, folder::beginStep)
                 .ifPresent(aside -> notes.accept("the earlier " + folder.root() + " was moved to " + aside
@@ -299,9 +326,7 @@ public final class AtomicFolder implements ReleaseFiles {
     private FollowOutcome relabel(FileListing listing) throws IOException {
         LocalTree live = old.treeOf(link.target().orElseThrow());
         ReleaseRepair.Restored restored = repair.restoreFiles(live);
-        if (restored.damaged() > 0) {
-            repair.removeAdditions(live);
-        }
+
         staging.listings.write(listing, link.currentListing());
         return outcome(restored.missing(), restored.damaged(), 0);
     }
@@ -330,35 +355,45 @@ public final class AtomicFolder implements ReleaseFiles {
         boolean permitted =
                 proved.map(it -> !capsuleId.isEmpty() && it.test(capsuleId)).orElse(true);
         if (permitted && previous.get().startsWith(link.releases())) {
-            prepareReturn(old.treeOf(previous.get()), sources);
+            prepareReturn(previous.get(), proved.isPresent(), sources);
         }
-        if (!permitted || (proved.isPresent() && !isIntact(previous.get()))) {
+        if (!permitted || (proved.isPresent() && !isIntact(previous.get(), true))) {
             notes.accept(
                     previous.get() + " is not put back, because the required proof is not known to cover its files");
             return false;
         }
+        replaced = Optional.of(installed());
+        data.lookFurtherNextTime();
         link.restore(previous.get());
         folder.recover();
         return true;
     }
 
     /** The service is down at this point, so a full disk or an absent publisher must not prevent the rollback. */
-    private void prepareReturn(LocalTree tree, Function<String, VersionSource> sources)
+    private void prepareReturn(Path path, boolean guarded, Function<String, VersionSource> sources)
             throws IOException, InterruptedException {
         discardUnless("");
         // The usual way of making room would delete this very folder.
         staging.reclaimWith(_ -> false, 0);
         try {
-            repair.removeAdditions(tree);
+            linkData(old.treeOf(path));
+            LocalTree tree = old.treeOf(path);
+            if (guarded) {
+                // No proof covers a log, and a log is no reason to leave the service down.
+                old.setAside(
+                        tree,
+                        old.filesOf(tree).written("").stream()
+                                .filter(it -> LocalFiles.isDiagnostic(it)
+                                        && !terms.ignored().test(it))
+                                .toList());
+            }
             repair.renewTimes(tree, folder.tree().listing());
-            if (!verifier.verify(tree, true)
+            if (!verifier.verify(tree, true, true)
                     && downloadAgain(tree.listing(), sources).hasSameFiles(tree.listing())) {
                 repair.restoreFiles(tree);
-                old.finishSaving(tree);
             }
         } catch (IOException | RuntimeException e) {
-            notes.accept(
-                    tree.root() + " may differ from its release: " + FileText.plain(String.valueOf(e.getMessage())));
+            notes.accept(path + " may differ from its release: " + FileText.plain(String.valueOf(e.getMessage())));
         }
         staging.discard();
     }
@@ -381,6 +416,7 @@ public final class AtomicFolder implements ReleaseFiles {
             staging.listings.write(earlier.withStamps(fresh.stamps()), link.listingOf(path));
             staging.endDownload();
             DurableFiles.commit(staging.content(), path);
+            terms.persisted().linkIntoNew(old.treeOf(path));
         } catch (IOException | RuntimeException e) {
             notes.accept("the previous release is not put back, because " + path
                     + " could not be written again: "
@@ -396,7 +432,7 @@ public final class AtomicFolder implements ReleaseFiles {
         return download(
                 new ReadJsonBuilder().contentId(id).entries(1).build(),
                 sources.apply(id),
-                new ReleaseWriter(staging.content(), Optional.empty(), new KnownFiles(), () -> new byte[0]));
+                new ReleaseWriter(staging.content(), Optional.empty(), new KnownFiles(), false, () -> new byte[0]));
     }
 
     @Override
@@ -408,7 +444,6 @@ public final class AtomicFolder implements ReleaseFiles {
             if (path.isPresent() && !path.equals(link.previous())) {
                 old.delete(path.get());
             }
-            deleteEmptied();
         }
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -47,6 +48,9 @@ public final class DeclaredFolder implements AutoCloseable {
         boolean installed = it.folder().holds(capsule.hex());
         if (installed && it.files().verify(false)) {
             return;
+        }
+        if (!installed) {
+            it.files().requireNothingLeft(capsule.hex());
         }
         stagedId = "";
         deleteFoldersWithoutListings();
@@ -101,7 +105,12 @@ public final class DeclaredFolder implements AutoCloseable {
             }
             FollowedFolder folder = FollowedFolder.atomic(link, InstantSource.system());
             open = Optional.of(new Open(
-                    folder, new AtomicFolder(folder, new ReleaseFolder(folder, Optional.empty()), _ -> false, notes)));
+                    folder,
+                    new AtomicFolder(
+                            folder,
+                            new ReleaseFolder(folder, Optional.empty()),
+                            new AtomicFolder.Terms(_ -> false, new PersistedPaths(folder, List.of()), false, false),
+                            notes)));
             folder.recover();
         }
         return open.orElseThrow();

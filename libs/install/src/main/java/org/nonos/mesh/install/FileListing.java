@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.zone.ZoneEntry;
 
@@ -126,6 +128,18 @@ record FileListing(
 
     FileListing withStamps(Map<String, String> others) {
         return new FileListing(zoneId, version, contentId, entries, origins, others, adopted);
+    }
+
+    /** Returns whether a release has an executable file or a symbolic link at this path. */
+    boolean isProgramOrLink(String name) {
+        return EXECUTABLE.equals(origins.get(name))
+                || entries.getOrDefault(name, "").startsWith(LINK);
+    }
+
+    /** Returns this listing without some of its paths. */
+    FileListing without(Predicate<String> dropped) {
+        Set<String> names = entries.keySet().stream().filter(dropped).collect(Collectors.toSet());
+        return names.isEmpty() ? this : reverting(names, EMPTY, contentId);
     }
 
     /** Returns the total size of the files. */

@@ -36,6 +36,7 @@ public final class FollowedFolder implements AutoCloseable {
     private static final String NEXT = "next.json";
     private static final String EXPECTED = "expected";
     static final String ACKNOWLEDGED = "acknowledged";
+    private static final String SET_ASIDE = "kept";
 
     /** An update needs this much room for its journals and folders, besides that for a second listing. */
     static final long RESERVE_BYTES = 256 * 1024;
@@ -290,6 +291,11 @@ public final class FollowedFolder implements AutoCloseable {
         link.rememberStarted();
     }
 
+    /** Returns where an atomic folder sets local files aside. Nothing is ever deleted there. */
+    ReplacedFiles setAside() {
+        return new ReplacedFiles(staging.resolve(SET_ASIDE), replaced.clock(), Long.MAX_VALUE);
+    }
+
     ReplacedFiles replaced() {
         return replaced;
     }
@@ -353,6 +359,8 @@ public final class FollowedFolder implements AutoCloseable {
     public void close() throws IOException {
         if (!Files.exists(marker)
                 || expectsVersion()
+                || Files.exists(staging.resolve(SET_ASIDE))
+                || Files.exists(replaced.folder())
                 || Files.exists(staging.resolve(CURRENT))
                 || Files.exists(staging.resolve(NEXT))
                 || !link.ownFolders().isEmpty()) {

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.platform.file.UnixInode;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -54,6 +55,35 @@ final class KnownFiles {
                 .filter(it ->
                         it.changed().equals(inode.changed()) && it.digest().equals(digest))
                 .map(Known::fingerprint);
+    }
+
+    /** Deletes other names of a release's files. */
+    @FunctionalInterface
+    interface Unlinking {
+        void run() throws IOException;
+    }
+
+    /** Keeps the files of a tree known, although the loss of a hard link gives each of them a new change time. */
+    void outlast(LocalTree tree, Unlinking unlinking) throws IOException {
+        Map<Path, Known> intact = new HashMap<>();
+        for (String name : tree.listing().stamps().keySet()) {
+            Path path = tree.root().resolve(name);
+            UnixInode.of(path)
+                    .flatMap(inode -> Optional.ofNullable(byInode.get(inode.number()))
+                            .filter(it -> it.changed().equals(inode.changed())))
+                    .ifPresent(it -> intact.put(path, it));
+        }
+        unlinking.run();
+        byInode.clear();
+        for (Map.Entry<Path, Known> each : intact.entrySet()) {
+            Optional<UnixInode> inode = UnixInode.of(each.getKey());
+            // A write before this reading of the inode has changed the file's stamp, and a later one changes the inode
+            // again.
+            if (inode.isPresent()
+                    && tree.stateOf(SystemPaths.relative(tree.root(), each.getKey())) == LocalTree.State.INTACT) {
+                add(inode.get(), each.getValue().digest(), each.getValue().fingerprint());
+            }
+        }
     }
 
     void write(Path file) throws IOException {

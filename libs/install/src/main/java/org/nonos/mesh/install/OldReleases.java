@@ -3,56 +3,152 @@ package org.nonos.mesh.install;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.platform.file.FileTrees;
-import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.platform.process.OpenFiles;
 
-/** Deletes the release folders that a follow with {@code --atomic} no longer needs, and first saves the files that were written there. */
-record OldReleases(ReleaseLink link, ReplacedFiles replaced, Consumer<String> notes) {
+/**
+ * Deletes the release folders that a follow with {@code --atomic} no longer needs. A folder stays while a program is seen to use it, or if
+ * it holds data. Logs and edited code are set aside first, and nothing deletes them there.
+ *
+ * @param ignored matches the files that the operator has declared not to be data
+ */
+record OldReleases(ReleaseLink link, ReplacedFiles replaced, Predicate<String> ignored, Consumer<String> notes) {
 
-    /** Returns the folders besides the installed and the previous one that no running program is known to use, beginning with the newest. */
-    List<Path> unused() throws IOException {
-        List<Optional<Path>> needed = List.of(link.target(), link.previous());
-        List<Path> older = link.ownFolders().stream()
-                .filter(it -> !needed.contains(Optional.of(it)))
-                .toList();
-        Set<String> used =
-                OpenFiles.namesInUse(older.stream().map(ReleaseLink::nameOf).collect(Collectors.toSet()));
-        return older.stream()
-                .filter(it -> !used.contains(ReleaseLink.nameOf(it)))
+    private static final int BLOCK_BYTES = 4_096;
+
+    /** The system gives the time at which a process has started only to about a second. */
+    private static final long START_ERROR_MILLIS = 2_000;
+
+    /** Returns the folders that have been replaced, beginning with the newest. */
+    private List<Path> others() throws IOException {
+        Optional<Path> live = link.target();
+        return link.ownFolders().stream()
+                .filter(it -> !live.equals(Optional.of(it)) && Files.notExists(link.trialMarkOf(it)))
                 .toList();
     }
 
-    /** Deletes every folder but the installed one and the spared one, even if a program uses it. */
-    void pruneAllBut(Optional<Path> spared) throws IOException {
-        List<Optional<Path>> needed = List.of(link.target(), spared);
-        prune(link.ownFolders().stream()
+    /** Returns the replaced folders that a program uses, or through which it was started. */
+    List<Path> used() throws IOException {
+        List<Path> others = others();
+        Set<String> open =
+                OpenFiles.namesInUse(others.stream().map(ReleaseLink::nameOf).collect(Collectors.toSet()));
+        List<Instant> starts = others.isEmpty() ? List.of() : OpenFiles.startsThrough(ReleaseLink.nameOf(link.root()));
+        return others.stream()
+                .filter(it -> open.contains(ReleaseLink.nameOf(it))
+                        || starts.stream().anyMatch(start -> wasInstalledAt(it, start.toEpochMilli())))
+                .toList();
+    }
+
+    private boolean wasInstalledAt(Path folder, long millis) {
+        Retention.Term term = StateFile.read(link.termOf(folder), Retention.Term.class, new Retention.Term(0, 0, 0));
+        return millis >= term.fromMillis() - START_ERROR_MILLIS && millis <= term.untilMillis() + START_ERROR_MILLIS;
+    }
+
+    /** Returns the replaced folders in which an application may have written lately. */
+    List<Path> recentOrUsed() throws IOException {
+        return Stream.of(link.previous().stream(), others().stream().limit(1), used().stream())
+                .flatMap(it -> it)
+                .distinct()
+                .toList();
+    }
+
+    /** Records that a release has left the output path. Files with equal stamps are taken to be shared with the successor. */
+    void retire(LocalTree tree, FileListing successor) throws IOException {
+        FileListing own = tree.listing()
+                .without(name -> tree.listing()
+                        .stamps()
+                        .getOrDefault(name, "")
+                        .equals(successor.stamps().get(name)));
+        Path additions = link.additionsOf(tree.root());
+        long nowMillis = replaced.clock().millis();
+        StateFile.write(
+                link.termOf(tree.root()),
+                new Retention.Term(
+                        Files.exists(additions)
+                                ? Files.getLastModifiedTime(additions).toMillis()
+                                : nowMillis,
+                        nowMillis,
+                        own.bytes() + (long) BLOCK_BYTES * own.entries().size() + addedBytes(tree, additions)));
+    }
+
+    private static long addedBytes(LocalTree tree, Path additions) {
+        return Stream.of(StateFile.read(additions, String[].class, new String[0]))
+                .mapToLong(
+                        name -> BLOCK_BYTES + tree.root().resolve(name).toFile().length())
+                .sum();
+    }
+
+    /** Returns the folders that {@link Retention} gives up. A folder that has no record yet counts as replaced just now. */
+    List<Path> expired(long releaseBytes) throws IOException {
+        List<Optional<Path>> needed = List.of(link.previous(), link.started());
+        List<Path> older = others().stream()
                 .filter(it -> !needed.contains(Optional.of(it)))
-                .toList());
+                .toList();
+        List<Retention.Term> terms = new ArrayList<>();
+        for (Path folder : older) {
+            if (!Files.exists(link.termOf(folder))) {
+                retire(treeOf(folder), FileListing.EMPTY);
+            }
+            terms.add(StateFile.read(link.termOf(folder), Retention.Term.class, new Retention.Term(0, 0, 0)));
+        }
+        FileStore disk = Files.getFileStore(link.staging().resolve(""));
+        int staying = new Retention(
+                        replaced.clock().millis(), releaseBytes, disk.getUsableSpace(), disk.getTotalSpace())
+                .countStaying(terms);
+        return older.subList(staying, older.size());
+    }
+
+    /** Deletes folders until this much more room is free. It begins with the oldest, and takes the previous release last. */
+    void free(long bytes) throws IOException {
+        FileStore disk = Files.getFileStore(link.staging().resolve(""));
+        long wantedBytes = disk.getUsableSpace() + bytes;
+        Optional<Path> previous = link.previous();
+        List<Path> used = used();
+        for (Path folder : others().reversed().stream()
+                .sorted(Comparator.comparing(it -> previous.equals(Optional.of(it))))
+                .toList()) {
+            if (disk.getUsableSpace() < wantedBytes && !used.contains(folder)) {
+                pruneUnused(folder);
+            }
+        }
+    }
+
+    void prune(List<Path> folders) throws IOException {
+        List<Path> used = used();
+        folders.stream().filter(it -> !used.contains(it)).forEach(this::pruneUnused);
     }
 
     /** A folder that cannot be deleted does not stop an update. */
-    void prune(List<Path> folders) {
-        for (Path folder : folders) {
-            try {
-                saveLocalFiles(folder);
-                delete(folder);
-            } catch (IOException e) {
-                notes.accept("the old release in " + folder + " could not be deleted, so delete it yourself: "
-                        + FileText.plain(FileText.sentence(e)));
+    private void pruneUnused(Path folder) {
+        try {
+            LocalTree tree = treeOf(folder);
+            LocalFiles local = filesOf(tree);
+            SortedSet<String> data = local.data(ignored);
+            if (!data.isEmpty()) {
+                notes.accept("the old release in " + folder
+                        + " stays until you delete it, because it holds data such as " + FileText.plain(data.first()));
+                return;
             }
+            setAside(tree, local.written(""));
+            delete(folder);
+        } catch (IOException e) {
+            notes.accept("the old release in " + folder + " could not be deleted, so delete it yourself: "
+                    + FileText.plain(FileText.sentence(e)));
         }
     }
 
@@ -63,17 +159,25 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Consumer<String> no
         }
         Files.deleteIfExists(link.additionsOf(folder));
         Files.deleteIfExists(link.digestsOf(folder));
+        Files.deleteIfExists(link.termOf(folder));
         Files.deleteIfExists(link.listingOf(folder));
+        Files.deleteIfExists(link.trialMarkOf(folder));
     }
 
-    private void saveLocalFiles(Path folder) throws IOException {
-        LocalTree tree = treeOf(folder);
-        List<String> local = localFiles(tree);
-        if (local.isEmpty()) {
-            return;
+    /** Deletes the releases that an earlier run has staged and never installed. */
+    void deleteTrials() throws IOException {
+        for (Path folder : link.ownFolders()) {
+            if (Files.exists(link.trialMarkOf(folder)) && !link.target().equals(Optional.of(folder))) {
+                delete(folder);
+            }
         }
-        for (String name : local) {
-            replaced.take(name, folder.resolve(name));
+    }
+
+    void setAside(LocalTree tree, List<String> names) throws IOException {
+        // What a crash has left unfinished must not be overwritten.
+        replaced.finish("");
+        for (String name : names) {
+            replaced.take(name, tree.root().resolve(name));
         }
         finishSaving(tree);
     }
@@ -81,35 +185,15 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Consumer<String> no
     /** Tells the user where the files are that were saved from this tree, if there are any. */
     void finishSaving(LocalTree tree) throws IOException {
         replaced.finish(tree.listing().version())
-                .ifPresent(saved -> notes.accept("the files that were added or edited in " + tree.root()
-                        + " are kept for up to " + ReplacedFiles.RETENTION.toDays() + " days in " + saved));
+                .ifPresent(saved -> notes.accept("what was written in " + tree.root() + " has been set aside in "
+                        + saved + ", and stays there until you delete it"));
     }
 
     LocalTree treeOf(Path folder) {
         return new LocalTree(folder, link.staging(), FileListing.read(link.listingOf(folder)), new HashMap<>());
     }
 
-    /** Returns the regular files that were added or edited in a release's folder, apart from bytecode. */
-    static List<String> localFiles(LocalTree tree) throws IOException {
-        List<String> local = new ArrayList<>();
-        Files.walkFileTree(tree.root(), new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                String name = SystemPaths.relative(tree.root(), file);
-                if (attributes.isRegularFile()
-                        && !Bytecode.matches(name)
-                        && tree.stateOf(name) == LocalTree.State.KEPT) {
-                    local.add(name);
-                }
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException failure) {
-                // A program may still be using the folder, and whatever cannot be read here cannot be deleted either.
-                return FileVisitResult.CONTINUE;
-            }
-        });
-        return local.stream().sorted().toList();
+    LocalFiles filesOf(LocalTree tree) throws IOException {
+        return new LocalFiles(tree, link.additionsOf(tree.root()));
     }
 }

@@ -34,6 +34,14 @@ public interface ReleaseFiles {
     /** Returns whether the staged release is still whole and unedited, after a program has run in its folder. */
     boolean isCandidateIntact() throws IOException;
 
+    /** Says where the last {@link #verify} has found an application's data inside a release. */
+    default Optional<String> warning() {
+        return Optional.empty();
+    }
+
+    /** @throws InstallFailure if a switch to this capsule would leave an application's data behind; a return to the previous release always passes */
+    default void requireNothingLeft(String contentId) throws IOException {}
+
     /** Makes the staged release the installed one. */
     FollowOutcome commit() throws IOException;
 

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.SystemPaths;
 
@@ -25,6 +26,10 @@ import org.nonos.mesh.platform.file.SystemPaths;
  */
 public final class ReleaseFolder implements ReleaseFiles {
     private static final int MAX_NAMED_FILES = 10;
+    private static final String WAY_BACK = "way-back.json";
+
+    /** @param started whether the hook has succeeded for that capsule */
+    record WayBack(String capsuleId, boolean started) {}
 
     private final FollowedFolder folder;
     private final Optional<BiPredicate<String, Boolean>> mayStay;
@@ -41,14 +46,17 @@ public final class ReleaseFolder implements ReleaseFiles {
 
     @Override
     public boolean verify(boolean thorough) throws IOException {
-        return verify(folder.tree(), thorough);
+        return verify(folder.tree(), thorough, true);
     }
 
     /**
      * Compares any tree with its listing. Differences in {@link Bytecode} do not count. Where only the release's files are allowed, a
      * thorough check deletes all other bytecode, so that the hook that follows cannot run it.
+     *
+     * @param hasRun whether an application may have written there; its data is then no reason for the repair of an atomic folder
      */
-    boolean verify(LocalTree known, boolean thorough) throws IOException {
+    boolean verify(LocalTree known, boolean thorough, boolean hasRun) throws IOException {
+        boolean sparesData = hasRun && folder.isAtomic();
         FileListing listing = known.listing();
         LocalTree tree =
                 thorough ? new LocalTree(known.root(), known.staging(), listing.unstamped(), new HashMap<>()) : known;
@@ -59,7 +67,8 @@ public final class ReleaseFolder implements ReleaseFiles {
             switch (entry.getValue()) {
                 case INTACT -> whole &= !tree.lostExecutableBit(name);
                 case SHARED_FOLDER -> {}
-                case MISSING, OUTSIDE -> whole &= Bytecode.matches(name);
+                case MISSING, OUTSIDE ->
+                    whole &= Bytecode.matches(name) || (sparesData && LocalFiles.mayBeData(known, name));
                 case KEPT -> {
                     // Release 0.4.0 did not record the content of a file that it kept, so only a new download can tell.
                     if (FileListing.FOREIGN.equals(listing.entries().get(name)) && !Bytecode.matches(name)) {
@@ -72,9 +81,18 @@ public final class ReleaseFolder implements ReleaseFiles {
         }
         boolean purge = thorough && mayStay.isPresent();
         Set<String> damaged = withoutBytecode(tree, edited, purge);
-        if (folder.isAtomic() && damaged.stream().anyMatch(it -> !Bytecode.matches(it))) {
-            // An atomic folder is repaired, whereas the edits of an ordinary folder stay until the user removes them.
-            return false;
+        for (String name : folder.isAtomic() ? List.copyOf(damaged) : List.<String>of()) {
+            if (Bytecode.matches(name)) {
+                continue;
+            }
+            if (!sparesData || !LocalFiles.mayBeData(known, name)) {
+                // An atomic folder is repaired, whereas the edits of an ordinary folder stay until the user removes
+                // them.
+                return false;
+            }
+            if (mayStay.map(it -> it.test(name, false)).orElse(true)) {
+                damaged.remove(name);
+            }
         }
         refuse(
                 tree,
@@ -135,6 +153,7 @@ public final class ReleaseFolder implements ReleaseFiles {
         staged = Optional.empty();
         new StagedRelease(folder.tree().staging(), next).removeAdditions();
         // Whatever stays in the way of the release is named by the check that follows.
+        rememberWayBack(next);
         FollowOutcome outcome = folder.commit(next, _ -> {});
         folder.replaced().keepOnlyNewest();
         return outcome;
@@ -151,9 +170,47 @@ public final class ReleaseFolder implements ReleaseFiles {
         return false;
     }
 
+    /** The way back leads to the last release whose hook has succeeded, or else to the last release. */
+    private void rememberWayBack(FileListing next) throws IOException {
+        Path file = folder.stateFile(WAY_BACK);
+        Optional<FollowedFolder.Installed> installed = folder.installed();
+        if (installed.isPresent()
+                && !installed.get().contentId().equals(next.contentId())
+                && (folder.isAcknowledged() || !wayBack().started())) {
+            StateFile.write(file, new WayBack(installed.get().contentId(), folder.isAcknowledged()));
+        }
+    }
+
+    private WayBack wayBack() {
+        return StateFile.read(folder.stateFile(WAY_BACK), WayBack.class, new WayBack("", false));
+    }
+
+    /** Installs the earlier capsule again, usually from the node's own copy. */
     @Override
-    public boolean restorePrevious(Optional<Predicate<String>> proved, Function<String, VersionSource> sources) {
-        return false;
+    public boolean restorePrevious(Optional<Predicate<String>> proved, Function<String, VersionSource> sources)
+            throws IOException, InterruptedException {
+        String id = wayBack().capsuleId();
+        if (id.isEmpty() || folder.holds(id) || !proved.map(it -> it.test(id)).orElse(true)) {
+            return false;
+        }
+        FileListing failed = folder.tree().listing();
+        try {
+            stage(
+                    new ReadJsonBuilder()
+                            .zoneId(failed.zoneId())
+                            .version(failed.version())
+                            .contentId(id)
+                            .entries(1)
+                            .build(),
+                    sources.apply(id));
+        } catch (IOException | RuntimeException e) {
+            InstallNotes.add(
+                    "note: the previous release is not put back: " + FileText.plain(String.valueOf(e.getMessage())));
+            return false;
+        }
+        commit();
+        Files.delete(folder.stateFile(WAY_BACK));
+        return folder.holds(id);
     }
 
     @Override

@@ -22,7 +22,8 @@ import org.nonos.mesh.platform.file.FileTrees;
  * <pre>
  *   shop -&gt; shop.releases/8-5f30c827
  *   shop.releases/7-439f8b72    is the previous release.
- *   shop.releases/6-a01c44d9    is a spare, from which the next release takes the files that it has too.
+ *   shop.releases/6-a01c44d9    is an older release, from which a program may still be running.
+ *   shop.data                   holds what the application keeps through all releases.
  *   shop.before-mesh-1          was at the output path before the first switch.
  * </pre>
  *
@@ -66,6 +67,21 @@ record ReleaseLink(Path root, Staging staging) {
         return root.resolveSibling(nameOf(root) + RELEASES);
     }
 
+    /** Returns the file that marks a release which has never been at the output path. */
+    Path trialMarkOf(Path folder) {
+        return staging.resolve("trial-" + nameOf(folder));
+    }
+
+    /** Returns the folder that holds the {@link PersistedPaths}. */
+    Path data() {
+        return root.resolveSibling(nameOf(root) + ".data");
+    }
+
+    /** Returns the file that holds the {@link Retention.Term} of a replaced release. */
+    Path termOf(Path folder) {
+        return staging.resolve("term-" + nameOf(folder) + ".json");
+    }
+
     /** Returns the file that lists the content of a release's folder, or of the folder that was set aside. */
     Path listingOf(Path folder) {
         return staging.resolve(folder.startsWith(releases()) ? "release-" + nameOf(folder) + ".json" : ASIDE_LISTING);
@@ -98,7 +114,9 @@ record ReleaseLink(Path root, Staging staging) {
 
     /** Returns a free path for a release's folder. */
     Path nextFolder(String capsuleId) throws IOException {
-        long last = Stream.concat(names(releases()).stream(), target().map(ReleaseLink::nameOf).stream())
+        long last = Stream.concat(
+                        names(releases()).stream(),
+                        Stream.concat(target().stream(), ownFolders().stream()).map(ReleaseLink::nameOf))
                 .filter(RELEASE_NAME.asMatchPredicate())
                 .mapToLong(ReleaseLink::numberOf)
                 .max()
@@ -162,6 +180,7 @@ record ReleaseLink(Path root, Staging staging) {
         prepareLink(folder);
         beforeStep.run();
         Files.deleteIfExists(staging.resolve(FollowedFolder.ACKNOWLEDGED));
+        Files.deleteIfExists(trialMarkOf(folder));
         if (live.isEmpty()) {
             moveListing(FollowedFolder.CURRENT, ASIDE_LISTING);
         }

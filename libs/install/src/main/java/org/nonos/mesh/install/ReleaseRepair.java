@@ -10,23 +10,18 @@ import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.UnixModes;
 
-/**
- * Makes a folder of {@code --atomic} equal to its release again, and saves aside what was changed there.
- *
- * @param ignored matches the added files that the operator has allowed
- */
-record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, Predicate<String> ignored, OldReleases old) {
+/** Restores the missing files and the damaged code in a folder of {@code --atomic}. Added files and {@link LocalFiles#mayBeData data} stay as they are. */
+record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, OldReleases old) {
 
     /** Holds the numbers of paths that were restored. */
     record Restored(int missing, int damaged) {}
 
-    /** Records the files that {@code --check} has added. The service may need them, so no repair removes them. */
+    /** Records the files that {@code --check} has added. They are not data, unless a program changes them later. */
     void keepAdditions(Path release, List<String> names) throws IOException {
         StateFile.write(link.additionsOf(release), names);
     }
@@ -36,19 +31,24 @@ record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, Predicate<String>
         int missing = 0;
         int damaged = 0;
         tree.staging().endDownload();
+        replaced.finish("");
         for (String name : tree.listing().paths()) {
             Path path = tree.root().resolve(name);
             Path clean = tree.staging().content().resolve(name);
-            if (!tree.has(name) && tree.isInside(name)) {
+            if (!tree.has(name) && tree.isInside(name) && !LocalFiles.mayBeData(tree, name)) {
                 DurableFiles.commit(clean, path);
                 missing++;
-            } else if (tree.has(name) && !tree.isOurs(name) && !Bytecode.isAt(tree, name)) {
+            } else if (tree.has(name)
+                    && !tree.isOurs(name)
+                    && !Bytecode.isAt(tree, name)
+                    && !LocalFiles.mayBeData(tree, name)) {
                 replace(name, path, clean);
                 damaged++;
             } else if (tree.lostExecutableBit(name) && tree.isOurs(name)) {
                 UnixModes.makeExecutable(path);
             }
         }
+        old.finishSaving(tree);
         return new Restored(missing, damaged);
     }
 
@@ -62,23 +62,8 @@ record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, Predicate<String>
         DurableFiles.commit(clean, path);
     }
 
-    /** Saves aside the files that were added after the switch, and tells the user where all saved files are. */
-    void removeAdditions(LocalTree tree) throws IOException {
-        Path record = link.additionsOf(tree.root());
-        // Release 0.5.0 did not record what its check added, so its folders keep all additions.
-        if (Files.exists(record)) {
-            Set<String> needed = Set.copyOf(List.of(StateFile.read(record, String[].class, new String[0])));
-            for (String name : OldReleases.localFiles(tree)) {
-                if (!tree.listing().entries().containsKey(name) && !needed.contains(name) && !ignored.test(name)) {
-                    replaced.take(name, tree.root().resolve(name));
-                }
-            }
-        }
-        old.finishSaving(tree);
-    }
-
     /**
-     * Gives the files of a returning release a later time than those of the release that it replaces. A web server would otherwise
+     * Gives the files of a returning release a later time if they differ from those of the release that it replaces. A web server would otherwise
      * answer 304, and browsers would keep the bad release. HTTP compares whole seconds.
      */
     void renewTimes(LocalTree tree, FileListing leaving) throws IOException {
@@ -90,7 +75,11 @@ record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, Predicate<String>
                 Math.max(replaced.clock().millis(), TimeUnit.NANOSECONDS.toMillis(newestNanos) + 1_000));
         Map<String, String> stamps = new HashMap<>(tree.listing().stamps());
         for (Map.Entry<String, LocalTree.State> entry : tree.survey().entrySet()) {
-            if (entry.getValue() == LocalTree.State.INTACT && stamps.containsKey(entry.getKey())) {
+            if (entry.getValue() == LocalTree.State.INTACT
+                    && stamps.containsKey(entry.getKey())
+                    && !Objects.equals(
+                            tree.listing().entries().get(entry.getKey()),
+                            leaving.entries().get(entry.getKey()))) {
                 Path file = tree.root().resolve(entry.getKey());
                 FileModes.setTime(file, time);
                 stamps.put(entry.getKey(), LocalTree.stamp(Files.readAttributes(file, BasicFileAttributes.class)));

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -24,7 +23,6 @@ import java.util.function.Supplier;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.capsule.zip.ZipMember;
-import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileSync;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.SystemPaths;
@@ -34,19 +32,20 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.unpack.Unpacking;
 
 /**
- * Fills the folder of a new release, and lists it without reading it again. A file is moved there from a spare release if it has exactly the
- * bytes of the archive, and is written otherwise. All folders are new and no file gets a second name, so a program that still uses the
- * spare release never finds other content there, and a write into one release reaches no other.
+ * Fills the folder of a new release, and lists it without reading it again. The installed release is the donor of each file that has exactly
+ * the bytes of the archive, and loses none of them. Code gets a hard link. Any other file is copied, because a program may write to it, and
+ * that write must reach no other release. File systems such as XFS and Btrfs share the blocks of a copy too.
  */
 final class ReleaseWriter implements Unpacking.FileWriter {
 
     private static final int BLOCK_BYTES = 64 * 1024;
 
-    private record Placed(String fingerprint, Optional<Bytes32> digest, boolean executable, boolean moved) {}
+    private record Placed(String fingerprint, Optional<Bytes32> digest, boolean executable, boolean linked) {}
 
     private final Path root;
-    private final Optional<Path> spare;
-    private final KnownFiles inSpare;
+    private final Optional<Path> donor;
+    private final KnownFiles inDonor;
+    private final boolean links;
     private final Supplier<byte[]> encodedDigests;
     private FileDigests digests = new FileDigests(new byte[0]);
 
@@ -55,7 +54,7 @@ final class ReleaseWriter implements Unpacking.FileWriter {
 
     private final Map<String, Placed> placed = new HashMap<>();
 
-    /** Says for each folder of the spare release whether it is reached without a link. */
+    /** Says for each folder of the donor whether it is reached without a link. */
     private final Map<String, Boolean> realFolders = new HashMap<>();
 
     private final byte[] expected = new byte[BLOCK_BYTES];
@@ -64,14 +63,16 @@ final class ReleaseWriter implements Unpacking.FileWriter {
     /** A new folder shows which owner, group and permissions a new file would get. */
     private Optional<UnixInode> model = Optional.empty();
 
-    private FileTime movedAt = FileTime.fromMillis(0);
-
-    /** @param encodedDigests is asked once the capsule has arrived */
-    ReleaseWriter(Path root, Optional<Path> spare, KnownFiles inSpare, Supplier<byte[]> encodedDigests) {
-        this.inSpare = inSpare;
+    /**
+     * @param links is false if a program will work in the folder before the release is accepted
+     * @param encodedDigests is asked once the capsule has arrived
+     */
+    ReleaseWriter(Path root, Optional<Path> donor, KnownFiles inDonor, boolean links, Supplier<byte[]> encodedDigests) {
+        this.links = links;
+        this.inDonor = inDonor;
         this.encodedDigests = encodedDigests;
         this.root = root;
-        this.spare = spare;
+        this.donor = donor;
     }
 
     @Override
@@ -79,18 +80,18 @@ final class ReleaseWriter implements Unpacking.FileWriter {
         if (placed.isEmpty()) {
             model = UnixInode.of(root);
             digests = model.isPresent() ? new FileDigests(encodedDigests.get()) : digests;
-            movedAt = FileTime.fromMillis(System.currentTimeMillis());
         }
-        Optional<String> moved =
-                spare.isPresent() && model.isPresent() ? move(file, archive, name, path) : Optional.empty();
-        String fingerprint = moved.isPresent() ? moved.get() : create(file, archive, path);
+        Optional<Placed> taken =
+                donor.isPresent() && model.isPresent() ? take(file, archive, name, path) : Optional.empty();
         placed.put(
                 name,
-                new Placed(
-                        fingerprint,
-                        digests.of(file),
-                        file.executable() && UnixModes.isExecutable(path),
-                        moved.isPresent()));
+                taken.isPresent()
+                        ? taken.get()
+                        : new Placed(
+                                create(file, archive, path),
+                                digests.of(file),
+                                file.executable() && UnixModes.isExecutable(path),
+                                false));
     }
 
     private String create(ZipMember file, ArchiveBytes archive, Path path) throws IOException {
@@ -109,50 +110,53 @@ final class ReleaseWriter implements Unpacking.FileWriter {
         return fingerprint.text();
     }
 
-    /** Returns the file's fingerprint if the spare release had the file. */
-    private Optional<String> move(ZipMember file, ArchiveBytes archive, String name, Path path) throws IOException {
-        Path old = spare.orElseThrow().resolve(name);
+    /** Returns nothing unless the donor has the file. */
+    private Optional<Placed> take(ZipMember file, ArchiveBytes archive, String name, Path path) throws IOException {
+        Path old = donor.orElseThrow().resolve(name);
         int mode = (model.orElseThrow().mode() & 0666) | (file.executable() ? 0111 : 0);
         Optional<UnixInode> inode = isRealFolder(LocalTree.parentOf(name))
-                ? UnixInode.of(old).filter(it -> mayMove(it, file.bytes(), mode))
+                ? UnixInode.of(old).filter(it -> mayTake(it, file.bytes(), mode))
                 : Optional.empty();
         if (inode.isEmpty()) {
             return Optional.empty();
         }
         try {
-            Optional<String> known = digests.of(file).flatMap(it -> inSpare.fingerprintOf(inode.get(), it));
+            Optional<String> known = digests.of(file).flatMap(it -> inDonor.fingerprintOf(inode.get(), it));
             Optional<String> fingerprint = known.isPresent() ? known : compare(file, archive, old);
-            if (fingerprint.isPresent()) {
-                if (inode.get().mode() != mode) {
-                    UnixModes.set(old, mode);
-                }
-                // A web server must not take the file for older than that of a release in between.
-                Files.setLastModifiedTime(old, movedAt);
-                DurableFiles.rename(old, path);
+            if (fingerprint.isEmpty()) {
+                return Optional.empty();
             }
-            return fingerprint;
+            boolean linked = links && (LocalFiles.isCode(name) || (file.executable() && !Databases.isDatabase(old)));
+            if (linked) {
+                Files.createLink(path, old);
+            } else {
+                Files.copy(old, path, NOFOLLOW_LINKS);
+            }
+            if (linked || UnixInode.of(old).equals(inode)) {
+                return Optional.of(new Placed(fingerprint.get(), digests.of(file), file.executable(), linked));
+            }
         } catch (FileSystemException _) {
-            // The spare release is unreadable, or has been deleted to make room.
-            return Optional.empty();
+            // The donor is unreadable, or the disk has no hard links.
         }
+        Files.deleteIfExists(path);
+        return Optional.empty();
     }
 
-    /** Nobody may have had more rights to write the file than to write a new one, or reach it under another name. */
-    private boolean mayMove(UnixInode old, long bytes, int mode) {
+    /** Nobody may have had more rights to write the file than to write a new one. */
+    private boolean mayTake(UnixInode old, long bytes, int mode) {
         UnixInode fresh = model.orElseThrow();
         return old.regular()
                 && old.bytes() == bytes
-                && old.links() == 1
                 && old.user() == fresh.user()
                 && old.group() == fresh.group()
-                && (old.mode() & ~(mode | 0755)) == 0;
+                && old.mode() == mode;
     }
 
     private boolean isRealFolder(String name) {
         Boolean real = realFolders.get(name);
         if (real == null) {
             real = (name.isEmpty() || isRealFolder(LocalTree.parentOf(name)))
-                    && FileTrees.isRealFolder(spare.orElseThrow().resolve(name));
+                    && FileTrees.isRealFolder(donor.orElseThrow().resolve(name));
             realFolders.put(name, real);
         }
         return real;
@@ -171,11 +175,6 @@ final class ReleaseWriter implements Unpacking.FileWriter {
             }
         }
         return Optional.of(fingerprint.text());
-    }
-
-    /** Returns the spare release if it has given any file away. */
-    Optional<Path> emptied() {
-        return spare.filter(_ -> placed.values().stream().anyMatch(Placed::moved));
     }
 
     /** Makes the folder durable, and lists it. What did not pass through this writer, such as a link, is read now. */
@@ -229,7 +228,7 @@ final class ReleaseWriter implements Unpacking.FileWriter {
             if (inode.isPresent()) {
                 written.add(inode.get(), known.digest().orElseThrow(), known.fingerprint());
             }
-            if (!known.moved()) {
+            if (!known.linked()) {
                 unsynced.add(file);
             }
             return FileVisitResult.CONTINUE;

@@ -19,7 +19,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * @param wanted the capsule that the follower last saw under the label
  * @param version the publisher's text for the running capsule
  * @param attempt the zone's version under which the follower refused the wanted capsule; it has no meaning in other states
- * @param reason says why the wanted capsule does not run, or is empty
+ * @param reason says why the wanted capsule does not run, or is a warning, or is empty
  */
 public record FollowerReport(
         String name,
@@ -81,6 +81,11 @@ public record FollowerReport(
     /** Returns this report for a follower that waits for the stated reason. */
     public FollowerReport waiting(String why) {
         return new FollowerReport(name, action, State.WAITING, wanted, running, version, attempt, why, details);
+    }
+
+    /** Returns this report with a problem that does not keep the release from running. */
+    public FollowerReport warning(String problem) {
+        return new FollowerReport(name, action, state, wanted, running, version, attempt, problem, details);
     }
 
     /** Returns whether an operator may choose this name. */

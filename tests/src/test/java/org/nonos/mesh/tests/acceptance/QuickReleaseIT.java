@@ -29,7 +29,7 @@ class QuickReleaseIT {
     void aListedFolderFollowsEveryKindOfMoveAndServesOtherNodes() throws Exception {
         build = Files.createDirectories(work.resolve("build"));
         Files.writeString(
-                build.resolve("library"),
+                build.resolve("library.so"),
                 new Random(1).ints(200_000).mapToObj(Integer::toString).collect(Collectors.joining("\n")));
         try (TestMesh mesh = TestMesh.of(3).start()) {
             mesh.awaitLinked();
@@ -81,7 +81,7 @@ class QuickReleaseIT {
                         .status())
                 .isEqualTo(1);
         assertThat(work.resolve("shop/version")).hasContent("4");
-        assertThat(work.resolve("shop/library")).hasSameBinaryContentAs(build.resolve("library"));
+        assertThat(work.resolve("shop/library.so")).hasSameBinaryContentAs(build.resolve("library.so"));
     }
 
     private void aLostBaseIsReplacedByAWholeUpload(String base) throws IOException {
@@ -101,7 +101,7 @@ class QuickReleaseIT {
                 .mesh("rollout", "status", LABEL, "--wait", "--timeout", "2min")
                 .done();
         assertThat(work.resolve("shop/version")).hasContent(version);
-        assertThat(work.resolve("shop/library")).hasSameBinaryContentAs(build.resolve("library"));
+        assertThat(work.resolve("shop/library.so")).hasSameBinaryContentAs(build.resolve("library.so"));
     }
 
     private Process follow(TestNode node) throws IOException {
@@ -122,7 +122,7 @@ class QuickReleaseIT {
                         "--atomic",
                         "--report",
                         "--listed",
-                        "--exec=! grep -q bad '%s/version' || { echo damage | tee -a '%<s'.releases/*/library; exit 1; }"
+                        "--exec=! grep -q bad '%s/version' || { echo damage | tee -a '%<s'.releases/*/library.so; exit 1; }"
                                 .formatted(work.resolve("shop")))
                 .redirectErrorStream(true)
                 .redirectOutput(work.resolve("log").toFile())

@@ -44,14 +44,14 @@ class AtomicRolloutTest extends WithFakeReleases {
     }
 
     @Test
-    void eachReleaseGetsItsOwnFolderAndOnlyThreeStay() throws Exception {
+    void eachReleaseGetsItsOwnFolder() throws Exception {
         install("main=0");
         for (int number = 1; number <= 11; number++) {
             Path before = out().toRealPath();
             install("main=" + number);
             assertThat(content()).isEqualTo("main=" + number);
             assertThat(content(before)).isEqualTo("main=" + (number - 1));
-            assertThat(releaseFolders()).hasSize(Math.min(number + 1, 3));
+            assertThat(releaseFolders()).hasSize(number + 1);
             // A forgotten option must not make the follow write into a release's folder.
             atomic = false;
         }
@@ -68,7 +68,7 @@ class AtomicRolloutTest extends WithFakeReleases {
 
         succeeds(NONE);
         assertThat(hooked).endsWith("a=2 b=2").containsOnlyOnce("a=2 b=2");
-        // A folder that was staged before the crash stays as the spare.
+        // A folder whose switch had begun before the crash counts as an old release.
         assertThat(releaseFolders()).hasSizeBetween(2, 3);
     }
 
@@ -209,33 +209,30 @@ class AtomicRolloutTest extends WithFakeReleases {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void nothingUnprovedComesBack(boolean revoked) throws Exception {
-        String first = release("main=1");
+        String first = release("main=1", "lib.js=1");
         succeeds(KEY);
         if (revoked) {
             proved.remove(first);
         } else {
-            write(out(), "main=edited");
+            write(out(), "lib.js=edited");
             duringDownload = () -> duringDownload = AtomicRolloutTest::findNoSource;
         }
         release("main=bad");
 
         assertThat(fails(KEY)).contains("has the new version");
-        assertThat(hooked).containsExactly("main=1", "main=bad");
+        assertThat(hooked).containsExactly("lib.js=1 main=1", "main=bad");
     }
 
     @Test
-    void localFilesDoNotBlockTheNextReleaseAndAreSaved() throws Exception {
-        install("main=1");
-        write(out(), "main=hotfix");
-        write(out(), "uploads/photo=precious");
+    void editedCodeAndLogsDoNotBlockTheNextReleaseAndAreKept() throws Exception {
+        install("main.js=1");
+        write(out(), "main.js=hotfix");
+        write(out(), "app.log=line");
         write(work, "app.releases/7-0123abcd/main=foreign");
-
-        install("main=2");
-        assertThat(notes).anyMatch(it -> it.contains("2 files, such as main"));
-        install("main=3");
-        install("main=4");
-        assertThat(content()).isEqualTo("main=4");
-        assertThat(content(work)).contains("main=hotfix", "uploads/photo=precious", "7-0123abcd/main=foreign");
+        install("main.js=2");
+        install("main.js=3");
+        assertThat(content()).isEqualTo("main.js=3");
+        assertThat(content(work)).contains("main.js=hotfix", "app.log=line", "7-0123abcd/main=foreign");
     }
 
     @ParameterizedTest
@@ -252,12 +249,12 @@ class AtomicRolloutTest extends WithFakeReleases {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anUndoDownloadsOnlyIfThePreviousFolderWasEdited(boolean edited) throws Exception {
-        String first = release("a=1", "b=1");
+        String first = release("a.js=1", "b=1");
         succeeds(NONE);
         if (edited) {
-            write(out(), "a=edited");
+            write(out(), "a.js=edited");
         }
-        String second = release("a=2", "b=2");
+        String second = release("a.js=2", "b=2");
         succeeds(NONE);
         AtomicInteger downloads = new AtomicInteger();
         duringDownload = downloads::incrementAndGet;
@@ -266,7 +263,7 @@ class AtomicRolloutTest extends WithFakeReleases {
             succeeds(NONE);
         }
 
-        assertThat(hooked).containsExactly("a=1 b=1", "a=2 b=2", "a=1 b=1", "a=2 b=2");
+        assertThat(hooked).containsExactly("a.js=1 b=1", "a.js=2 b=2", "a.js=1 b=1", "a.js=2 b=2");
         assertThat(downloads).hasValue(edited ? 1 : 0);
         assertThat(releaseFolders()).hasSize(edited ? 3 : 2);
     }

@@ -66,7 +66,7 @@ class FolderHealthTest extends WithFakeReleases {
         assertThat(fails(required))
                 .startsWith("the command of --health ended with status 7, so the previous release was put back");
 
-        assertThat(hooked).containsExactly("main=old", "main=new", "main=old");
+        assertThat(hooked).containsExactly("main=old", "main=new", "app.log=started main=old");
     }
 
     @Test

@@ -53,7 +53,7 @@ class FolderRecoveryTest extends WithFakeReleases {
         crashTwice();
         assertThat(fails(NONE)).contains("interrupted twice");
         assertThat(fails(NONE)).contains("interrupted twice");
-        assertThat(content()).isEqualTo(atomically ? "main=1" : "main=reboots");
+        assertThat(content()).isEqualTo("main=1");
         release("main=2");
         succeeds(NONE);
         assertThat(hooked).endsWith("main=2");
@@ -113,15 +113,15 @@ class FolderRecoveryTest extends WithFakeReleases {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRollbackStartsExactlyTheRelease(boolean withProof) throws Exception {
+    void aRollbackStartsTheCodeOfTheRelease(boolean withProof) throws Exception {
         List<String> required = withProof ? KEY : NONE;
-        release("main=1");
+        release("*main=1");
         succeeds(required);
-        write(out(), "main=edited");
+        write(out(), "*main=edited");
         write(out(), "app.log=line");
         release("main=bad");
         assertThat(fails(required)).contains("started again");
-        assertThat(hooked).containsExactly("main=1", "main=bad", "main=1");
+        assertThat(hooked).containsExactly("*main=1", "main=bad", withProof ? "*main=1" : "app.log=line *main=1");
         assertThat(content(work)).contains("main=edited", "app.log=line");
     }
 

@@ -2,6 +2,7 @@ package org.nonos.mesh.tests.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
@@ -98,38 +99,59 @@ class InstallerCasesTest extends WithFakeReleases {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d/main=edited", "d=edited", "d/main/x=edited"})
-    void damageIsSavedAsideAndRepaired(String damage) throws Exception {
-        install("d/main=1");
-        FileTrees.delete(out().resolve("d"));
+    @ValueSource(strings = {"d/main.js=edited", "d/main.js="})
+    void damagedCodeIsSavedAsideAndRepaired(String damage) throws Exception {
+        install("d/main.js=1");
         write(out(), damage);
         write(out(), "app.log=line");
-        install("d/main=1");
-        assertThat(content()).isEqualTo("d/main=1");
-        assertThat(content(work)).contains(damage, "app.log=line");
+        write(out(), "photo=mine");
+        install("d/main.js=1");
+        assertThat(content()).isEqualTo("app.log=line d/main.js=1 photo=mine");
+        assertThat(content(work)).containsPattern("/kept/[^ ]*/" + damage);
         assertThat(hooked).hasSize(declared ? 0 : 1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"d/state=edited", "d=edited", "d/state/x=edited", "d/added=mine"})
+    void whatMayBeDataStaysAndKeepsTheNextReleaseOut(String written) throws Exception {
+        install("d/state=1", "main.js=1");
+        if (!written.contains("added")) {
+            FileTrees.delete(out().resolve("d"));
+        }
+        write(out(), written);
+        write(out(), "main.js=damaged");
+        install("d/state=1", "main.js=1");
+        assertThat(notes).anyMatch(it -> it.contains("holds data"));
+        assertThatThrownBy(() -> install("d/state=1", "main.js=2")).hasMessageContaining("would leave the data");
+        assertThat(content()).contains(written, "main.js=1");
+    }
+
     @Test
-    void anUndoGivesExactlyTheReleaseWithALaterSecond() throws Exception {
+    void anUndoGivesTheChangedFilesALaterSecond() throws Exception {
         install("page=good", "style=1");
         write(out(), "app.log=line");
         install("page=bad", "style=1");
         long badSeconds = Files.getLastModifiedTime(out().resolve("page")).to(TimeUnit.SECONDS);
         install("page=good", "style=1");
-        assertThat(content()).isEqualTo("page=good style=1");
+        assertThat(content()).isEqualTo("app.log=line page=good style=1");
         assertThat(Files.getLastModifiedTime(out().resolve("page")).to(TimeUnit.SECONDS))
                 .isGreaterThan(badSeconds);
     }
 
     @Test
     @Tag("slow")
-    void aHundredReleasesLeaveThreeAndSpareForeignFolders() throws Exception {
+    void oldReleasesAreDeletedButTheirLogsAndForeignFoldersAreNot() throws Exception {
         Files.createDirectories(work.resolve("current.releases/1-00000000"));
-        for (int version = 1; version <= 100; version++) {
+        for (int version = 1; version <= 110; version++) {
             install("a=" + version);
+            if (version == 1) {
+                write(out(), "app.log=line");
+            }
         }
-        assertThat(content()).isEqualTo("a=100");
-        assertThat(work.resolve("current.releases").toFile().list()).hasSize(4).contains("1-00000000");
+        assertThat(content()).isEqualTo("a=110");
+        assertThat(content(work)).containsPattern("/kept/[^ ]*/app.log=line");
+        assertThat(work.resolve("current.releases").toFile().list())
+                .hasSize(103)
+                .contains("1-00000000");
     }
 }

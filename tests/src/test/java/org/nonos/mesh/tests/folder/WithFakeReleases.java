@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,7 @@ import org.nonos.mesh.ctl.follow.HealthCheck;
 import org.nonos.mesh.ctl.follow.UpdateHook;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.gateway.follow.FolderTable;
+import org.nonos.mesh.gateway.follow.FollowSpec;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.follow.LabelSource;
 import org.nonos.mesh.gateway.zone.InlineExecutor;
@@ -82,6 +84,8 @@ abstract class WithFakeReleases {
     Optional<Label> followed = Optional.empty();
     boolean unpack;
     boolean atomic;
+    final Set<String> refusedElsewhere = new HashSet<>();
+    List<String> persisted = List.of();
     boolean retry;
     Optional<UpdateHook> check = Optional.empty();
     Optional<HealthCheck> health = Optional.empty();
@@ -110,15 +114,25 @@ abstract class WithFakeReleases {
                 new Random(1),
                 new InlineExecutor(new VirtualTime()),
                 _ -> {});
-        LabelSource labels = (_, _) -> new LabelSource.Lookup(
-                new Sighting(
-                        Bytes32.parseHex("0a".repeat(32)).asOptional().orElseThrow(),
-                        new ZoneVersion(1, revision),
-                        0,
-                        0,
-                        Bytes32.parseHex(label).asOptional(),
-                        true),
-                Optional::empty);
+        LabelSource labels = new LabelSource() {
+            @Override
+            public Optional<String> refuserOf(FollowSpec spec, String sender, Bytes32 capsule) {
+                return Optional.of("canary").filter(_ -> refusedElsewhere.contains(capsule.hex()));
+            }
+
+            @Override
+            public Lookup lookUp(FollowSpec spec, boolean recheck) {
+                return new Lookup(
+                        new Sighting(
+                                Bytes32.parseHex("0a".repeat(32)).asOptional().orElseThrow(),
+                                new ZoneVersion(1, revision),
+                                0,
+                                0,
+                                Bytes32.parseHex(label).asOptional(),
+                                true),
+                        Optional::empty);
+            }
+        };
         return new FolderTable(
                 new FollowTable(
                         context, labels, host, storage.keys(), new FollowTable.Settings(List.of(), false, false)),
@@ -292,6 +306,7 @@ abstract class WithFakeReleases {
                 drop,
                 unpack,
                 (path, _) -> path.equals("logs"),
+                persisted,
                 new FolderTerms.Hooks(check, Optional.of(hook), retry, health));
         try (FollowedFolder folder = FollowedFolderAccess.open(out(), atomic, beforeStep)) {
             folder.recover();

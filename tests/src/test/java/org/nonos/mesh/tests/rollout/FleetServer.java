@@ -64,6 +64,7 @@ final class FleetServer extends Follower implements FolderRollout.Listener {
                 false,
                 false,
                 (_, _) -> false,
+                List.of(),
                 new FolderTerms.Hooks(Optional.empty(), Optional.of(this::startService), false, Optional.of(health)));
         rollout = FolderFollower.unchecked(() -> {
             folder = Optional.of(FollowedFolder.atomic(root, () -> Instant.ofEpochMilli(machine.network.nowMillis())));

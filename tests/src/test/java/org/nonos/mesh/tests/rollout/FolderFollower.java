@@ -80,6 +80,7 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
                 options.dropRequirement(),
                 false,
                 (_, _) -> false,
+                List.of(),
                 new FolderTerms.Hooks(Optional.empty(), Optional.of(run -> hook(run.variables())), false));
         rollout = unchecked(() -> {
             folder = Optional.of(new FollowedFolder(root, () -> Instant.ofEpochMilli(network.nowMillis()), _ -> {}));

@@ -59,6 +59,7 @@ final class FolderFollow extends LabelFollow {
     private record Fault(Optional<Bytes32> capsule, RolloutFailure failure) {}
 
     private volatile Optional<Fault> unhealthy = Optional.empty();
+    private volatile Optional<String> warning = Optional.empty();
 
     FolderFollow(FollowParts parts, WriterRequest.Attach attach) {
         super(
@@ -106,7 +107,8 @@ final class FolderFollow extends LabelFollow {
                         subject.name().map(LabelName::text).orElse(id),
                         silent,
                         subject.lasting(),
-                        claim)),
+                        claim,
+                        warning)),
                 judge.standing(),
                 turn.flatMap(RollingTurn::waitsFor),
                 answered);
@@ -155,6 +157,7 @@ final class FolderFollow extends LabelFollow {
                             new RolloutFailure(RolloutFailure.Kind.BLOCKED, ErrorCodes.CONFLICT, it)));
                     requests.answer(asked);
                 }
+                case WriterRequest.Warn(Optional<String> sentence) -> warning = sentence;
                 case WriterRequest.Attach _,
                         WriterRequest.Await _,
                         WriterRequest.Heartbeat _,

@@ -20,7 +20,7 @@ import org.nonos.mesh.zone.ZoneLink;
 
 /** Submits the reports of the sites and seeds that have the option {@code report}, and signs off those that no longer have it. */
 public final class FollowReporter {
-    private static final String PREFIX = "follow:";
+    static final String PREFIX = "follow:";
 
     private final ZoneContext context;
     private final NodeRoles roles;

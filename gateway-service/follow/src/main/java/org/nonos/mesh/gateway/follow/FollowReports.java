@@ -117,6 +117,10 @@ public final class FollowReports {
                         follow.rollout().state().seen().version(),
                         follow.approvalProblem().get());
             }
+            Optional<String> warning = follow.folder().flatMap(FollowStatus.Folder::warning);
+            if (warning.isPresent() && report.state() == FollowerReport.State.CURRENT) {
+                return report.warning(warning.get());
+            }
             return follow.waitsFor()
                     .filter(_ -> follow.phase() == RolloutStatus.Phase.WAITING)
                     .map(report::waiting)

@@ -32,8 +32,10 @@ public record FollowStatus(
      * @param silent whether the command has stopped calling the node
      * @param lasting is false for a single round
      * @param claim is {@link FollowerDetails#claim}
+     * @param warning says what the folder's operator must put right although the release runs
      */
-    public record Folder(String jobId, String name, boolean silent, boolean lasting, int claim) {}
+    public record Folder(
+            String jobId, String name, boolean silent, boolean lasting, int claim, Optional<String> warning) {}
 
     public String name() {
         return folder.map(Folder::name).orElseGet(spec.name()::text);

@@ -95,6 +95,15 @@ abstract sealed class LabelFollow implements RolloutHost permits NodeFollow, Fol
         return host.publishedCycle(spec, release.capsule());
     }
 
+    @Override
+    public void requireUnrefused(Release release) {
+        Optional<String> refuser = parts.labels()
+                .refuserOf(spec, this instanceof NodeFollow ? FollowReporter.PREFIX + id : id, release.capsule());
+        if (refuser.isPresent()) {
+            throw RolloutFailure.failedElsewhere(refuser.get());
+        }
+    }
+
     FollowSpec spec() {
         return spec;
     }

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.follow;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.ZoneLink;
@@ -18,6 +19,15 @@ public interface LabelSource {
 
     /** Returns the reader for the zone's signals if this node has ever read the zone. It asks no other node, and does not fail. */
     default Optional<ZoneSignals> signals(FollowSpec spec) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the name of another server whose report says that it has refused the capsule. This call does not fail.
+     *
+     * @param sender is the name under which the follow submits its own reports
+     */
+    default Optional<String> refuserOf(FollowSpec spec, String sender, Bytes32 capsule) {
         return Optional.empty();
     }
 

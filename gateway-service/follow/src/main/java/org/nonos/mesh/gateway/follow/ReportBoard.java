@@ -4,15 +4,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.node.ReportService;
+import org.nonos.mesh.gateway.zone.remote.Isolation;
+import org.nonos.mesh.gateway.zone.report.ReportReader;
 import org.nonos.mesh.gateway.zone.report.ReportedLabel;
 import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.FollowerDetails;
 import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.ReportKey;
 import org.nonos.mesh.zone.ZoneHead;
@@ -54,25 +58,48 @@ public interface ReportBoard extends FollowReports.Sender {
 
             @Override
             public Optional<Reading> read() {
-                try {
-                    ReportedLabel target = label.get();
-                    List<NodeId> mirrors = roles.resolver()
-                            .stored(target.link().address().id().hash())
-                            .map(ZoneHead::mirrors)
-                            .orElse(List.of());
-                    boolean anybody = new ReportService(roles).countsAnybody(target);
-                    Set<NodeId> accepted =
-                            Set.copyOf(roles.reportReader().accepted().of(target));
-                    return roles.reportReader()
-                            .readAll(target, mirrors)
-                            .map(all -> all.stream()
-                                    .filter(it -> anybody || accepted.contains(it.node()))
-                                    .toList())
-                            .map(it -> new Reading(roles.reportSender().slotOf(follow, target), it));
-                } catch (ZoneFailure _) {
-                    return Optional.empty();
-                }
+                return readCounted(roles, label, follow, target -> ReportReader.isolationOf(target.zone()));
             }
         };
+    }
+
+    /** A hidden follow reads over circuits of its own, so that no store can connect it with the user's questions. */
+    static Optional<String> refuserOf(NodeRoles roles, Supplier<ReportedLabel> label, String follow, Bytes32 capsule) {
+        return readCounted(
+                        roles,
+                        label,
+                        follow,
+                        target -> Isolation.of("follow-reports", target.zone().hash())
+                                .withVanguards())
+                .flatMap(reading -> reading.all().stream()
+                        .filter(it -> !it.header().slot().equals(reading.own()))
+                        .map(ReportKey.Opened::report)
+                        .filter(it -> it.details().refused() == FollowerDetails.brief(capsule))
+                        .map(FollowerReport::name)
+                        .findFirst());
+    }
+
+    private static Optional<Reading> readCounted(
+            NodeRoles roles,
+            Supplier<ReportedLabel> label,
+            String follow,
+            Function<ReportedLabel, Isolation> circuits) {
+        try {
+            ReportedLabel target = label.get();
+            List<NodeId> mirrors = roles.resolver()
+                    .stored(target.link().address().id().hash())
+                    .map(ZoneHead::mirrors)
+                    .orElse(List.of());
+            boolean anybody = new ReportService(roles).countsAnybody(target);
+            Set<NodeId> accepted = Set.copyOf(roles.reportReader().accepted().of(target));
+            return roles.reportReader()
+                    .readAll(target, mirrors, circuits.apply(target))
+                    .map(all -> all.stream()
+                            .filter(it -> anybody || accepted.contains(it.node()))
+                            .toList())
+                    .map(it -> new Reading(roles.reportSender().slotOf(follow, target), it));
+        } catch (ZoneFailure _) {
+            return Optional.empty();
+        }
     }
 }

@@ -3,12 +3,14 @@ package org.nonos.mesh.gateway.follow;
 import java.util.Optional;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.gateway.zone.reader.FoundZone;
 import org.nonos.mesh.gateway.zone.reader.LookupMode;
 import org.nonos.mesh.gateway.zone.reader.NameLookup;
 import org.nonos.mesh.gateway.zone.reader.ZoneResolver;
 import org.nonos.mesh.gateway.zone.remote.DirectChoice;
 import org.nonos.mesh.install.writer.WriterRequest;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Resolution;
 import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.ZoneSignals;
@@ -61,6 +63,11 @@ public final class TypedLabel implements LabelSource {
     public Optional<ZoneAddress> address(FollowSpec spec) {
         return Optional.of(
                 pending(roles.resolver().start(subject.target())).zone().address());
+    }
+
+    @Override
+    public Optional<String> refuserOf(FollowSpec spec, String sender, Bytes32 capsule) {
+        return ReportBoard.refuserOf(roles, () -> new ReportService(roles).labelOf(subject.target()), sender, capsule);
     }
 
     private static Resolution.Pending pending(Resolution name) {

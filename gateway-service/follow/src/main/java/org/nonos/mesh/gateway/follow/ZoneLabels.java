@@ -6,6 +6,7 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.reader.FoundZone;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
+import org.nonos.mesh.gateway.zone.report.ReportedLabel;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.LabelTarget;
@@ -50,6 +51,12 @@ public record ZoneLabels(NodeRoles roles) implements LabelSource {
         } catch (ZoneFailure _) {
             return Optional.empty();
         }
+    }
+
+    @Override
+    public Optional<String> refuserOf(FollowSpec spec, String sender, Bytes32 capsule) {
+        return ReportBoard.refuserOf(
+                roles, () -> new ReportedLabel(linkOf(spec), spec.name().label()), sender, capsule);
     }
 
     @Override

@@ -78,6 +78,9 @@ public sealed interface WriterRequest {
      */
     record Checked(long asked, Optional<String> problem) implements WriterRequest {}
 
+    /** Replaces the warning that the folder's reports carry while its release runs. */
+    record Warn(Optional<String> sentence) implements WriterRequest {}
+
     /** Reads the label now. The status shows a failure. */
     record LookUp(boolean expectsNoNews) implements WriterRequest {}
 

@@ -2,17 +2,23 @@ package org.nonos.mesh.platform.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.platform.file.FileLocks;
 
 /** Finds the folders that running programs use. It sees only the processes that Linux shows to this user, and none on other systems. */
 public final class OpenFiles {
@@ -41,6 +47,32 @@ public final class OpenFiles {
             }
         }
         return used;
+    }
+
+    /** Returns when the processes have started whose command lines have this name as a part of a path. This process is left out. */
+    public static List<Instant> startsThrough(String name) {
+        Pattern path = Pattern.compile("(?s)(.*[/=:])?" + Pattern.quote(name) + "/.*|.*/" + Pattern.quote(name));
+        return ProcessHandle.allProcesses()
+                .filter(it -> !it.equals(ProcessHandle.current()))
+                .map(ProcessHandle::info)
+                .filter(it -> Stream.of(it.commandLine().orElse("").split(" ")).anyMatch(path.asMatchPredicate()))
+                .flatMap(it -> it.startInstant().stream())
+                .toList();
+    }
+
+    /** Returns whether a process is seen to have the file open, or has locked a part of it. Locks also show the processes of other containers. */
+    public static boolean isOpen(Path file) throws IOException {
+        String real = file.toRealPath().toString();
+        if (children(PROCESSES, "[0-9]*").stream()
+                .flatMap(it -> children(it.resolve("fd"), "*").stream())
+                .anyMatch(it -> targetOf(it).equals(real))) {
+            return true;
+        }
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            return FileLocks.tryLock(channel).isEmpty();
+        } catch (AccessDeniedException _) {
+            return false;
+        }
     }
 
     /** A program can read and write a mapped file after it has closed the file's descriptor. */

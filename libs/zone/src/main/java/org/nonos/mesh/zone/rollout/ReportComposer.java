@@ -16,8 +16,9 @@ public final class ReportComposer {
 
     public FollowerReport compose(String name, String action, RolloutStatus status) {
         Optional<Bytes32> tried = tried(status);
+        // Two servers that repeated each other's refusal would never try the release again.
         if (status.problem()
-                .filter(it -> it.kind() != RolloutFailure.Kind.TRANSIENT)
+                .filter(it -> it.kind() != RolloutFailure.Kind.TRANSIENT && !it.isHearsay())
                 .isPresent()) {
             refused = tried;
         } else if (refused.equals(tried)) {

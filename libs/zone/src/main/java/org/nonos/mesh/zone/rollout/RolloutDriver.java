@@ -97,7 +97,7 @@ public final class RolloutDriver {
             if (work.filter(it -> it.step() == Work.Step.SWITCH || it.step() == Work.Step.ACTIVATE)
                     .isPresent()) {
                 if (!handOver.test(work.get())) {
-                    step(perform(work.get(), Optional.empty()));
+                    step(perform(work.get()));
                 } else if (work.get().step() == Work.Step.SWITCH) {
                     heldBack = Optional.of(new LinkedHashMap<>());
                 }
@@ -106,11 +106,16 @@ public final class RolloutDriver {
         }
         // The copies are named again at each judgement, in case the node has lost its records.
         boolean repeat = work.filter(Work::concernsRunning).isPresent();
+        // Nothing may be fetched while the node does not know which copies to keep.
         Optional<RolloutFailure> unkept =
                 copies.filter(it -> repeat || !kept.equals(Optional.of(it))).flatMap(this::keep);
         if (work.isPresent()) {
-            if ((unkept.isPresent() && work.get().step() == Work.Step.PREPARE) || !handOver.test(work.get())) {
-                report(perform(work.get(), unkept));
+            Optional<RolloutFailure> obstacle = work.filter(it -> it.step() == Work.Step.PREPARE)
+                    .flatMap(it -> unkept.or(() -> refusalElsewhere(it.release())));
+            if (obstacle.isPresent()) {
+                report(new RolloutInput.Failed(obstacle.get()));
+            } else if (!handOver.test(work.get())) {
+                report(perform(work.get()));
             }
             return 0;
         }
@@ -130,8 +135,29 @@ public final class RolloutDriver {
         }
     }
 
-    /** @param unkept is present if the node does not know which copies to keep, in which case nothing may be fetched */
-    private RolloutInput.Result perform(Work work, Optional<RolloutFailure> unkept) {
+    /** Others' verdicts count only for a follower that has a delay, runs another release, and has no verdict of its own. */
+    private Optional<RolloutFailure> refusalElsewhere(Release release) {
+        RolloutStatus now = status();
+        boolean tried = now.problem()
+                .filter(it -> it.kind() != RolloutFailure.Kind.TRANSIENT && !it.isHearsay())
+                .isPresent();
+        if (tried
+                || now.policy().delay().maxMillis() == 0
+                || now.running()
+                        .filter(it ->
+                                !it.isSame(release) && !now.state().backlog().isStepBack(it, release))
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            host.requireUnrefused(release);
+            return Optional.empty();
+        } catch (RolloutFailure e) {
+            return Optional.of(e);
+        }
+    }
+
+    private RolloutInput.Result perform(Work work) {
         Release release = work.release();
         try {
             return switch (work.step()) {
@@ -140,10 +166,7 @@ public final class RolloutDriver {
                             .<RolloutInput.Result>map(RolloutInput.Approved::new)
                             .orElseGet(RolloutInput.Lost::new);
                 case INSPECT -> new RolloutInput.Inspected(host.inspect(release));
-                case PREPARE ->
-                    unkept.isPresent()
-                            ? new RolloutInput.Failed(unkept.get())
-                            : new RolloutInput.Approved(host.prepare(release, () -> needs(work)));
+                case PREPARE -> new RolloutInput.Approved(host.prepare(release, () -> needs(work)));
                 case LOOK_UP -> done(this::lookUp);
                 case SWITCH ->
                     done(() -> {

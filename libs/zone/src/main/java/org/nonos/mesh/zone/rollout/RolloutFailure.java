@@ -7,6 +7,7 @@ public final class RolloutFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final int MAX_CHARS = 1_000;
     private static final String OBSOLETE = "release-superseded";
+    private static final String FAILED_ELSEWHERE = "failed-elsewhere";
 
     /** Says who can end the failure. */
     public enum Kind {
@@ -54,8 +55,22 @@ public final class RolloutFailure extends RuntimeException {
         return new RolloutFailure(Kind.REFUSED, OBSOLETE, sentence);
     }
 
+    /** Returns the refusal of a waiting release that another server has refused. The core drops that release too, unless the label still names it. */
+    public static RolloutFailure failedElsewhere(String server) {
+        return new RolloutFailure(
+                Kind.BLOCKED,
+                FAILED_ELSEWHERE,
+                "The server " + server
+                        + " has refused the release, so this server keeps its version. If that server was at fault, repair it, or retire it with mesh rollout forget.");
+    }
+
+    /** Returns whether the follower has not tried the release itself. */
+    public boolean isHearsay() {
+        return code.equals(FAILED_ELSEWHERE);
+    }
+
     boolean isObsolete() {
-        return code.equals(OBSOLETE);
+        return code.equals(OBSOLETE) || isHearsay();
     }
 
     public Kind kind() {

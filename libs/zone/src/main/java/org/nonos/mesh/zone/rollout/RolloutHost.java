@@ -24,6 +24,9 @@ public interface RolloutHost {
      */
     Optional<Release.Details> judge(Release release);
 
+    /** Fails if a release that has waited for its delay is to be skipped, because it has failed on another server. */
+    default void requireUnrefused(Release release) {}
+
     /** Returns the proof cycle in which a release's capsule was published. */
     long inspect(Release release);
 

@@ -68,6 +68,7 @@ final class FolderHost implements RolloutHost {
     private final SuccessorTrial trial;
     private final Optional<ServiceWatch> watch;
     private RolloutState latest;
+    private Optional<String> told = Optional.empty();
 
     /** @param release whether the folder follows capsules, and not a shared folder */
     FolderHost(FolderRollout rollout, FolderRollout.Parts parts, boolean release, RolloutState state)
@@ -112,10 +113,22 @@ final class FolderHost implements RolloutHost {
     void tidy() {
         try {
             installer.tidy();
+            tellWarning();
         } catch (IOException | InstallFailure e) {
             parts.listener()
                     .note("the old releases beside " + folder.root() + " stay until the next update: "
                             + PeerText.plain(String.valueOf(e.getMessage())));
+        }
+    }
+
+    Optional<String> warning() {
+        return installer.warning();
+    }
+
+    private void tellWarning() {
+        if (!warning().equals(told)) {
+            told = warning();
+            node.ifPresent(it -> it.tell(new WriterRequest.Warn(told)));
         }
     }
 
@@ -125,6 +138,7 @@ final class FolderHost implements RolloutHost {
             while (idleMillis == 0) {
                 idleMillis = driver.advance();
             }
+            tellWarning();
             return idleMillis;
         } catch (Aborted e) {
             if (e.getCause() instanceof InterruptedException interrupted) {

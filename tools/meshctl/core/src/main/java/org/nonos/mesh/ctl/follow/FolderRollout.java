@@ -327,7 +327,12 @@ public final class FolderRollout {
         return host.work();
     }
 
-    /** Deletes the old releases, and names the files that the last switch has left behind. */
+    /** Says what the operator must put right although the release runs. */
+    public Optional<String> warning() {
+        return host.warning();
+    }
+
+    /** Deletes the old releases, and names the data that the last switch has left behind. */
     public void tidy() {
         host.tidy();
     }

@@ -15,7 +15,8 @@ import org.nonos.mesh.zone.follow.FollowDelay;
  * @param required the names of which one must prove each release; if there are none, the folder keeps its earlier requirement
  * @param dropRequirement whether the folder is to forget its earlier requirement
  * @param unpack whether each release is a ZIP file that is unpacked
- * @param ignored matches the paths that may lie beside a release although a proof is required
+ * @param ignored matches the paths that are not data, and that may lie beside a release although a proof is required
+ * @param persisted holds the paths that the application keeps through all releases
  */
 public record FolderTerms(
         FollowDelay delay,
@@ -24,6 +25,7 @@ public record FolderTerms(
         boolean dropRequirement,
         boolean unpack,
         BiPredicate<String, Boolean> ignored,
+        List<String> persisted,
         Hooks hooks) {
 
     /**

@@ -34,6 +34,11 @@ interface Installer {
     /** Puts back what the output path held before the last switch, and returns false if that is not possible. */
     boolean restorePrevious() throws IOException, InterruptedException;
 
+    /** Says what the operator must put right although the release runs. */
+    default Optional<String> warning() {
+        return Optional.empty();
+    }
+
     /** Does the work that nobody waits for. */
     default void tidy() throws IOException {}
 

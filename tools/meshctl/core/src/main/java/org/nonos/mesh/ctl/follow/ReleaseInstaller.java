@@ -16,12 +16,14 @@ import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.install.AtomicFolder;
 import org.nonos.mesh.install.FollowOutcome;
 import org.nonos.mesh.install.FollowedFolder;
+import org.nonos.mesh.install.PersistedPaths;
 import org.nonos.mesh.install.ReleaseFiles;
 import org.nonos.mesh.install.ReleaseFolder;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.ArchiveNames;
 import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.zone.rollout.RolloutState;
 
 /** Installs the capsules that a label names. The folder holds exactly one of them, or the work fails and says why. */
 final class ReleaseInstaller implements Installer {
@@ -54,12 +56,24 @@ final class ReleaseInstaller implements Installer {
             NodeDriver node,
             boolean guarded,
             HookRunner hooks,
-            Function<Release, ReadJson> reads) {
+            Function<Release, ReadJson> reads)
+            throws IOException {
         this.folder = parts.folder();
-        ReleaseFolder inPlace =
-                new ReleaseFolder(folder, Optional.of(parts.terms().ignored()).filter(_ -> guarded));
+        PersistedPaths persisted = new PersistedPaths(folder, parts.terms().persisted());
+        ReleaseFolder inPlace = new ReleaseFolder(
+                folder,
+                Optional.of(parts.terms().ignored().or((path, _) -> persisted.covers(path)))
+                        .filter(_ -> guarded));
         this.files = folder.isAtomic()
-                ? new AtomicFolder(folder, inPlace, parts.terms()::ignoresFile, parts.listener()::note)
+                ? new AtomicFolder(
+                        folder,
+                        inPlace,
+                        new AtomicFolder.Terms(
+                                parts.terms()::ignoresFile,
+                                persisted,
+                                parts.terms().hooks().check().isPresent(),
+                                true),
+                        parts.listener()::note)
                 : inPlace;
         this.checker = parts.terms().hooks().check().map(_ -> hooks);
         this.source = parts.source();
@@ -99,6 +113,10 @@ final class ReleaseInstaller implements Installer {
     @Override
     public Release.Details prepare(Release release, BooleanSupplier wanted) throws IOException, InterruptedException {
 
+        // The switch looks for data in any case, but data that is known already saves the download.
+        if (files.warning().isPresent() && !folder.holds(release.capsule().hex())) {
+            requireNothingLeft(release);
+        }
         CapsuleJson capsule = source.find(release.capsule().hex());
         node.admit(release, true);
         FollowSource.CapsuleFiles content = source.files(capsule, () -> node.fetch(release.capsule()));
@@ -152,8 +170,26 @@ final class ReleaseInstaller implements Installer {
                 Release.Details.series(capsule.publisher(), capsule.name()), capsule.version(), tree ? TREE : FILE);
     }
 
+    /** An undo is urgent, so nothing holds it up. The warning then says where the data has stayed. */
+    private void requireNothingLeft(Release next) throws IOException {
+        RolloutState state = node.status().state();
+        if (LabelReads.installed(folder, state)
+                .filter(it -> state.backlog().isStepBack(it, next))
+                .isEmpty()) {
+            files.requireNothingLeft(next.capsule().hex());
+        }
+    }
+
+    @Override
+    public Optional<String> warning() {
+        return files.warning();
+    }
+
     @Override
     public void switchTo(Release release) throws IOException {
+        if (files.candidate().isPresent()) {
+            requireNothingLeft(release);
+        }
         FollowOutcome outcome = files.commit();
         Installer.requireComplete(outcome);
         hasTree = release.details().kind().equals(TREE);

@@ -54,7 +54,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = "Keeps a folder at the newest version of a name or link, until Ctrl-C.",
         footerHeading =
-                "%nThese options apply only to releases, and not to shared folders:%n  --atomic, --check, --retry, --unpack   install and try a release%n  --require, --drop-require, --ignore    demand a proof or approvals%n  --health, --settle, --rolling          watch the service, and take turns%n  --report and its options               tell the publisher%n  --listed                               serve releases to other servers%n%nmesh capsule ps lists the follows, and mesh capsule stop ends a kept one.%n%nExamples:%n",
+                "%nThese options apply only to releases, and not to shared folders:%n  --atomic, --check, --retry, --unpack   install and try a release%n  --persist                              keep an application's data%n  --require, --drop-require, --ignore    demand a proof or approvals%n  --health, --settle, --rolling          watch the service, and take turns%n  --report and its options               tell the publisher%n  --listed                               serve releases to other servers%n%nmesh capsule ps lists the follows, and mesh capsule stop ends a kept one.%n%nExamples:%n",
         footer = {
             "  mesh follow alice -o photos --every 1h",
             "  mesh follow stable.shop -o /opt/shop --atomic --exec 'systemctl restart shop'"

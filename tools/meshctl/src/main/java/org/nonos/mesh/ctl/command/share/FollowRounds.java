@@ -50,6 +50,7 @@ final class FollowRounds {
     private String lookupWarning = "";
     private String lossWarning = "";
     private String workWarning = "";
+    private Optional<String> warned = Optional.empty();
     private Optional<CtlFailure> lookupFailure = Optional.empty();
 
     FollowRounds(FollowedFolder folder, ReadSession session, FolderRollout rollout, FollowOutput output) {
@@ -200,7 +201,8 @@ final class FollowRounds {
         if (!folder.isAttached()) {
             throw new CtlFailure(ExitCode.TRY_LATER, "the folder's disk was removed or replaced");
         }
-        if (changed || afterLookup) {
+        if (changed || afterLookup || !rollout.warning().equals(warned)) {
+            warned = rollout.warning();
             report(status, report);
         }
         if (handled.isEmpty()) {
@@ -240,7 +242,7 @@ final class FollowRounds {
             report.failed(String.valueOf(rollout.causeOf(failure.get()).getMessage()));
         } else {
             report.succeeded(
-                    status.state().running().map(it -> it.version().toString()).orElse(""));
+                    status.state().running().map(it -> it.version().toString()).orElse(""), warned.orElse(""));
         }
     }
 

@@ -17,6 +17,8 @@ import org.nonos.mesh.ctl.follow.ShellHook;
 import org.nonos.mesh.ctl.follow.UpdateHook;
 import org.nonos.mesh.ctl.option.TypedDelay;
 import org.nonos.mesh.ctl.option.TypedDuration;
+import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.install.PersistedPaths;
 import org.nonos.mesh.zone.follow.FollowDelay;
 import org.nonos.mesh.zone.selection.PatternException;
 import org.nonos.mesh.zone.selection.SelectionRules;
@@ -117,9 +119,26 @@ final class UpdateOptions {
             names = "--ignore",
             paramLabel = "PATTERN",
             description =
-                    "Allow matching files beside a release, such as logs/ or .env, although a proof is required. Patterns are"
+                    "Declare matching files, such as cache/, not to be data, so that a new release may leave them behind. They may also lie beside a release that needs a proof. Patterns are"
                             + " written as in .gitignore. Repeat the option for several.")
     List<String> ignored = new ArrayList<>();
+
+    @Option(
+            names = "--persist",
+            paramLabel = "PATH",
+            description =
+                    "With --atomic, keep this file or folder of the application through all releases, such as shop.db or uploads/. It lives in DIR.data, and each release gets a link to it. End a folder with a slash, and repeat the option for several.")
+    List<String> persisted = new ArrayList<>();
+
+    private List<String> persistedPaths() {
+        return persisted.stream()
+                .map(it -> PersistedPaths.parse(it)
+                        .orElseThrow(() -> new CtlFailure(
+                                ExitCode.USAGE,
+                                "--persist needs one path within the release and without wildcards, such as shop.db or uploads/, but got "
+                                        + PeerText.plain(it))))
+                .toList();
+    }
 
     /** @param quiet whether the hook's standard output is discarded */
     FolderTerms terms(Duration every, boolean quiet) {
@@ -150,6 +169,7 @@ final class UpdateOptions {
                     (path, folder) -> !rules.matchingOptions(path, folder).stream()
                             .reduce("!", (_, last) -> last)
                             .startsWith("!"),
+                    persistedPaths(),
                     new FolderTerms.Hooks(
                             hook("--check", check, quiet, timeout),
                             hook("--exec", exec, quiet, timeout),
@@ -173,6 +193,7 @@ final class UpdateOptions {
         List<String> arguments = new ArrayList<>();
         requirement.forEach(name -> arguments.add("--require=" + name));
         ignored.forEach(pattern -> arguments.add("--ignore=" + pattern));
+        persistedPaths().forEach(path -> arguments.add("--persist=" + path));
         if (exec != null) {
             arguments.add("--exec=" + exec);
         }

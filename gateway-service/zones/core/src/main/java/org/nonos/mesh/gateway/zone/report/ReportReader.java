@@ -72,7 +72,7 @@ public final class ReportReader {
     public RolloutSummary read(
             ReportedLabel target, List<NodeId> mirrors, RolloutSummary.Wanted wanted, boolean isPrivate) {
         KnownReports reports = knownOf(target.key());
-        RolloutSummary.Coverage coverage = collect(target, mirrors, reports);
+        RolloutSummary.Coverage coverage = collect(target, mirrors, reports, isolationOf(target.zone()));
         List<NodeId> nodes = accepted.of(target);
         Predicate<NodeId> counts = accepted.counting(target, isPrivate);
         long now = context.nowMillis();
@@ -108,17 +108,18 @@ public final class ReportReader {
     }
 
     /** Returns the reports of the followers that have not signed off, or nothing if some may be missing. It stores nothing. */
-    public Optional<List<ReportKey.Opened>> readAll(ReportedLabel target, List<NodeId> mirrors) {
+    public Optional<List<ReportKey.Opened>> readAll(ReportedLabel target, List<NodeId> mirrors, Isolation circuits) {
         KnownReports reports = knownOf(target.key());
-        RolloutSummary.Coverage coverage = collect(target, mirrors, reports);
+        RolloutSummary.Coverage coverage = collect(target, mirrors, reports, circuits);
         return Optional.of(reports.all().stream()
                         .filter(it -> !it.header().hasLeft())
                         .toList())
                 .filter(_ -> !coverage.partial() && !coverage.overflow());
     }
 
-    private RolloutSummary.Coverage collect(ReportedLabel target, List<NodeId> mirrors, KnownReports reports) {
-        return reports.finish(new ReportRound(context, node -> readFrom(node, target.zone(), reports))
+    private RolloutSummary.Coverage collect(
+            ReportedLabel target, List<NodeId> mirrors, KnownReports reports, Isolation circuits) {
+        return reports.finish(new ReportRound(context, node -> readFrom(node, circuits, reports))
                 .run(network.ring(), target.zone(), mirrors, reports::wereUnreachable));
     }
 
@@ -133,8 +134,8 @@ public final class ReportReader {
         return known.compute(key.topic(), (_, old) -> old == null || old.isFull() ? new KnownReports(key) : old);
     }
 
-    private Optional<ZoneReply> readFrom(NodeId store, ZoneId zone, KnownReports reports) {
-        try (ZoneConnection connection = network.open(new Destination.Directory(store), isolationOf(zone))) {
+    private Optional<ZoneReply> readFrom(NodeId store, Isolation circuits, KnownReports reports) {
+        try (ZoneConnection connection = network.open(new Destination.Directory(store), circuits)) {
             return Optional.of(reports.readFrom(store, connection));
         } catch (IOException _) {
             return Optional.empty();

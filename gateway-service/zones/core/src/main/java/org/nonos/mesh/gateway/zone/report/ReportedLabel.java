@@ -11,7 +11,7 @@ public record ReportedLabel(ZoneLink link, Label label) {
         return new ReportKey(link.address(), label);
     }
 
-    ZoneId zone() {
+    public ZoneId zone() {
         return link.address().id();
     }
 

@@ -1,0 +1,226 @@
+package org.nonos.mesh.install;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
+import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.FileTrees;
+import org.nonos.mesh.platform.process.OpenFiles;
+
+/**
+ * Keeps the paths of {@code follow --persist} in the folder {@code NAME.data}, and gives each release a relative link to them. A path stays
+ * persisted for as long as that folder has it, so a command that forgets the option does not part an application from its data.
+ */
+public final class PersistedPaths {
+
+    private static final String STATE_FILE = "persisted.json";
+
+    private final ReleaseLink link;
+
+    /** The name of a folder ends in a slash. */
+    private final SortedSet<String> typed = new TreeSet<>();
+
+    private final List<String> names;
+
+    /** @param given holds results of {@link #parse} */
+    public PersistedPaths(FollowedFolder folder, List<String> given) throws IOException {
+        this.link = folder.link();
+        if (!given.isEmpty() && !folder.isAtomic()) {
+            throw new InstallFailure(
+                    InstallFailure.Kind.UNSUPPORTED,
+                    "--persist needs --atomic; without --atomic, the files that you add to the folder stay there anyway");
+        }
+        List<String> stored = List.of(StateFile.read(folder.stateFile(STATE_FILE), String[].class, new String[0]));
+        stored.stream()
+                .filter(it -> Files.exists(link.data().resolve(it), NOFOLLOW_LINKS))
+                .forEach(typed::add);
+        typed.addAll(given);
+        if (!typed.equals(Set.copyOf(stored))) {
+            StateFile.write(folder.stateFile(STATE_FILE), typed);
+        }
+        List<String> all =
+                typed.stream().map(it -> it.replaceFirst("/$", "")).distinct().toList();
+        this.names = all.stream()
+                .filter(it -> all.stream().noneMatch(other -> it.startsWith(other + "/")))
+                .toList();
+    }
+
+    /** Returns a typed path without redundant parts, or nothing unless it names one place within a release. */
+    public static Optional<String> parse(String text) {
+        List<String> parts = Stream.of(text.strip().split("/"))
+                .filter(it -> !it.isEmpty() && !it.equals("."))
+                .toList();
+        return parts.isEmpty() || parts.contains("..") || text.strip().matches("(?s)[/~].*|.*[*?\\p{Cntrl}].*")
+                ? Optional.empty()
+                : Optional.of(String.join("/", parts) + (text.strip().endsWith("/") ? "/" : ""));
+    }
+
+    /** Returns whether the path is persisted, lies in a persisted folder, or belongs to a persisted database. */
+    public boolean covers(String name) {
+        return names.stream().anyMatch(it -> covers(it, name));
+    }
+
+    private static boolean covers(String persisted, String name) {
+        return name.startsWith(persisted)
+                && (name.startsWith("/", persisted.length())
+                        || membersOf(persisted).contains(name));
+    }
+
+    private static List<String> membersOf(String name) {
+        return Stream.concat(Stream.of(name + "-shm"), Databases.members(name).reversed().stream())
+                .toList();
+    }
+
+    /** Returns whether a release's folder has a link for each persisted path. */
+    boolean areLinkedIn(Path release) {
+        return names.stream().allMatch(it -> Files.isSymbolicLink(release.resolve(it)));
+    }
+
+    /** Returns a tree whose listing leaves out what has been replaced with links. */
+    LocalTree withoutLinked(LocalTree tree) {
+        List<String> linked = names.stream()
+                .filter(it -> Files.isSymbolicLink(tree.root().resolve(it)))
+                .toList();
+        return new LocalTree(
+                tree.root(),
+                tree.staging(),
+                tree.listing().without(name -> linked.stream().anyMatch(it -> covers(it, name))),
+                tree.checked());
+    }
+
+    /** Links the paths into a release that has never run. What the release has there becomes the first content of a path that has none. */
+    void linkIntoNew(LocalTree tree) throws IOException {
+        for (String name : names) {
+            requireParents(tree, name);
+            if (isVacant(name) && isReal(tree, name)) {
+                adopt(tree, name);
+            }
+            replaceWithLink(tree, name);
+        }
+    }
+
+    /**
+     * Links the paths into a release that may have run. A path that has no content yet takes what the application has written there.
+     * Where both places have data, nothing is changed.
+     *
+     * @param others are the folders in which the application may have written instead
+     */
+    void linkIntoUsed(LocalTree tree, List<LocalTree> others) throws IOException {
+        for (String name : names) {
+            if (Files.isSymbolicLink(tree.root().resolve(name))) {
+                continue;
+            }
+            requireParents(tree, name);
+            Optional<LocalTree> source = Optional.empty();
+            for (LocalTree each : isVacant(name)
+                    ? Stream.concat(Stream.of(tree), others.stream()).toList()
+                    : List.<LocalTree>of()) {
+                if (source.isEmpty() && hasWritten(each, name)) {
+                    source = Optional.of(each);
+                }
+            }
+            if (source.isEmpty() && isVacant(name) && isReal(tree, name)) {
+                source = Optional.of(tree);
+            }
+            if (source.isPresent()) {
+                adopt(source.get(), name);
+                replaceWithLink(source.get(), name);
+            }
+            if (!Files.isSymbolicLink(tree.root().resolve(name)) && !hasWritten(tree, name)) {
+                replaceWithLink(tree, name);
+            }
+        }
+    }
+
+    private boolean hasWritten(LocalTree tree, String name) throws IOException {
+        LocalFiles files = new LocalFiles(tree, link.additionsOf(tree.root()));
+        for (String member : isReal(tree, name) ? membersOf(name) : List.<String>of()) {
+            if (!files.written(member).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isReal(LocalTree tree, String name) {
+        return tree.has(name) && !Files.isSymbolicLink(tree.root().resolve(name));
+    }
+
+    private boolean isVacant(String name) throws IOException {
+        Path place = link.data().resolve(name);
+        return !Files.exists(place, NOFOLLOW_LINKS)
+                || (FileTrees.isRealFolder(place) && PathUtils.isEmptyDirectory(place));
+    }
+
+    private static void requireParents(LocalTree tree, String name) throws IOException {
+        for (int end = name.indexOf('/'); end >= 0; end = name.indexOf('/', end + 1)) {
+            Path parent = tree.root().resolve(name.substring(0, end));
+            if (!Files.exists(parent, NOFOLLOW_LINKS)) {
+                Files.createDirectory(parent);
+            } else if (!FileTrees.isRealFolder(parent)) {
+                throw new InstallFailure("--persist cannot link " + name + ", because " + parent
+                        + " is not a folder; name the real path");
+            }
+        }
+    }
+
+    /** A database moves after its journals, so that a crash in between leaves work that the next run finishes. */
+    private void adopt(LocalTree tree, String name) throws IOException {
+        Path path = tree.root().resolve(name);
+        if (Databases.isDatabase(path) && OpenFiles.isOpen(path)) {
+            throw new InstallFailure(
+                    "the database " + path + " cannot move to " + link.data()
+                            + " while a program has it open; stop the application, give this command again, and then start the application");
+        }
+        createParentsOf(name);
+        if (FileTrees.isRealFolder(link.data().resolve(name))
+                && FileTrees.isRealFolder(path)
+                && PathUtils.isEmptyDirectory(path)) {
+            // The operator may have prepared this folder for the application's user.
+            return;
+        }
+        for (String member : membersOf(name)) {
+            if (tree.has(member)) {
+                DurableFiles.commit(tree.root().resolve(member), link.data().resolve(member));
+            }
+        }
+    }
+
+    /** The data gets the owner and the restrictions that the releases have. */
+    private void createParentsOf(String name) throws IOException {
+        if (!Files.exists(link.data())) {
+            Files.copy(link.releases(), link.data(), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        Path parent = link.data().resolve(LocalTree.parentOf(name));
+        if (!Files.isDirectory(parent)) {
+            Files.createDirectories(parent);
+        }
+    }
+
+    private void replaceWithLink(LocalTree tree, String name) throws IOException {
+        Path path = tree.root().resolve(name);
+        Path place = link.data().resolve(name);
+        createParentsOf(name);
+        if (typed.contains(name + "/") && !Files.exists(place, NOFOLLOW_LINKS)) {
+            Files.createDirectory(place);
+        }
+        for (String member : membersOf(name)) {
+            if (tree.has(member)) {
+                FileTrees.delete(tree.root().resolve(member));
+            }
+        }
+        Files.createSymbolicLink(path, Objects.requireNonNull(path.getParent()).relativize(place));
+        DurableFiles.syncParent(path);
+    }
+}
