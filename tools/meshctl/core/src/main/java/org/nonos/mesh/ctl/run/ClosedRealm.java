@@ -11,8 +11,10 @@ import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.TextInput;
+import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.realm.RealmKeys;
+import org.nonos.mesh.protocol.text.TypedText;
 
 /**
  * Holds what a node needs besides an invitation to join a closed mesh. {@code mesh invite --with-key} prints these lines after the
@@ -66,6 +68,18 @@ public record ClosedRealm(String name, List<String> keys) {
                 .map(it -> it.group(1))
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * Returns this mesh under the spelling of its name that has the invitation's tag, if there is one. A mail program may have changed a space
+     * in the name, but an older realm may really have such a space.
+     */
+    public Optional<ClosedRealm> withTag(long tag) {
+        return Stream.of(TypedText.name(name), name)
+                .filter(it ->
+                        !it.isBlank() && it.length() <= Realm.MAX_NAME_CHARS && NodeFacts.tagOf(new Realm(it)) == tag)
+                .findFirst()
+                .map(it -> new ClosedRealm(it, keys));
     }
 
     /** Returns none if the keys are malformed. */

@@ -164,6 +164,14 @@ public record FolderSettings(Path data, List<String> lines, List<String> argumen
                 .map(Realm::new);
     }
 
+    /** Returns the realm that the settings name, as the node reads it: a folder keeps the spelling with which it has last run. */
+    Optional<Realm> namedRealm(Map<String, String> environment) {
+        return textOf("mesh.realm", environment)
+                .map(text -> lastRealm()
+                        .filter(it -> it.name().equals(text))
+                        .orElseGet(() -> new Realm(TypedText.name(text))));
+    }
+
     /** Writes the realm into the settings of a folder that has none yet. */
     public void chooseRealm(long tag) throws IOException {
         if (valueOf("mesh.realm").isEmpty() && lastRealm().isEmpty() && tag != NodeFacts.tagOf(new Realm("nonos"))) {

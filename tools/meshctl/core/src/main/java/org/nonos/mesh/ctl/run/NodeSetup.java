@@ -81,7 +81,7 @@ public record NodeSetup(Path data) {
                     "this node already has another realm key in " + present.orElseThrow()
                             + ", which was left as it is; to change the key or the mesh, edit that file");
         }
-        return keyFile().isPresent() && realmName().equals(realm.name());
+        return keyFile().isPresent() && isIn(realm.name());
     }
 
     /** Stores the key before the settings name it, so that the same command can finish an interrupted one. */
@@ -97,14 +97,14 @@ public record NodeSetup(Path data) {
         if (isSystem() && file.startsWith(folder())) {
             SystemService.letNodeRead(file);
         }
-        set(Map.of(REALM, realm.name(), RealmKeys.SETTING, file.toString()));
+        set(Map.of(REALM, new Realm(realm.name()).setting(), RealmKeys.SETTING, file.toString()));
         System.err.println("stored the key of the closed mesh " + PeerText.plain(realm.name()) + " in " + file);
     }
 
     /** Names a mesh, and leaves the node's key as it is. */
     public void enter(String realm) throws IOException {
         requireNoOtherRealm(realm);
-        if (!realmName().equals(realm)) {
+        if (!isIn(realm)) {
             set(Map.of(REALM, realm));
         }
     }
@@ -114,11 +114,19 @@ public record NodeSetup(Path data) {
     }
 
     private String realmName() {
-        return FolderSettings.of(folder()).textOf(REALM, System.getenv()).orElse(OPEN_REALM);
+        return FolderSettings.of(folder())
+                .namedRealm(System.getenv())
+                .map(Realm::name)
+                .orElse(OPEN_REALM);
+    }
+
+    /** The settings may name the same realm by its tag. */
+    private boolean isIn(String realm) {
+        return realmTag() == NodeFacts.tagOf(new Realm(realm));
     }
 
     private void requireNoOtherRealm(String realm) {
-        if (!realmName().equals(realm) && !realmName().equals(OPEN_REALM)) {
+        if (!isIn(realm) && !isIn(OPEN_REALM)) {
             throw new CtlFailure(
                     ExitCode.CONFIG,
                     "this node belongs to the mesh " + realmName() + ", and not to " + PeerText.plain(realm)

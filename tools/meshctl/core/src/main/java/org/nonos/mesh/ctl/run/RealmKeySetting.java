@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
-import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.realm.RealmKeys;
 
 /** Finds the key file of a closed mesh for commands, which may run in another folder and environment than the node did. */
@@ -54,9 +53,8 @@ public record RealmKeySetting(FolderSettings own, Map<String, String> environmen
      * environment can name another file for this command.
      */
     Optional<Path> forGuestIn(Optional<Long> realmTag) {
-        Optional<Long> ownTag = own.lastRealm()
-                .or(() -> own.textOf("mesh.realm", environment).map(Realm::new))
-                .map(NodeFacts::tagOf);
+        Optional<Long> ownTag =
+                own.lastRealm().or(() -> own.namedRealm(environment)).map(NodeFacts::tagOf);
         boolean atHome = realmTag.isEmpty() || ownTag.isEmpty() || realmTag.equals(ownTag);
         return namedBy(new FolderSettings(own.data(), List.of(), List.of()))
                 .filter(it -> !own.lastKeyFile().equals(Optional.of(it)))

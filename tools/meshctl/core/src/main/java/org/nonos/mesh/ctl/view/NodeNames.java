@@ -1,6 +1,5 @@
 package org.nonos.mesh.ctl.view;
 
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +17,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.TypedText;
 
 /** Shows nodes by the names that their operator has given them, and finds the node that a typed word means. */
 public final class NodeNames {
@@ -55,7 +55,7 @@ public final class NodeNames {
 
     /** Accepts what the tables show. Anything else is returned as it is, so that the node can say what is wrong with it. */
     public String address(String typed) {
-        String word = Normalizer.normalize(typed.strip(), Normalizer.Form.NFC);
+        String word = TypedText.name(typed).replaceAll(" +", " ");
         if (NodeId.parse(word).isOk()) {
             return word;
         }

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.protocol.discovery.NodeFacts;
+import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.realm.RealmKeys;
 
 class NodeSetupTest {
@@ -54,5 +56,26 @@ class NodeSetupTest {
         assertThatThrownBy(() -> setup.enter(realm("shop", 2))).hasMessageContaining("another realm key");
         assertThatThrownBy(() -> setup.enter(realm("other", 1))).hasMessageContaining("belongs to the mesh shop");
         assertThat(setup.isMemberOf(SHOP)).isTrue();
+    }
+
+    @Test
+    void aNoBreakSpaceInAPastedNameCountsOnlyIfTheInvitationsRealmHasIt() throws Exception {
+        ClosedRealm pasted = realm("our\u00a0shop", 1);
+        assertThat(pasted.withTag(NodeFacts.tagOf(new Realm("our shop")))).contains(realm("our shop", 1));
+        assertThat(pasted.withTag(NodeFacts.tagOf(new Realm("other")))).isEmpty();
+
+        Realm old = new Realm(pasted.name());
+        NodeSetup setup = new NodeSetup(data);
+        setup.enter(pasted.withTag(NodeFacts.tagOf(old)).orElseThrow());
+        assertThat(Files.readAllLines(data.resolve("mesh.properties"))).contains("mesh.realm=tag:" + old.tagHex());
+        assertThat(setup.isMemberOf(pasted)).isTrue();
+    }
+
+    @Test
+    void theSettingsAreReadAsTheNodeReadsThem() throws Exception {
+        Files.writeString(data.resolve("mesh.properties"), "mesh.realm=our\u00a0shop");
+        assertThat(new NodeSetup(data).realmTag()).isEqualTo(NodeFacts.tagOf(new Realm("our shop")));
+        Files.writeString(Files.createDirectory(data.resolve("gateway")).resolve("realm"), "our\u00a0shop\n");
+        assertThat(new NodeSetup(data).realmTag()).isEqualTo(NodeFacts.tagOf(new Realm("our\u00a0shop")));
     }
 }

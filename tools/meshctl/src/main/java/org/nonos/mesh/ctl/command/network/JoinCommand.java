@@ -21,8 +21,6 @@ import org.nonos.mesh.ctl.run.ClosedRealm;
 import org.nonos.mesh.ctl.run.NodeSetup;
 import org.nonos.mesh.protocol.discovery.Invitation;
 import org.nonos.mesh.protocol.discovery.InvitationText;
-import org.nonos.mesh.protocol.discovery.NodeFacts;
-import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.wire.Decoded;
 import picocli.CommandLine.Command;
@@ -92,18 +90,19 @@ public final class JoinCommand implements Callable<Integer> {
         };
         NodeSetup setup = service.given ? NodeSetup.ofService(node.data) : NodeSetup.of(node.data);
         node.data = setup.data();
-        if (realm.map(it -> NodeFacts.tagOf(new Realm(it.name()))).orElseGet(setup::realmTag) != tag) {
+        Optional<ClosedRealm> closed = realm.flatMap(it -> it.withTag(tag));
+        if (realm.isPresent() ? closed.isEmpty() : setup.realmTag() != tag) {
             throw new CtlFailure(
                     ExitCode.CONFIG,
                     "the invitation is to a mesh of another name; for a closed mesh, give the whole output of mesh invite --with-key, and for an open one, run mesh init --realm NAME --service first");
         }
-        if (realm.isPresent() && !setup.isMemberOf(realm.get())) {
+        if (closed.isPresent() && !setup.isMemberOf(closed.get())) {
             if (!service.given && !node.own().isStopped()) {
                 throw new CtlFailure(
                         ExitCode.CONFIG,
                         "the node must restart to enter a closed mesh; stop it first, or add --service if it runs as a service");
             }
-            setup.enter(realm.get());
+            setup.enter(closed.get());
         }
         if (service.given) {
             ServiceStart.start(setup);

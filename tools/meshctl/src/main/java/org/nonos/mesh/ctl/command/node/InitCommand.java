@@ -169,7 +169,7 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private String realmName() {
-        String name = TypedText.line(realm);
+        String name = TypedText.name(TypedText.line(realm));
         try {
             return new Realm(name).name();
         } catch (IllegalArgumentException e) {
