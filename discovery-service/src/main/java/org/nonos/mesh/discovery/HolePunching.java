@@ -76,7 +76,7 @@ final class HolePunching {
 
     /** At the private address of another home there may be any machine of this one. */
     private static boolean isOutOfReach(LinkEnd reason) {
-        return reason == LinkEnd.UNREACHABLE || reason == LinkEnd.OWN_NODE || reason == LinkEnd.OTHER_NODE_ANSWERED;
+        return reason.isUnreachable() || reason == LinkEnd.OWN_NODE || reason == LinkEnd.OTHER_NODE_ANSWERED;
     }
 
     /** Returns whether the node has named only addresses of its own network, and this one has a peer that could mediate. */

@@ -78,7 +78,14 @@ public enum LinkEnd {
     /** This node's mesh is closed, and the peer has no realm key. */
     REALM_KEY_ABSENT,
     /** Both ends have realm keys, but none in common. */
-    REALM_KEYS_DIFFER;
+    REALM_KEYS_DIFFER,
+
+    /** The SOCKS port of this machine's overlay daemon or bridge program takes no connection. */
+    PROXY_ABSENT,
+    /** That port's own rules forbid the connection. */
+    PROXY_REFUSED,
+    /** That port has tried, but has not reached the peer. */
+    UNREACHABLE_BY_PROXY;
 
     private static final Map<String, LinkEnd> BY_CODE =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(LinkEnd::code, Function.identity()));
@@ -97,6 +104,11 @@ public enum LinkEnd {
     /** Whether the end of a link was somebody's decision, and so says nothing of the peer's uptime. */
     public boolean isOrderly() {
         return this != PEER_CLOSED && this != CONNECTION_LOST && this != IDLE_TIMEOUT && this != SLOW_PEER;
+    }
+
+    /** Returns whether no connection to the peer came about, by whichever way was tried last. */
+    public boolean isUnreachable() {
+        return this == UNREACHABLE || this == PROXY_ABSENT || this == PROXY_REFUSED || this == UNREACHABLE_BY_PROXY;
     }
 
     /** Whether this is what comes of two clocks that are days apart. */

@@ -179,15 +179,14 @@ final class LinkDialer {
         }
         sockets.connect(
                 detour,
-                connection -> connection.ifPresentOrElse(
-                        channel -> sockets.assemble(
-                                channel,
-                                node.admission()::releaseCarried,
-                                new LinkHandler(node, table, this, opening.over(detour.carrier()))),
-                        () -> {
-                            node.admission().releaseCarried();
-                            opening.failed().accept(LinkEnd.UNREACHABLE);
-                        }));
+                channel -> sockets.assemble(
+                        channel,
+                        node.admission()::releaseCarried,
+                        new LinkHandler(node, table, this, opening.over(detour.carrier()))),
+                reason -> {
+                    node.admission().releaseCarried();
+                    opening.failed().accept(reason);
+                });
     }
 
     void failed(NodeId peer, Attempt attempt, LinkEnd reason) {

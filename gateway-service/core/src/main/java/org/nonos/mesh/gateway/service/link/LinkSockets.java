@@ -20,12 +20,12 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.platform.net.PortSharing;
 import org.nonos.mesh.protocol.link.Hello;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** The threads and sockets of links, and what a connection's bytes pass through: TLS, frames, its handler. */
 final class LinkSockets {
@@ -108,8 +108,8 @@ final class LinkSockets {
                 .bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
     }
 
-    /** @param ended hears once, on the channel's thread, of the connection that stands through the proxy, or that there is none */
-    void connect(Detour detour, Consumer<Optional<Channel>> ended) {
+    /** Calls one of the two consumers once, on the channel's thread: with the connection through the proxy, or with the reason why there is none. */
+    void connect(Detour detour, Consumer<Channel> connected, Consumer<LinkEnd> failed) {
         Socks5ProxyHandler proxy = detour.handler();
         ChannelFuture toProxy = new Bootstrap()
                 .group(loops)
@@ -129,11 +129,15 @@ final class LinkSockets {
                 .connect(InetSocketAddress.createUnresolved(detour.host(), detour.port()));
         toProxy.addListener(reached -> {
             if (reached.isSuccess()) {
-                proxy.connectFuture()
-                        .addListener(done ->
-                                ended.accept(Optional.of(toProxy.channel()).filter(_ -> done.isSuccess())));
+                proxy.connectFuture().addListener(done -> {
+                    if (done.isSuccess()) {
+                        connected.accept(toProxy.channel());
+                    } else {
+                        failed.accept(Detour.reasonOf(done.cause()));
+                    }
+                });
             } else {
-                ended.accept(Optional.empty());
+                failed.accept(LinkEnd.PROXY_ABSENT);
             }
         });
     }

@@ -169,10 +169,13 @@ public final class Links implements AutoCloseable {
     /** Whether a connection comes about that way; blocks until that is known. */
     public boolean connects(Detour detour) {
         CompletableFuture<Boolean> connected = new CompletableFuture<>();
-        sockets.connect(detour, connection -> {
-            connection.ifPresent(channel -> channel.close());
-            connected.complete(connection.isPresent());
-        });
+        sockets.connect(
+                detour,
+                channel -> {
+                    channel.close();
+                    connected.complete(true);
+                },
+                _ -> connected.complete(false));
         return connected.join();
     }
 

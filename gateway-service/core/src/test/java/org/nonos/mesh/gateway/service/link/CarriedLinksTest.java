@@ -26,6 +26,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.admission.CarrierBudget;
 import org.nonos.mesh.gateway.identity.TestIdentities;
@@ -51,6 +53,7 @@ class CarriedLinksTest {
     private final ServerSocket proxy = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final Thread proxying;
+    private volatile byte reply;
 
     CarriedLinksTest() throws IOException {
         proxying = Thread.startVirtualThread(() -> {
@@ -75,7 +78,7 @@ class CarriedLinksTest {
         out.write(new byte[] {1, 0});
         in.skipNBytes(4);
         asked.add(new String(in.readNBytes(in.read()), StandardCharsets.US_ASCII) + ":" + in.readUnsignedShort());
-        out.write(new byte[] {5, 0, 0, 1, 0, 0, 0, 0, 0, 0});
+        out.write(new byte[] {5, reply, 0, 1, 0, 0, 0, 0, 0, 0});
     }
 
     private static void copy(Socket from, Socket to) {
@@ -151,8 +154,23 @@ class CarriedLinksTest {
         proxy.close();
         // The port takes connections until the thread that waits in accept has woken.
         proxying.join();
+        assertThat(failureOfADial()).isEqualTo(LinkEnd.PROXY_ABSENT);
+    }
+
+    /** Tor replies 2 on a port with the flag NoOnionTraffic, and 240 if it finds no descriptor and gives extended errors. */
+    @ParameterizedTest
+    @CsvSource({"2, PROXY_REFUSED", "8, PROXY_REFUSED", "4, UNREACHABLE_BY_PROXY", "240, UNREACHABLE_BY_PROXY"})
+    void aFailedDialHasTheProxysReason(int code, LinkEnd reason) {
+        reply = (byte) code;
+        useProxy(near);
+        assertThat(failureOfADial()).isEqualTo(reason);
+    }
+
+    private LinkEnd failureOfADial() {
         near.links.dial(far.id(), List.of());
-        await().atMost(LIMIT).until(() -> near.links.lastFailure(far.id()).isPresent());
+        return await().atMost(LIMIT)
+                .until(() -> near.links.lastFailure(far.id()), Optional::isPresent)
+                .orElseThrow();
     }
 
     /** As a daemon does that finds no descriptor: it takes the request, and says nothing for minutes. */

@@ -64,6 +64,18 @@ final class ShowLink {
                         "None of its addresses answers.",
                         "If it is running, it is behind a router or firewall. Run mesh doctor on that machine,"
                                 + " or send it an invitation from this node.");
+            case PROXY_ABSENT ->
+                failed(
+                        "The SOCKS port of this machine's overlay daemon or bridge program takes no connection.",
+                        "Run mesh overlay, and compare mesh.gateway.overlay.socks with the daemon's SocksPort.");
+            case PROXY_REFUSED ->
+                failed(
+                        "This machine's overlay daemon or bridge program has refused the connection.",
+                        "Read the daemon's log. Its SocksPort must not have the flag NoOnionTraffic; to use another port, set mesh.gateway.overlay.socks.");
+            case UNREACHABLE_BY_PROXY ->
+                failed(
+                        "It could not be reached through the overlay or its bridge.",
+                        "Check that it is running, and run mesh overlay on both machines. An onion address may take some minutes to become reachable.");
             case OWN_NODE, OTHER_NODE_ANSWERED ->
                 failed(
                         "Another node answers at its address.",
