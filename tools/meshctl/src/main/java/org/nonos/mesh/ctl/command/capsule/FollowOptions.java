@@ -232,7 +232,7 @@ public final class FollowOptions {
         }
         FollowJson result = answer.value();
         if (before.isEmpty()
-                && request.action().equals("seed")
+                && "seed".equals(request.action())
                 && result.wanted() == null
                 && result.running() == null) {
             return answer;

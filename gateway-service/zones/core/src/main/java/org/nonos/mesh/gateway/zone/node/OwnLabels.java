@@ -116,10 +116,11 @@ final class OwnLabels {
                 .filter(zone -> !zone.head().isWithdrawn())
                 .ifPresent(zone -> grant(
                         zone,
-                        Stream.ofNullable(zone.written()
+                        Optional.ofNullable(zone.written()
                                         .content()
                                         .labels()
                                         .get(label.history().name().label()))
+                                .stream()
                                 .toList()));
     }
 
