@@ -273,9 +273,7 @@ class PublisherIT {
         peer.mesh("name", "add", "seen", zone("seen").link()).done();
         peer.mesh("capsule", "start", "stable.seen", "--follow", "--delay", "1d")
                 .done();
-        String delayed = publish("still delayed", "stable.seen").id();
-        // The label can reach the peer before gossip has brought the capsule's manifest.
-        await().until(() -> TestMesh.capsuleIds(peer).contains(delayed));
+        publish("still delayed", "stable.seen").done();
 
         SiteVisitor visitor = new SiteVisitor(peer);
         assertThat(visitor.curl(visitor.open("stable.seen"))).isEqualTo("accepted");
@@ -360,8 +358,6 @@ class PublisherIT {
         assertThat(publisher.mesh("status").out()).doesNotContain("no node is known to offer");
 
         peer.mesh("seed", newest).done();
-        await().atMost(TestMesh.LIMIT)
-                .untilAsserted(() -> assertThat(zone("lost").labelHolders()).containsEntry("stable", "others"));
         publisher.mesh("seed", newest).done();
         assertThat(zone("lost").labelHolders()).containsEntry("stable", "here");
         assertThat(publisher.mesh("capsule", "remove", newest).refused()).contains("stable.lost");

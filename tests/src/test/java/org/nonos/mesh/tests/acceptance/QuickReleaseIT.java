@@ -53,8 +53,13 @@ class QuickReleaseIT {
                 assertRuns("6");
                 publisher.mesh("capsule", "remove", "--force", last).done();
                 mesh.node(3)
-                        .mesh("capsule", "fetch", last, "-o", work.resolve("copy"))
+                        .mesh(
+                                "name",
+                                "add",
+                                "shop",
+                                publisher.client().send(ZoneApi.show("shop")).link())
                         .done();
+                mesh.node(3).mesh("get", LABEL, "-o", work.resolve("copy")).done();
                 assertThat(work.resolve("copy/version")).hasContent("6");
             } finally {
                 follower.destroyForcibly().waitFor();

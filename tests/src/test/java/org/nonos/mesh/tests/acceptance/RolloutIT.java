@@ -323,7 +323,7 @@ class RolloutIT {
     private String publishFolder(String name, String version) throws IOException {
         Path folder = Files.createDirectory(work.resolve(name));
         Files.writeString(folder.resolve(name), version);
-        return publish(folder, "--as", "stable.tool", "--version-label", version);
+        return publish(folder, "--as", "stable.tool", "--version-label", version, "--public");
     }
 
     private String publishSite(String text, boolean healthy, boolean proved) throws IOException {

@@ -244,7 +244,7 @@ public final class OwnerService {
     }
 
     public View adopt(String zone) {
-        return placed(owner.recovery().adopt(typed.requireOwned(zone)));
+        return recovered(owner.recovery().adopt(typed.requireOwned(zone)));
     }
 
     /** @param given the root key, unless this node has it */
@@ -259,7 +259,13 @@ public final class OwnerService {
                     "That root key belongs to another zone; mesh zone list shows their names.");
         }
         String name = owned.map(OwnedZone::name).orElseGet(() -> name(zone).text());
-        return placed(owner.recovery().rotate(root, name, choice));
+        return recovered(owner.recovery().rotate(root, name, choice));
+    }
+
+    /** The labels may name private releases that this node has lost, and only the zone's key finds their other holders. */
+    private View recovered(Bytes32 zone) {
+        store.find(zone).ifPresent(it -> roles.resolver().tell(it.address(), it.head()));
+        return placed(zone);
     }
 
     /** Returns the address of the first mirror that would serve this node's zones to browsers. */

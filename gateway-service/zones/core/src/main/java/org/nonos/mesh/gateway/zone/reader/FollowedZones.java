@@ -57,7 +57,7 @@ public final class FollowedZones {
         }
         if (next.rechecks() > 0) {
             network.release(isolation);
-            resolver.tell(link, next.zone().head());
+            resolver.tell(link.address(), next.zone().head());
         }
         return next.zone();
     }

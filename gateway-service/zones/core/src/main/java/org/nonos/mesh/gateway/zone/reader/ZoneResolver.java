@@ -75,8 +75,9 @@ public final class ZoneResolver {
         onHead = listener;
     }
 
-    void tell(ZoneLink link, ZoneHead head) {
-        onHead.accept(link.address(), head);
+    /** Passes on a head that this node has found by other means than a lookup. */
+    public void tell(ZoneAddress address, ZoneHead head) {
+        onHead.accept(address, head);
     }
 
     /** Follows labels to a zone, which is not looked up itself, or to another target. */
@@ -146,7 +147,7 @@ public final class ZoneResolver {
                     ZoneFailure.Reason.UNREACHABLE,
                     "The link leads to a server outside this node's mesh; mesh get --dial LINK fetches it from there, and shows that server your IP address.");
         }
-        selector.highest().ifPresent(head -> tell(link, head));
+        selector.highest().ifPresent(head -> tell(link.address(), head));
         Decoded<ZoneContent> current = selector.content(context.nowMillis());
         ZoneContent content = ZoneFailure.require(
                 stale && ZoneRefusal.of(current) == ZoneRefusal.EXPIRED
