@@ -4,14 +4,15 @@ import './globals.js';
 import { zip, zipLength } from '../../main/resources/static/files/zip.js';
 import { keyProgress } from '../../main/resources/static/operator/realm.js';
 import { readApprovals } from '../../main/resources/static/releases/approvals.js';
-import { followRequest, isPublicPort } from '../../main/resources/static/releases/follow-form.js';
+import { followRequest, isPublicPort, valuesOf } from '../../main/resources/static/releases/follow-form.js';
 import { outcomeOf } from '../../main/resources/static/releases/history.js';
+import { hasFailed } from '../../main/resources/static/releases/move-forms.js';
 import { capsuleName, publish } from '../../main/resources/static/releases/publishing.js';
 import { progressOf } from '../../main/resources/static/releases/servers.js';
 
 const FOLDER = { title: 'dist', folderName: 'dist', single: false, omitted: [], entries: [{ path: 'ä', file: new File(['123456789'], 'ä') }] };
-const RELEASE = { label: 'stable.shop', version: '1', name: '', options: {} };
-const WORK = { signal: new AbortController().signal, onStep: () => {} };
+const RELEASE = { label: 'stable.shop', version: '1', name: '', options: {}, isPublic: false };
+const WORK = { signal: new AbortController().signal, onStep: () => {}, commit: () => {} };
 
 /** @param {Record<string, string | File>} fields */
 function form(fields) {
@@ -51,9 +52,30 @@ test('a private key is not sent as an approval', async () => {
 });
 
 test('a site stays hidden unless it reports, and a requirement keeps its commas', () => {
-  assert.deepEqual(followRequest(form({ action: 'start', link: '', listen: ' 8080 ', require: 'groth16:a@1,2 sp1:b' })),
-    { action: 'start', listen: '8080', require: ['groth16:a@1,2', 'sp1:b'], report: false, listed: false });
-  assert.deepEqual(['start', 'seed'].map(action => followRequest(form({ action, report: 'on' })).listed), [true, false]);
+  const empty = valuesOf({});
+  assert.deepEqual(followRequest({ ...empty, listen: ' 8080 ', require: 'groth16:a@1,2 sp1:b' }, empty),
+    { action: 'start', listen: '8080', require: ['groth16:a@1,2', 'sp1:b'], dropRequire: false, report: false, listed: false });
+  assert.equal(followRequest({ ...empty, report: true }, empty).listed, true);
+});
+
+test('changing one option of a follow keeps all others, and only an emptied field ends its requirement', () => {
+  const options = { action: 'start', atNode: true, listed: true, allow: 'clock,unconfined', require: ['sp1:b'], probe: '/up', live: true,
+    report: true, reportAs: 'web-1', direct: true, listen: '127.0.0.1:80', replica: true };
+  const present = valuesOf(options);
+  assert.deepEqual(followRequest({ ...present, delay: '5m' }, present), { ...options, delay: '5m', dropRequire: false });
+  assert.equal(followRequest({ ...present, require: ' ' }, present).dropRequire, true);
+  assert.deepEqual(followRequest({ ...present, action: 'seed', report: false }, present),
+    { action: 'seed', listed: true, require: ['sp1:b'], live: true, direct: true, report: false, dropRequire: false });
+});
+
+test('a seed that becomes a site is hidden', () => {
+  const present = valuesOf({ action: 'seed', listed: true });
+  assert.equal(followRequest({ ...present, action: 'start' }, present).listed, false);
+});
+
+test('a release counts as failed until it has completed again', () => {
+  const failed = (/** @type {string[]} */ ...outcomes) => hasFailed('a', /** @type {Api.Revision[]} */ (outcomes.map(outcome => ({ capsuleId: 'a', outcome }))));
+  assert.deepEqual([failed(), failed('pending'), failed('failed', 'pending'), failed('complete', 'unhealthy'), failed('failed', 'complete')], [false, false, true, true, false]);
 });
 
 test('only a port beyond loopback gets the warning', () => {

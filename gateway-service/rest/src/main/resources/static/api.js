@@ -67,10 +67,10 @@ export async function list(path, wanted = Infinity) {
  * Posts bytes with XMLHttpRequest, since fetch reports no progress.
  * @param {string} path
  * @param {Blob} body
- * @param {{signal?: AbortSignal, onProgress?: (sentBytes: number) => void, title?: string, folderName?: string, endMarker?: string}} options
+ * @param {{signal?: AbortSignal, onProgress?: (sentBytes: number) => void, title?: string, folderName?: string, endMarker?: string, shareId?: string}} options
  * @returns {Promise<any>}
  */
-export function upload(path, body, { signal, onProgress, title, folderName, endMarker } = {}) {
+export function upload(path, body, { signal, onProgress, title, folderName, endMarker, shareId } = {}) {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();
     const request = new XMLHttpRequest();
@@ -80,6 +80,7 @@ export function upload(path, body, { signal, onProgress, title, folderName, endM
     if (title) request.setRequestHeader('Mesh-Title', encodeURIComponent(title.toWellFormed()));
     if (folderName !== undefined) request.setRequestHeader('Mesh-Folder-Name', encodeURIComponent(folderName.toWellFormed()));
     if (endMarker) request.setRequestHeader('Mesh-End-Marker', endMarker);
+    if (shareId) request.setRequestHeader('Mesh-Share', shareId);
     request.responseType = 'json';
     request.upload.onprogress = event => onProgress?.(event.loaded);
     request.onload = () => request.status < 300 ? resolve(request.response) : reject(new ApiError(request.status, request.response));

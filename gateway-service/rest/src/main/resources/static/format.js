@@ -59,6 +59,9 @@ export function day(millis) {
   return new Date(millis).toLocaleString('en-GB', { day: 'numeric', month: 'long', ...near && { hour: '2-digit', minute: '2-digit' } });
 }
 
+/** @param {string[]} names become "a, b and c" */
+export const joined = names => new Intl.ListFormat('en-GB').format(names);
+
 /** @param {number[]} numbers */
 export const sum = numbers => numbers.reduce((a, b) => a + b, 0);
 

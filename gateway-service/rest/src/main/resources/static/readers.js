@@ -12,6 +12,6 @@ export const capsuleReaders = ({ closed }) => closed
 export function releaseReaders(status, isPublic) {
   if (status.closed) return capsuleReaders(status);
   return isPublic
-    ? 'This release will be public. Every node of the mesh can read it, and it carries this node’s name.'
+    ? 'This release will be public. Every node of the mesh can read it, and it carries this node’s name. Copies cannot be recalled.'
     : 'This release will be private. Only those who have the zone’s link can list or read it.';
 }

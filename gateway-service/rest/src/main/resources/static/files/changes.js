@@ -8,6 +8,8 @@ const MIN_REOPENED_BYTES = 8 << 20;
 const MARKER_BYTES = 16;
 const STALL_MILLIS = 5000;
 
+export const randomId = () => Array.from(crypto.getRandomValues(new Uint8Array(MARKER_BYTES)), byte => byte.toString(16).padStart(2, '0')).join('');
+
 /** @param {File} file */
 async function hasItsLength(file) {
   const part = file.size < MIN_REOPENED_BYTES ? file : file.slice(-1);
@@ -43,7 +45,7 @@ async function refuseChanged(files, signal) {
  * @param {Parameters<typeof upload>[2]} options
  */
 export async function uploadUnchanged(path, content, files, options = {}) {
-  const marker = Array.from(crypto.getRandomValues(new Uint8Array(MARKER_BYTES)), byte => byte.toString(16).padStart(2, '0')).join('');
+  const marker = randomId();
   // These make Chromium check each large file again after it was read.
   const lastBytes = files.filter(file => file.size >= MIN_REOPENED_BYTES).map(file => file.slice(-1));
   const body = new Blob([content, ...lastBytes, marker]);

@@ -118,5 +118,6 @@ export async function select(roots, options) {
   const selection = { title, folderName: alone && 'list' in first ? first.name : '', single: alone && 'open' in first, entries: [], omitted: [] };
   const children = alone && 'list' in first ? await first.list().catch(unreadable(first.name)) : roots;
   await addTree({ ...options, selection, rootName: selection.folderName }, children);
+  options.signal.throwIfAborted();
   return selection;
 }

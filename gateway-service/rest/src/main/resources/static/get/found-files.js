@@ -12,27 +12,41 @@ import { ProvedCapsule } from './proved-capsule.js';
 
 /** @param {{found: Found}} props */
 export function FoundFiles({ found }) {
-  const [started, setStarted] = useState(/** @type {Found | undefined} */ (undefined));
-  const { target, title, detail, url, read, proved } = started ?? found;
+  const [{ shown, started, replaced }, setState] = useState(/** @type {{shown: Found, started?: boolean, replaced?: boolean}} */ ({ shown: found }));
+  const { target, title, detail, url, read, proved } = shown;
   const folder = read?.kind === 'folder';
+
+  /**
+   * The owner may have replaced or withdrawn what is shown. The user sees new content before any of it is saved.
+   * @param {AbortSignal} signal
+   */
+  async function lookUpAgain(signal) {
+    const next = await lookUp(target, signal);
+    if (next.contentId === shown.contentId) return next;
+    setState({ shown: next, replaced: true });
+    return undefined;
+  }
 
   /**
    * The browser streams it to disk. Progress and cancellation belong to a read, so each download has its own.
    * @param {AbortSignal} signal
    */
   async function download(signal) {
-    const next = started ? await lookUp(target, signal) : found;
-    if (next.url) Object.assign(document.createElement('a'), { href: next.url, download: next.title }).click();
-    setStarted(next);
+    const next = await lookUpAgain(signal);
+    if (!next?.url) return;
+    Object.assign(document.createElement('a'), { href: next.url, download: next.title }).click();
+    setState({ shown: next, started: true });
   }
 
   const askForName = () => void showDialog('Give this link a name', html`<${NameForm} link=${target} />`);
   return html`
     <div class="stack found">
       <div role="status"><ul><${Item} icon=${folder ? 'folder' : 'file'} title=${title} detail=${detail} /></ul></div>
+      ${replaced && html`
+        <p class="note warn" role="alert"><strong>The owner has replaced this since you looked it up</strong>Nothing was saved. The new version is shown above.</p>`}
       ${read?.confirmed === false && html`
         <p class="note warn">No other node confirmed this version. There may be a newer one, or the link may be withdrawn.</p>`}
-      ${proved && html`<${ProvedCapsule} capsule=${proved} />`}
+      ${proved && html`<${ProvedCapsule} key=${proved.capsuleId} capsule=${proved} isCurrent=${lookUpAgain} />`}
       <div class="buttons">
         ${url && html`<${Action} kind="primary" label=${folder ? 'Download ZIP' : 'Download'} work=${download} />`}
         ${read && read.kind !== 'labels' && html`<${OpenSite} target=${target} about=${title} />`}

@@ -7,6 +7,7 @@ import { brief, contentSize, size } from '../format.js';
  * @property {string} target as typed; may be a secret
  * @property {string} title
  * @property {string} detail
+ * @property {string} contentId is equal as long as the target leads to the same content
  * @property {string} [url] of its download
  * @property {Api.Read} [read] absent for a capsule
  * @property {Api.Capsule} [proved] a capsule with an attached proof, which has no url
@@ -24,7 +25,7 @@ const NAME = /^[a-z0-9.-]{1,40}$/i;
 async function lookUpCapsule(id, signal) {
   /** @type {Api.Capsule} */
   const capsule = await send('GET', `capsules/${id}?fetch=true`, undefined, signal);
-  const found = { title: capsule.name, detail: `${size(capsule.length)}, a public capsule` };
+  const found = { title: capsule.name, contentId: id.toLowerCase(), detail: `${size(capsule.length)}, a ${capsule.visibility} capsule` };
   return capsule.proof ? { ...found, proved: capsule } : { ...found, url: apiUrl(`capsules/${id}/content?fetch=true`) };
 }
 
@@ -39,7 +40,7 @@ export async function lookUp(target, signal) {
   /** @type {Api.Read} */
   const read = await send('POST', 'reads', { target }, signal);
   const title = read.path.split('/').at(-1) || (NAME.test(target) ? target : `mesh-${brief(read.zoneId ?? read.kind)}`);
-  const found = { target, title, read };
+  const found = { target, title, read, contentId: read.contentId };
   switch (read.kind) {
     case 'capsule':
       return { target, ...await lookUpCapsule(/** @type {string} */ (read.target), signal) };

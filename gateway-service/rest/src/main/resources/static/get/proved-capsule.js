@@ -7,9 +7,9 @@ const POLL_MILLIS = 500;
 
 /**
  * A capsule with a proof cannot be streamed, because the node releases no byte until it has checked all of them.
- * @param {{capsule: Api.Capsule}} props
+ * @param {{capsule: Api.Capsule, isCurrent: (signal: AbortSignal) => Promise<unknown>}} props
  */
-export function ProvedCapsule({ capsule }) {
+export function ProvedCapsule({ capsule, isCurrent }) {
   const [{ capsuleId, name, held, proof }, setCapsule] = useState(capsule);
   const [transfer, setTransfer] = useState(/** @type {Api.Transfer | undefined} */ (undefined));
   const path = `capsules/${capsuleId}`;
@@ -29,8 +29,9 @@ export function ProvedCapsule({ capsule }) {
   }
 
   const download = () => Object.assign(document.createElement('a'), { href: apiUrl(`${path}/content`), download: name }).click();
+  const work = async (/** @type {AbortSignal} */ signal) => await isCurrent(signal) && (held ? download() : fetchAndCheck(signal));
   return html`
     ${proof && html`<${AttachedProof} proof=${proof} />`}
     ${transfer && html`<progress aria-label="Fetching ${name}" max=${Math.max(1, transfer.totalBytes)} value=${transfer.doneBytes} />`}
-    <div class="buttons"><${Action} kind="primary" label=${held ? 'Download' : 'Fetch and check'} work=${held ? download : fetchAndCheck} /></div>`;
+    <div class="buttons"><${Action} kind="primary" label=${held ? 'Download' : 'Fetch and check'} work=${work} /></div>`;
 }

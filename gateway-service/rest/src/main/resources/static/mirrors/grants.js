@@ -39,7 +39,9 @@ function row(grant) {
       detail=${revoked ? `Revoked; ${size(usedBytes)} still stored` : `${size(usedBytes)} of ${size(quotaBytes)}${traffic}`}>
       <${ConfirmedAction} label=${revoked ? 'Delete' : 'Revoke'} about="the ${revoked ? 'copies' : 'space'} for ${title}"
         work=${() => send('DELETE', `mirror/grants/${grantId}?purge=${revoked}`)}
-        consequence=${revoked ? 'Links without another copy may stop working.' : 'No new shares will be accepted. Shares that are already stored stay until they expire.'} />
+        consequence=${revoked
+          ? `Your node deletes ${plural(zones, 'share')} (${size(usedBytes)}), and the keys that it keeps for their recovery. Links without another copy stop working, and an owner who has lost her machine cannot get them back.`
+          : 'No new shares or updates will be accepted. Shares that are already stored stay until they expire.'} />
     <//>`;
 }
 

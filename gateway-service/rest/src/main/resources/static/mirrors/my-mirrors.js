@@ -26,7 +26,7 @@ function offer({ reached, quotaBytes }) {
 const row = mirror => html`
   <${Item} key=${mirror.node} icon="mirror" title="Node ${brief(mirror.node)}" aside=${mirror.address} detail=${offer(mirror)}>
     <${ConfirmedAction} label="Forget" about="mirror ${brief(mirror.node)}" work=${() => send('DELETE', `mirrors/${mirror.node}`)}
-      consequence="Your node forgets the ticket. The mirror keeps the copies that it has." />
+      consequence="Your node forgets the ticket, and cannot show it again. You need a ticket to store further shares at this mirror, or to recover your keys from it. The mirror keeps the copies that it has." />
   <//>`;
 
 export const MyMirrors = () => html`

@@ -20,7 +20,7 @@ export function StoredZones({ grants = [] }) {
       <${Item} key=${zoneId} icon="folder" title="Share ${brief(zoneId)}" detail=${detail}
         aside=${size(bytes) + (grant ? ` for ${grantTitle(grant)}` : '')}>
         <${ConfirmedAction} label="Deny" about="share ${brief(zoneId)}" work=${() => send('POST', 'denied', { entries: [zoneId] })}
-          consequence="Your node deletes its copy, and refuses to store or read this share from now on." />
+          consequence="Your node deletes its copy (${size(bytes)}), which may be the only one, and any key that it keeps for the owner’s recovery. It refuses to store or read this share from now on." />
       <//>`;
   }
   return html`

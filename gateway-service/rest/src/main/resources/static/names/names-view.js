@@ -12,7 +12,17 @@ import { Item } from '../ui/item.js';
 import { List } from '../ui/list.js';
 import { Panel } from '../ui/panel.js';
 import { SecretText } from '../ui/secret-text.js';
+import { followsBy } from './dependants.js';
 import { NameForm } from './name-form.js';
+
+/** @param {string} name */
+async function removalConsequence(name) {
+  const follows = await followsBy(name);
+  return [
+    'Your node forgets the name and its link. The files stay online, but you need the link to reach them again.',
+    follows && `Your node follows ${follows} by this name, and may get no more releases without it.`,
+  ];
+}
 
 /** @param {Api.Name} entry */
 function row({ name, link }) {
@@ -24,7 +34,7 @@ function row({ name, link }) {
       <${Action} label="Get" about=${name} work=${getFiles} />
       <${Action} label="Link" about="of ${name}" work=${() => void showDialog(name, html`<${SecretText} text=${link} noun="link" />`)} />
       <${ConfirmedAction} label="Remove" about=${name} work=${() => send('DELETE', `names/${name}`)}
-        consequence="Your node forgets the name and its link. The files stay online." />
+        consequence=${() => removalConsequence(name)} />
     <//>`;
 }
 

@@ -55,7 +55,7 @@ export function Capsules({ status, transfers }) {
       </td>
       <td>${size(capsule.length)}</td>
       <td>${capsule.holders.length}</td>
-      <td class="actions"><${CapsuleActions} capsule=${capsule} transfer=${transfers.find(each => each.capsuleId === capsule.capsuleId)} />${proofButton(capsule)}</td>
+      <td class="actions"><${CapsuleActions} capsule=${capsule} self=${status.onionAddress} transfer=${transfers.find(each => each.capsuleId === capsule.capsuleId)} />${proofButton(capsule)}</td>
     </tr>`;
   return html`
     <${Panel} title="Capsules" hint=${capsuleReaders(status)}>

@@ -1,5 +1,5 @@
 import { send } from '../api.js';
-import { date, sentence } from '../format.js';
+import { date, joined, sentence } from '../format.js';
 import { html } from '../libraries.js';
 import { Action } from '../ui/action.js';
 import { ConfirmedAction } from '../ui/confirmed-action.js';
@@ -7,6 +7,7 @@ import { Facts } from '../ui/facts.js';
 import { Panel } from '../ui/panel.js';
 import { expiry } from './approvals.js';
 import { isPublicPort } from './follow-form.js';
+import { zoneOf } from './label-field.js';
 import { versionOf } from './version.js';
 
 /** @type {Record<string, string>} */
@@ -31,13 +32,31 @@ export function followState({ state, stale, suspended, switchAtMillis, jobId, wa
   }
 }
 
-/** @param {Api.Follow} follow */
-const actions = ({ name, state, action, declared, jobId, waitsFor }) => !jobId && html`
-  ${waitsFor && html`<${Action} label="Confirm" about=${name} work=${() => send('POST', `follows/${name}/confirm`)} />`}
-  <${Action} label=${state === 'failed' ? 'Retry' : 'Check'} about=${name} work=${() => send('POST', `follows/${name}/check`)} />
-  ${!declared && html`
-    <${ConfirmedAction} label="Stop" about="following ${name}" work=${() => send('DELETE', `follows/${name}`)}
-      consequence=${action === 'start' ? 'Your node stops serving this site.' : 'Your node fetches no further versions.'} />`}`;
+/**
+ * @param {Api.Follow} follow
+ * @param {Api.Follow[]} follows
+ */
+export function stopConsequence({ name, action, listen, require, hasLink, options }, follows) {
+  const others = follows.filter(each => each.name !== name || each.jobId).filter(each => zoneOf(each.name) === zoneOf(name));
+  const lastLink = hasLink && !others.some(each => each.hasLink);
+  return [
+    `${action === 'start' ? `Your node stops serving this site${listen ? `, and closes ${listen}` : ''}` : 'Your node stops offering these releases'}. It fetches no further ones, and gives up its copies.`,
+    `It forgets the follow’s ${joined(['options', ...require.length > 0 ? ['requirement'] : [], ...lastLink ? ['link'] : []])}.${lastLink ? ' To follow again, you need the link from the publisher.' : ''}`,
+    options?.report && 'The publisher gets no more reports from this server.',
+    lastLink && others.length > 0 && `Without that link, ${joined([...new Set(others.map(each => each.name))])} may get no more releases on this node either.`,
+  ];
+}
+
+/** @param {{follow: Api.Follow, follows: Api.Follow[], onChange: () => void}} props */
+function actions({ follow, follows, onChange }) {
+  const { name, state, declared, jobId, waitsFor } = follow;
+  return !jobId && html`
+    ${waitsFor && html`<${Action} label="Confirm" about=${name} work=${() => send('POST', `follows/${name}/confirm`)} />`}
+    <${Action} label=${state === 'failed' ? 'Retry' : 'Check'} about=${name} work=${() => send('POST', `follows/${name}/check`)} />
+    ${!declared && html`
+      <${Action} label="Change…" about=${name} work=${onChange} />
+      <${ConfirmedAction} label="Stop" about="following ${name}" work=${() => send('DELETE', `follows/${name}`)} consequence=${stopConsequence(follow, follows)} />`}`;
+}
 
 /** @param {Api.Follow} follow */
 const problems = ({ problem, lookupProblem, suspended, running, expiresSoon, expiresAtMillis, waitsFor, approvalProblem }) => html`
@@ -55,18 +74,20 @@ const requirement = names => names.length === 0 ? 'None; any release of the publ
 /** @param {string | null} [text] */
 const whole = text => text ? html`<code class="whole">${text}</code>` : null;
 
-/** @param {{follow: Api.Follow}} props */
-export function FollowDetails({ follow }) {
-  const { name, action, declared, wanted, running, previous, listen, switchedAtMillis, confirmedAtMillis } = follow;
+/** @param {Parameters<typeof actions>[0]} props */
+export function FollowDetails({ follow, follows, onChange }) {
+  const { name, action, declared, wanted, running, previous, listen, options, switchedAtMillis, confirmedAtMillis } = follow;
   const [level, words] = followState(follow);
   return html`
-    <${Panel} id="follow" title=${name} actions=${actions(follow)} hint="${PURPOSES[action]}${declared ? ' The node’s settings declare this follow.' : ''}">
+    <${Panel} id="follow" title=${name} actions=${actions({ follow, follows, onChange })} hint="${PURPOSES[action]}${declared ? ' The node’s settings declare this follow.' : ''}">
       ${problems(follow)}
       <${Facts} of=${{
         State: html`<p class="state ${level}">${words}</p>`,
         'In use': running ? html`${versionOf(running)}${switchedAtMillis > 0 && ` since ${date(switchedAtMillis)}`}` : 'No release',
         Wanted: wanted && wanted.capsuleId !== running?.capsuleId ? versionOf(wanted) : null,
         Previous: previous && versionOf(previous),
+        Delay: options && (options.delay?.replace('..', ' to ') ?? 'None'),
+        Reports: options && (options.report ? `Sent to the publisher${options.reportAs ? ` as ${options.reportAs}` : ''}` : 'None are sent.'),
         Requirement: requirement(follow.require),
         Approval: running?.approvalExpiresAtMillis ? expiry(running.approvalExpiresAtMillis) : null,
         'HTTP port': listen && html`${whole(listen)} <span class="quiet">${isPublicPort(listen) ? 'for other machines too' : 'for the node’s machine only'}</span>`,

@@ -81,22 +81,27 @@ export function LabelDetails({ rollout: { name, latest }, rollouts, move, onMove
   const { value: zone } = useOutcome(`zones/${zoneOf(name)}`);
   /** @type {{value?: Api.ReleaseHistory, error?: Error}} */
   const { value: history, error } = useOutcome(`rollouts/${name}/history`, JSON.stringify(latest), POLL_MILLIS);
-  const previous = latest.current ? history?.revisions.findLast(each => each.revision < latest.revision && each.capsuleId !== latest.capsuleId) : latest;
+  // The history is loaded after the label, so it may still lack the latest revision.
+  const revisions = history?.revisions.at(-1)?.revision === latest.revision ? history.revisions : undefined;
+  const before = revisions?.findLast(each => each.capsuleId !== latest.capsuleId);
+  // Undoing an undo would bring back the release that the user has just rejected.
+  const previous = latest.current ? latest.cause !== 'undo' && before : revisions && latest;
 
   /** @param {Api.Revision} revision */
-  const undo = revision => showForm(`Go back to revision ${revision.revision}?`, html`<${UndoForm} name=${name} revision=${revision} onMoved=${onMoved} />`);
+  const undo = revision => showForm(`Go back to revision ${revision.revision}?`, html`
+    <${UndoForm} name=${name} revision=${revision} revisions=${history?.revisions} onMoved=${onMoved} />`);
   const promote = () => showForm(`Promote ${name}`, html`<${PromoteForm} name=${name} revision=${latest} rollouts=${rollouts} onMoved=${onMoved} />`);
   const actions = html`
     ${zone && html`<${Action} label="Link" about="for ${name}" work=${() => showLink(name, zone)} />`}
     ${latest.current && html`<${Action} label="Promote…" about=${name} work=${promote} />`}
     ${previous && html`<${Action} label="Undo…" about=${name} work=${() => undo(previous)} />`}`;
-  const hint = latest.current ? `${causeOf(latest)} on ${date(latest.atMillis)}` : 'This label no longer names a release. Undo restores it.';
+  const hint = latest.current ? `${causeOf(latest)} on ${date(latest.atMillis)}${latest.visibility ? `; ${latest.visibility}` : ''}` : 'This label no longer names a release. Undo restores it.';
   return html`
     <${Panel} id="label" title=${name} hint=${hint} actions=${actions}>
       ${latest.current && move?.revision.revision === latest.revision && html`<${Outcome} move=${move} />`}
       ${latest.current && html`<${Figures} revision=${latest} />`}
-      ${latest.current && history?.revisions.at(-1)?.revision === latest.revision && html`
-        <${Requirements} key=${latest.capsuleId} capsuleId=${latest.capsuleId} approval=${history.approval} />`}
+      ${latest.current && revisions && html`
+        <${Requirements} key=${latest.capsuleId} capsuleId=${latest.capsuleId} approval=${history?.approval} />`}
       ${zone && html`<${ZoneWarnings} zone=${zone} />`}
       <${Failure} error=${error} />
     <//>

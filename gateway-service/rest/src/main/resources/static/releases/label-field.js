@@ -4,10 +4,10 @@ import { textOf } from './dialog-form.js';
 
 /**
  * The pattern keeps a link that was pasted by mistake out of the request's URL. The node checks the rest.
- * @param {{label?: string, initial?: string, known?: string[]}} props
+ * @param {{label?: string, initial?: string, readonly?: boolean, known?: string[]}} props
  */
-export const LabelField = ({ label = 'Label and zone', initial = '', known = [] }) => html`
-  <${Field} label=${label} name="label" required defaultValue=${initial} placeholder="stable.shop" list="known-labels"
+export const LabelField = ({ label = 'Label and zone', initial = '', readonly, known = [] }) => html`
+  <${Field} label=${label} name="label" required readonly=${readonly} defaultValue=${initial} placeholder="stable.shop" list="known-labels"
     pattern=${'\\s*[\\w\\-]{1,63}\\.[\\w\\-]{1,32}\\s*'} title="Write a label, a dot and a short name for the zone, as in stable.shop" />
   <datalist id="known-labels">${known.map(name => html`<option value=${name} />`)}</datalist>`;
 

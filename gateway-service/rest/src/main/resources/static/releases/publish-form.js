@@ -1,18 +1,19 @@
-import { DropArea, useDrop } from '../files/drop-area.js';
+import { DropArea } from '../files/drop-area.js';
 import { Omissions } from '../files/omissions.js';
 import { select } from '../files/selection.js';
 import { contentSize, plural, sum } from '../format.js';
-import { html, useLayoutEffect, useState } from '../libraries.js';
+import { html, useLayoutEffect, useRef, useState } from '../libraries.js';
 import { releaseReaders } from '../readers.js';
+import { Choice } from '../ui/choice.js';
 import { Failure } from '../ui/failure.js';
 import { Field } from '../ui/field.js';
 import { Item } from '../ui/item.js';
 import { Progress } from '../ui/progress.js';
 import { useTask } from '../ui/task.js';
 import { approvalFiles, ApprovalsField, readApprovals } from './approvals.js';
-import { CancelButton, DialogForm, textOf } from './dialog-form.js';
+import { DialogForm, textOf } from './dialog-form.js';
 import { LabelField, labelOf } from './label-field.js';
-import { MoveEffect } from './move-forms.js';
+import { MoveEffect, reportMove } from './move-forms.js';
 import { publish } from './publishing.js';
 
 /** @import { Selection } from '../files/selection.js' */
@@ -32,29 +33,61 @@ function Contents({ selection: { single, title, entries, omitted }, onDiscard, o
     <${Omissions} id="release-omitted" noun="release" omitted=${omitted} onIncludeSecrets=${onIncludeSecrets} />`;
 }
 
-/** @param {Target & {selection: Selection, children: unknown}} props */
-function Options({ name = '', rollouts, status, onMoved, selection, children }) {
-  const [{ label, approved, isPublic }, setTyped] = useState({ label: name, approved: false, isPublic: false });
-  const onInput = (/** @type {FormData} */ fields) => setTyped({ label: labelOf(fields), approved: approvalFiles(fields).length > 0, isPublic: fields.has('public') });
-  const fixed = approved && { key: 'approved', disabled: true, placeholder: 'as approved' };
+/**
+ * The fields stay mounted while the files change, so that they keep what the user has typed.
+ * @param {Target & {dropped?: TreeNode[]}} props
+ */
+export function PublishForm({ name = '', rollouts, status, dropped, onMoved }) {
+  const [chosen, setChosen] = useState(/** @type {{roots: TreeNode[], selection: Selection} | null} */ (null));
+  const [checked, setChecked] = useState(0);
+  const choices = useRef(0);
+  const { busy, error, run, cancel } = useTask();
+  const [{ label, approved, isPublic, retain }, setTyped] = useState({ label: name, approved: false, isPublic: false, retain: 0 });
+  const onInput = (/** @type {FormData} */ fields) =>
+    setTyped({ label: labelOf(fields), approved: approvalFiles(fields).length > 0, isPublic: fields.has('public'), retain: Number(textOf(fields, 'retain')) });
 
-  /** @type {(fields: FormData, work: import('./dialog-form.js').Work) => Promise<void>} */
+  /** @param {TreeNode[]} roots */
+  const choose = (roots, includeSecrets = false) => run(async signal => {
+    setChosen(null);
+    setChecked(0);
+    choices.current++;
+    if (roots.length === 0) throw new Error('There are no files in that folder. Choose another folder.');
+    setChosen({ roots, selection: await select(roots, { includeSecrets, signal, onProgress: setChecked }) });
+  });
+  useLayoutEffect(() => {
+    if (dropped) choose(dropped);
+    return cancel;
+  }, []);
+
+  /** @type {(fields: FormData, work: import('./dialog-form.js').Work) => Promise<string>} */
   async function submit(fields, work) {
-    const retain = textOf(fields, 'retain');
-    const options = { allowShrink: fields.has('allowShrink'), retain: retain ? Number(retain) : null };
+    if (!chosen) throw new Error('Choose the files to publish.');
+    const kept = textOf(fields, 'retain');
+    const options = { allowShrink: fields.has('allowShrink'), retain: kept ? Number(kept) : null };
     const names = { label: labelOf(fields), version: textOf(fields, 'version'), name: textOf(fields, 'name') };
-    onMoved(await publish(selection, { ...names, options, isPublic: fields.has('public'), approvals: await readApprovals(fields) }, work));
+    const readers = { isPublic: fields.has('public'), closed: status.closed };
+    const release = { ...names, ...readers, options, retry: textOf(fields, 'retry') || undefined, approvals: await readApprovals(fields) };
+    return reportMove(await publish(chosen.selection, release, work), onMoved);
   }
 
+  function files() {
+    if (chosen) return html`<${Contents} selection=${chosen.selection} onDiscard=${() => setChosen(null)} onIncludeSecrets=${() => choose(chosen.roots, true)} />`;
+    return busy
+      ? html`<${Progress} label="Checking ${plural(checked, 'file')}…" />`
+      : html`<${DropArea} id="release" title="Drop a folder, a ZIP file or any other file here" onChoose=${choose} />`;
+  }
+
+  const fixed = { hidden: approved, disabled: approved };
   return html`
-    <${DialogForm} label="Publish" work=${submit} onInput=${onInput}>
-      ${children}
+    <${DialogForm} label="Publish" work=${submit} subject="${choices.current} ${label}" ready=${!!chosen} onInput=${onInput} onDrop=${busy ? undefined : choose}>
+      <div class="stack">${files()}<${Failure} error=${error} /></div>
       <div class="fields">
         <${LabelField} initial=${name} known=${rollouts.map(each => each.name)} />
         <${Field} short label="Version" name="version" required maxlength="64" ...${fixed} />
       </div>
       <${MoveEffect} name=${label} rollouts=${rollouts} />
       <${ApprovalsField} />
+      ${approved && html`<p class="quiet">The approvals decide the release’s version and the capsule’s name.</p>`}
       <details>
         <summary>More options</summary>
         <div class="fields">
@@ -62,42 +95,8 @@ function Options({ name = '', rollouts, status, onMoved, selection, children }) 
           <${Field} label="Releases to keep (0 keeps all)" name="retain" type="number" min="0" max=${MAX_RETAIN} placeholder="unchanged" />
         </div>
       </details>
-      ${!status.closed && html`<label class="choice"><input type="checkbox" name="public" /> Let every node of the mesh read this release</label>`}
+      ${retain > 0 && html`<p class="note warn">This node will keep the last ${plural(retain, 'release')} of this label, and delete its copies of older ones.</p>`}
+      ${!status.closed && html`<${Choice} name="public" label="Let every node of the mesh read this release." />`}
       <p id="release-readers" class=${isPublic || status.closed ? 'note warn' : 'note'}>${releaseReaders(status, isPublic)}</p>
     <//>`;
-}
-
-/** @param {Target & {dropped?: TreeNode[]}} props */
-export function PublishForm({ dropped, ...target }) {
-  const [chosen, setChosen] = useState(/** @type {{roots: TreeNode[], selection: Selection} | null} */ (null));
-  const [checked, setChecked] = useState(0);
-  const { busy, error, run, cancel } = useTask();
-
-  /** @param {TreeNode[]} roots */
-  const choose = (roots, includeSecrets = false) => run(async signal => {
-    setChosen(null);
-    setChecked(0);
-    if (roots.length === 0) throw new Error('There are no files in that folder. Choose another folder.');
-    setChosen({ roots, selection: await select(roots, { includeSecrets, signal, onProgress: setChecked }) });
-  });
-  const dragging = useDrop(choose);
-  useLayoutEffect(() => {
-    if (dropped) choose(dropped);
-    return cancel;
-  }, []);
-
-  if (chosen) {
-    return html`
-      <${Options} ...${target} selection=${chosen.selection}>
-        <${Contents} selection=${chosen.selection} onDiscard=${() => setChosen(null)} onIncludeSecrets=${() => choose(chosen.roots, true)} />
-      <//>`;
-  }
-  return html`
-    <div class=${dragging ? 'step dragging' : 'step'}>
-      ${busy
-        ? html`<${Progress} label="Checking ${plural(checked, 'file')}…" />`
-        : html`<${DropArea} id="release" title="Drop a folder, a ZIP file or any other file here" onChoose=${choose} />`}
-    </div>
-    <${Failure} error=${error} />
-    <div class="buttons last"><${CancelButton} /></div>`;
 }

@@ -7,9 +7,18 @@ import { count, plural } from '../format.js';
 
 /** @import { Selection } from '../files/selection.js' */
 /** @import { Work } from './dialog-form.js' */
-/** @typedef {{label: string, version: string, name: string, options: object, isPublic: boolean, approvals?: string[]}} Release */
+/** @typedef {{label: string, version: string, name: string, options: object, isPublic: boolean, closed?: boolean, retry?: string, approvals?: string[]}} Release */
 
 const FOLDER_ENDING = '.folder.zip';
+const NOT_MOVED = 'The label has not moved.';
+
+/**
+ * Says what a cancellation leaves behind once the node has the whole upload.
+ * @param {Release} release
+ */
+const afterUpload = ({ isPublic, closed }) => isPublic || closed
+  ? `${NOT_MOVED} The upload was complete, so other nodes may be able to read it as a capsule. The command mesh capsule withdraw ends that.`
+  : NOT_MOVED;
 
 /**
  * A folder takes the name of the label's previous folder, so that followers can reuse its content even without a patch.
@@ -77,7 +86,8 @@ async function uploadRelease(selection, release, work) {
   await send('POST', `${path}/check`, { ...release.options, ticket: parameters.ticket, bytes, files: selection.single ? null : files.length }, signal);
   const content = selection.single ? files[0] : await pack(selection, bytes, work);
   const query = new URLSearchParams(parameters);
-  const onProgress = (/** @type {number} */ sent) => onStep({ label: 'Uploading', doneBytes: Math.min(sent, bytes), totalBytes: bytes });
+  const onProgress = (/** @type {number} */ sent) =>
+    onStep({ label: 'Uploading', doneBytes: Math.min(sent, bytes), totalBytes: bytes, ifCancelled: sent < bytes ? NOT_MOVED : afterUpload(release) });
   return (await uploadUnchanged(`${path}/capsules?${query}`, content, files, { signal, onProgress })).capsule.capsuleId;
 }
 
@@ -89,14 +99,16 @@ async function uploadRelease(selection, release, work) {
  */
 export async function publish(selection, release, work) {
   const path = `rollouts/${release.label}`;
-  const body = { ...release.options, approvals: release.approvals, capsuleId: await uploadRelease(selection, release, work) };
+  const body = { ...release.options, retry: release.retry, approvals: release.approvals, capsuleId: await uploadRelease(selection, release, work) };
+  const ifCancelled = afterUpload(release);
+  work.onStep({ label: 'Making the update smaller', ifCancelled });
   let patches;
   do {
     patches = await send('POST', `${path}/patches`, body, work.signal);
     const { queued, doneBytes, totalBytes } = patches;
-    work.onStep(queued ? { label: 'Waiting for another release…' } : { label: 'Making the update smaller', doneBytes, totalBytes });
+    work.onStep(queued ? { label: 'Waiting for another release…', ifCancelled } : { label: 'Making the update smaller', doneBytes, totalBytes, ifCancelled });
   } while (!patches.finished);
-  work.onStep({ label: 'Moving the label…' });
-  const move = await send('POST', `${path}/releases`, { ...body, noPatches: Boolean(patches.problem) }, work.signal);
+  work.commit('Moving the label…');
+  const move = await send('POST', `${path}/releases`, { ...body, noPatches: Boolean(patches.problem) });
   return { ...move, patchProblem: patches.problem ?? move.patchProblem };
 }

@@ -86,8 +86,9 @@ function Releases({ status, rollouts }) {
   /** @param {import('../files/tree.js').TreeNode[]} [dropped] */
   const publish = dropped => showForm('Publish a release', html`
     <${PublishForm} name=${rollout?.name} rollouts=${rollouts} status=${status} dropped=${dropped} onMoved=${onMoved} />`);
-  const startFollow = () => showForm('Follow a label', html`
-    <${FollowForm} follows=${follows} rollouts=${rollouts} onFollowed=${(/** @type {Api.Follow} */ made) => choose(followKey(made))} />`);
+  /** @param {string} [name] of the follow to change */
+  const showFollow = name => showForm(name ? `Change the follow of ${name}` : 'Follow a label', html`
+    <${FollowForm} name=${name} follows=${follows} rollouts=${rollouts} onFollowed=${(/** @type {Api.Follow} */ made) => choose(followKey(made))} />`);
   useDrop(keys && isAdmin() ? publish : undefined);
 
   return html`
@@ -96,13 +97,13 @@ function Releases({ status, rollouts }) {
         <${Panel} id="labels" title="My labels" actions=${keys && html`<${Action} kind="primary" label="Publish…" work=${() => publish()} />`}>
           <${Chooser} rows=${rollouts?.map(labelRow)} empty=${isAdmin() ? NO_LABELS : HIDDEN_LABELS} chosen=${chosen} onChoose=${choose} />
         <//>
-        <${Panel} id="follows" title="Following" actions=${keys && html`<${Action} label="Follow…" work=${startFollow} />`}>
+        <${Panel} id="follows" title="Following" actions=${keys && html`<${Action} label="Follow…" work=${() => showFollow()} />`}>
           <${Chooser} rows=${follows?.map(followRow)} empty="This node follows no label." chosen=${chosen} onChoose=${choose} />
         <//>
       </div>
       <div class="stack view" ref=${details}>
         ${rollout && html`<${LabelDetails} key=${chosen} rollout=${rollout} rollouts=${rollouts} move=${chosen === choice.key ? choice.move : undefined} onMoved=${onMoved} />`}
-        ${follow && html`<${FollowDetails} key=${chosen} follow=${follow} />`}
+        ${follow && html`<${FollowDetails} key=${chosen} follow=${follow} follows=${follows} onChange=${() => showFollow(follow.name)} />`}
         ${keys?.length === 0 && html`<${Introduction} />`}
       </div>
     </div>`;

@@ -72,9 +72,10 @@ function Reports({ status: { name, servers }, search, onSearch }) {
  * Says how far a rollout has come. If reports may be missing, the node's own summary explains why.
  * @param {Api.RolloutStatus} status
  */
-export function progressOf({ servers, current, state, overflow, storesAsked, storesRead, summary, missing, ignored }) {
+export function progressOf({ servers, current, state, overflow, storesAsked, storesRead, summary, missing, unaccepted }) {
   const unexplained = state === 'pending' && current > 0 && current === servers.length;
-  if (overflow || unexplained || ignored > 0 || missing?.length > 0 || storesRead < storesAsked) return summary;
+  if (overflow || unexplained || missing?.length > 0 || storesRead < storesAsked) return summary;
+  if (servers.length === 0 && unaccepted.length > 0) return 'No accepted server has reported.';
   if (servers.length === 0) return 'No server has reported. A server appears here if it follows the label and chooses to report its progress.';
   return `This release runs on ${count(current)} of ${plural(servers.length, 'reporting server')}.`;
 }
@@ -86,10 +87,13 @@ export function progressOf({ servers, current, state, overflow, storesAsked, sto
 const unacceptedRow = (label, { id, name, node, state }) => html`
   <tr key=${id}>
     <td class="lead" title=${node}><bdi>${name}</bdi> <code class="quiet">${brief(node)}</code></td>
-    <td>${capitalised(STATES.get(state)?.words ?? state)}</td>
+    <td><p class="state">${capitalised(STATES.get(state)?.words ?? state)}, but not counted</p></td>
     <td class="actions">
-      <${ConfirmedAction} label="Accept" about=${name} work=${() => send('POST', `rollouts/${label}/accept`, { add: [node] })}
-        consequence="Anybody can report under this name, so check that the node ${node} is yours. Its reports can then complete or fail a rollout." />
+      <${ConfirmedAction} harmless label="Accept" about=${name} work=${() => send('POST', `rollouts/${label}/accept`, { add: [node] })}
+        consequence=${[
+          `Anybody can report under this name, so check that the node ${node} is yours. Its reports can then complete or fail a rollout.`,
+          `Every later rollout of ${label} waits for this server, and counts only accepted ones.`,
+        ]} />
     </td>
   </tr>`;
 
@@ -106,7 +110,11 @@ export function Servers({ name, capsuleId }) {
       ${status && status.servers.length > 0 && html`
         <div class=${fresh && !error ? 'stack' : 'stack outdated'}><${Reports} status=${status} search=${search} onSearch=${setSearch} /></div>`}
       ${status && status.unaccepted.length > 0 && html`
-        <${Table} id="unaccepted" label="Servers that do not count" columns=${['Not accepted', 'State', '']} items=${status.unaccepted} first=${FIRST_ROWS}
+        <p class="note warn">
+          <strong>${plural(status.unaccepted.length, 'server is', 'servers are')} not accepted</strong>
+          ${status.accepted.length > 0 ? 'This label counts only the servers that you have accepted.' : 'This release is public, so a server counts only once you have accepted it.'}
+        </p>
+        <${Table} id="unaccepted" label="Servers that do not count" columns=${['Server', 'State', '']} items=${status.unaccepted} first=${FIRST_ROWS}
           row=${(/** @type {Api.RolloutServer} */ server) => unacceptedRow(name, server)} />`}
     <//>`;
 }

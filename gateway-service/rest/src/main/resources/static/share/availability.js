@@ -8,7 +8,9 @@ export const hasEnded = zone => zone.state === 'withdrawn' || zone.state === 'ex
 function describe({ state, name, mirrors, expiresAtMillis, sentBytes, totalBytes }) {
   const until = `until ${day(expiresAtMillis)}`;
   switch (state) {
-    case 'mirrored': return ['good', `${plural(mirrors.length, 'copy', 'copies')} ${until}${name ? ', renewed while this node runs' : ''}`];
+    case 'mirrored':
+      if (mirrors.length === 0) return ['warn', 'No mirror has a copy any more'];
+      return ['good', `${plural(mirrors.length, 'copy', 'copies')} ${until}${name ? ', renewed while this node runs' : ''}`];
     case 'local': return ['warn', `Online while this node runs${name ? '' : `, ${until}`}`];
     case 'waiting': return ['warn', 'This update is waiting for a mirror'];
     case 'placing': return ['', totalBytes ? `Copying to a mirror: ${size(sentBytes)} of ${size(totalBytes)}` : 'Going online…'];

@@ -1,5 +1,5 @@
 import { send } from '../api.js';
-import { contentSize } from '../format.js';
+import { contentSize, joined } from '../format.js';
 import { OpenSite } from '../get/open-site.js';
 import { html } from '../libraries.js';
 import { Action } from '../ui/action.js';
@@ -10,21 +10,38 @@ import { List } from '../ui/list.js';
 import { Panel } from '../ui/panel.js';
 import { Availability, hasEnded } from './availability.js';
 import { History } from './history.js';
-import { ShareLink } from './share-link.js';
+import { hasOnlyLabels, labelsOf } from './labels.js';
+import { showLink } from './share-link.js';
 import { titleOf } from './titles.js';
+
+/** @param {Api.Zone} zone */
+export function withdrawalConsequence(zone) {
+  const { releases, others } = labelsOf(zone);
+  const files = !hasOnlyLabels(zone);
+  return [
+    `The link stops working for good.${files ? ` This node and the mirrors delete their copies (${contentSize(zone)})${zone.name ? ', and the earlier versions' : ''}.` : ''}`,
+    releases.length > 0 && `This ends the releases of ${joined(releases)}. Servers keep what they run, but get no further release or undo, and new servers cannot fetch any. To release again, you must give every server a new link.`,
+    others.length > 0 && `The ${others.length > 1 ? 'labels' : 'label'} ${joined(others)} will no longer lead anywhere.`,
+    files && 'What people have downloaded stays with them.',
+  ];
+}
 
 /** @param {Api.Zone} zone */
 function row(zone) {
   const title = titleOf(zone);
+  const files = !hasOnlyLabels(zone);
+  const { releases, others } = labelsOf(zone);
+  const detail = html`
+    ${releases.length > 0 && html`<p><a href="#releases">Releases</a> of ${joined(releases)}</p>`}
+    ${others.length > 0 && html`<p>Labels: ${joined(others)}</p>`}
+    <${Availability} zone=${zone} />`;
   return html`
-    <${Item} key=${zone.zoneId} icon=${zone.entries === 1 ? 'file' : 'folder'} title=${title} aside=${contentSize(zone)}
-      detail=${html`<${Availability} zone=${zone} />`}>
-      <${Action} label="Link" about="to ${title}" work=${() => void showDialog(title, html`<${ShareLink} zone=${zone} />`)} />
-      <${OpenSite} target=${zone.link} about=${title} />
-      ${zone.name && !hasEnded(zone) && html`
+    <${Item} key=${zone.zoneId} icon=${files ? zone.entries === 1 ? 'file' : 'folder' : 'name'} title=${title} aside=${files ? contentSize(zone) : ''} detail=${detail}>
+      <${Action} label="Link" about="to ${title}" work=${() => showLink(title, zone)} />
+      ${files && html`<${OpenSite} target=${zone.link} about=${title} />`}
+      ${files && zone.name && !hasEnded(zone) && html`
         <${Action} label="History" about="of ${title}" work=${() => void showDialog(`History of ${title}`, html`<${History} zoneId=${zone.zoneId} />`)} />`}
-      <${ConfirmedAction} label="Withdraw" about=${title} work=${() => send('POST', `zones/${zone.zoneId}/withdraw`)}
-        consequence="The link stops working, and mirrors delete their copies. What people have downloaded stays with them." />
+      <${ConfirmedAction} label="Withdraw" about=${title} work=${() => send('POST', `zones/${zone.zoneId}/withdraw`)} consequence=${withdrawalConsequence(zone)} />
     <//>`;
 }
 

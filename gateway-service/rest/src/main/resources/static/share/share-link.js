@@ -1,11 +1,15 @@
-import { send } from '../api.js';
+import { list, send } from '../api.js';
 import { size } from '../format.js';
 import { html } from '../libraries.js';
+import { useOutcome, usePoll } from '../polling.js';
 import { Action } from '../ui/action.js';
 import { KeyBypassed, useClosed } from '../ui/closed-note.js';
 import { closeDialog, showDialog } from '../ui/dialog.js';
 import { SecretText } from '../ui/secret-text.js';
 import { Availability } from './availability.js';
+
+// Each reading asks the mirrors, and so tells the node if one has revoked its ticket or deleted a copy.
+const MIRRORS_POLL_MILLIS = 30_000;
 
 /** @type {Record<string, string>} */
 const READERS = {
@@ -27,7 +31,7 @@ async function invite({ zoneId }) {
   /** @type {Api.Zone} */
   const zone = await send('POST', `zones/${zoneId}/invite`);
   showDialog('A link for people outside your mesh', html`
-    <${ShareLink} zone=${zone} inviting />
+    <${CurrentLink} zone=${zone} inviting />
     ${zone.link.includes('invite=') && html`<p class="quiet">It reveals this node’s id and addresses, and new readers can connect with it for seven days.</p>`}`);
 }
 
@@ -42,7 +46,7 @@ async function putOnWeb({ zoneId }) {
   const { url } = await send('POST', 'mirrors/web');
   const question = html`<p>It will open on any phone or computer, with nothing installed.</p><p>${webWarning(url)}</p><${KeyBypassed} />`;
   if (await showDialog('Make this link open in browsers?', question, { id: 'question', confirm: 'Make browser link' })) {
-    showDialog('A link for browsers', html`<${ShareLink} zone=${await send('PUT', `zones/${zoneId}/web`)} />`);
+    showLink('A link for browsers', await send('PUT', `zones/${zoneId}/web`));
   }
 }
 
@@ -51,6 +55,31 @@ async function takeOffWeb({ zoneId }) {
   await send('DELETE', `zones/${zoneId}/web`);
   closeDialog();
 }
+
+/** @param {{zone: Api.Zone}} props */
+function SwitchOff({ zone: { mirrors, warnings } }) {
+  const tickets = usePoll(() => list('mirrors'), 'mirrors', MIRRORS_POLL_MILLIS)?.items;
+  if (!tickets || mirrors.length === 0) return null;
+  if (mirrors.every(node => tickets.some(each => each.node === node && each.reached && each.quotaBytes === 0))) {
+    return html`<p class="state warn">Your ticket has been revoked, so the mirror may delete its copy at any time. Keep this machine on, or add another mirror.</p>`;
+  }
+  return warnings.length === 0 && html`<p>This machine may be switched off.</p>`;
+}
+
+/**
+ * A dialog is rendered apart from its view, so it asks for the zone's state by itself. The node does not store an inviting link.
+ * @param {{zone: Api.Zone, inviting?: boolean}} props
+ */
+function CurrentLink({ zone, inviting }) {
+  const { value } = useOutcome(`zones/${zone.zoneId}`);
+  return html`<${ShareLink} zone=${{ ...zone, ...value, ...inviting && { link: zone.link, reach: zone.reach } }} inviting=${inviting} />`;
+}
+
+/**
+ * @param {string} title
+ * @param {Api.Zone} zone
+ */
+export const showLink = (title, zone) => void showDialog(title, html`<${CurrentLink} zone=${zone} />`);
 
 /** @param {{zone: Api.Zone, inviting?: boolean, children?: unknown}} props children: more buttons */
 export const ShareLink = ({ zone, inviting, children }) => html`
@@ -69,7 +98,7 @@ export const ShareLink = ({ zone, inviting, children }) => html`
     ${zone.state === 'placing' && html`<p>The link gives these files once that is done. Keep the node running; you may close this page.</p>`}
     ${zone.state === 'local' && html`
       <p><a href="#mirrors" onClick=${() => closeDialog()}>Add a mirror</a> to keep it online while this machine is off.</p>`}
-    ${zone.state === 'mirrored' && html`<p>This machine may be switched off.</p>`}
+    ${zone.state === 'mirrored' && html`<${SwitchOff} zone=${zone} />`}
     <p>${zone.anonymity}</p>
     ${zone.retainedBytes > 0 && html`
       <p>${size(zone.retainedBytes)} of earlier versions of changed files can still be read with the link; <code>mesh share --fresh</code> removes it.</p>`}

@@ -7,12 +7,12 @@ import { Panel } from '../ui/panel.js';
 import { Progress } from '../ui/progress.js';
 import { useTask } from '../ui/task.js';
 import { hasEnded } from './availability.js';
-import { ShareForm } from './share-form.js';
+import { DEFAULT_OPTIONS, ShareForm } from './share-form.js';
 import { ShareLink } from './share-link.js';
 import { titleOf } from './titles.js';
 
 /** @import { TreeNode } from '../files/tree.js' */
-/** @typedef {{roots?: TreeNode[], selection?: import('../files/selection.js').Selection, shared?: Api.Zone}} Step */
+/** @typedef {{roots?: TreeNode[], selection?: import('../files/selection.js').Selection, shared?: Api.Zone, late?: boolean}} Step */
 
 /**
  * The list may have been loaded before the share was made.
@@ -33,15 +33,26 @@ function changesOf({ changes, version }) {
  * @param {{zones?: Api.Zone[]}} props
  */
 export function SharePanel({ zones = [] }) {
-  const [{ roots = [], selection, shared }, setStep] = useState(/** @type {Step} */ ({}));
+  const [{ roots = [], selection, shared, late }, setStep] = useState(/** @type {Step} */ ({}));
   const [checked, setChecked] = useState(0);
-  const { busy, error, run, cancel } = useTask();
-  const restart = () => run(() => setStep({}));
+  // The options outlive the form, which is replaced while files are checked or sent.
+  const [options, setOptions] = useState(DEFAULT_OPTIONS);
+  const change = (/** @type {Partial<typeof options>} */ changed) => setOptions(before => ({ ...before, ...changed }));
+  const { busy, error, cancelled, run, cancel } = useTask();
+
+  /** @param {Step} next */
+  function finish(next) {
+    setOptions(DEFAULT_OPTIONS);
+    setStep(next);
+  }
+  const restart = () => run(() => finish({}));
 
   /** @param {TreeNode[]} chosen */
   const choose = (chosen, includeSecrets = false) => run(async signal => {
     setStep({});
     setChecked(0);
+    // The consent to override a guard was given for the earlier files.
+    if (!includeSecrets) change({ force: false, overwrite: false });
     if (chosen.length === 0) throw new Error('There are no files in that folder. Choose another folder.');
     setStep({ roots: chosen, selection: await select(chosen, { includeSecrets, signal, onProgress: setChecked }) });
   });
@@ -54,11 +65,13 @@ export function SharePanel({ zones = [] }) {
   function step() {
     if (selection) {
       return html`
-        <${ShareForm} selection=${selection} zones=${zones} task=${{ busy, run, cancel }} onDiscard=${restart}
-          onIncludeSecrets=${() => choose(roots, true)} onShared=${(/** @type {Api.Zone} */ made) => setStep({ shared: made })} />`;
+        <${ShareForm} selection=${selection} zones=${zones} task=${{ busy, run, cancel }} options=${options} onChange=${change} onDiscard=${restart}
+          onIncludeSecrets=${() => choose(roots, true)} onShared=${(/** @type {Api.Zone} */ made, /** @type {boolean} */ tooLate) => finish({ shared: made, late: tooLate })} />`;
     }
     if (zone && !hasEnded(zone)) {
       return html`
+        ${late && html`
+          <p class="note warn" role="alert"><strong>It was too late to cancel</strong>The files are shared. Under My shares, you can withdraw them${zone.name && ' or restore an earlier version'}.</p>`}
         <p role="status">Your link to <bdi class="title">${titleOf(zone)}</bdi></p>
         ${shared && changesOf(shared)}
         <${ShareLink} zone=${zone}><button onClick=${restart}>Share more</button><//>`;
@@ -70,5 +83,6 @@ export function SharePanel({ zones = [] }) {
     <${Panel} id="share-panel" title="Share files" hint="They are encrypted. Only people with the link can read them.">
       <div class=${dragging ? 'stack step dragging' : 'stack step'}>${step()}</div>
       <${Failure} error=${error} />
+      ${cancelled && html`<p role="status" class="state">Cancelled. Nothing was shared.</p>`}
     <//>`;
 }

@@ -8,6 +8,7 @@ const TITLES = new Map([
   ['link-unreachable', 'Offline right now'],
   ['link-outdated', 'Only an older version is online'],
   ['unknown-name', 'Unknown name'],
+  ['release-superseded', 'The label has changed meanwhile'],
 ]);
 
 /** @param {Error} error */

@@ -9,9 +9,9 @@ export const NAME_INPUT = {
 
 /**
  * A labelled input. Its text may be a secret, so the browser neither remembers it nor sends it to a spelling service.
- * @param {{label: string, short?: boolean, tag?: string}} props and the input's attributes
+ * @param {{label: string, short?: boolean, hidden?: boolean, tag?: string}} props and the input's attributes
  */
-export const Field = ({ label, short, tag = 'input', ...input }) => html`
-  <label class=${short ? 'field short' : 'field'}>
+export const Field = ({ label, short, hidden, tag = 'input', ...input }) => html`
+  <label class=${short ? 'field short' : 'field'} hidden=${hidden}>
     ${label}<${tag} autocomplete="off" autocapitalize="off" spellcheck=${false} ...${input} />
   </label>`;

@@ -1,11 +1,11 @@
 import { isAdmin } from '../api.js';
-import { html, useState } from '../libraries.js';
+import { html, useRef, useState } from '../libraries.js';
 import { Failure } from './failure.js';
 import { Progress } from './progress.js';
 import { useTask } from './task.js';
 
 /**
- * Fields in a row with one button. They are cleared when the work succeeds.
+ * Fields in a row with one button. They are cleared when the work succeeds, unless the user has typed more meanwhile.
  * @param {object} props
  * @param {string} [props.id]
  * @param {string} props.label of the button
@@ -17,20 +17,22 @@ import { useTask } from './task.js';
 export function Form({ id, label, work, waiting, readOnly, children }) {
   const { busy, error, run, cancel } = useTask();
   const [confirmation, setConfirmation] = useState('');
+  const edited = useRef(false);
 
   /** @param {SubmitEvent & {currentTarget: HTMLFormElement}} event */
   function submit(event) {
     event.preventDefault();
     const form = event.currentTarget;
     run(async signal => {
+      edited.current = false;
       setConfirmation('');
       setConfirmation(await work(Object.fromEntries(new FormData(form)), signal) ?? '');
-      form.reset();
+      if (!edited.current) form.reset();
     });
   }
 
   return (readOnly || isAdmin()) && html`
-    <form id=${id} class="stack" onSubmit=${submit}>
+    <form id=${id} class="stack" onSubmit=${submit} onInput=${() => { edited.current = true; }}>
       <div class="fields">${children}<button class="primary" aria-busy=${busy}>${label}</button></div>
       ${busy && waiting && html`<${Progress} label=${waiting} onCancel=${cancel} />`}
       <${Failure} error=${error} />

@@ -4,7 +4,7 @@ import { refresh } from '../polling.js';
 /** Work that the user starts: one at a time, with its failure, and cancellable. The page is refreshed after it. */
 export function useTask() {
   const running = useRef(/** @type {AbortController | null} */ (null));
-  const [state, setState] = useState(/** @type {{busy: boolean, error?: Error}} */ ({ busy: false }));
+  const [state, setState] = useState(/** @type {{busy: boolean, error?: Error, cancelled?: boolean}} */ ({ busy: false }));
 
   /** @param {(signal: AbortSignal) => unknown} work */
   async function run(work) {
@@ -15,7 +15,8 @@ export function useTask() {
       await work(signal);
       setState({ busy: false });
     } catch (error) {
-      setState({ busy: false, error: signal.aborted ? undefined : /** @type {Error} */ (error) });
+      const cancelled = signal.aborted && /** @type {Error} */ (error).name === 'AbortError';
+      setState({ busy: false, cancelled, error: cancelled ? undefined : /** @type {Error} */ (error) });
     }
     running.current = null;
     refresh();

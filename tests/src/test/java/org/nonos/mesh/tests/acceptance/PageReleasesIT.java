@@ -139,6 +139,7 @@ class PageReleasesIT {
         user.press("#labels", "Publish…");
         user.sees(FORM, "Drop a folder");
         browser.choose("release-files", site.resolve("a.txt"));
+        user.sees(FORM, "a.txt", "Change");
         user.submit("[name=version]", "3");
         user.sees(FORM + " [role=alert]", "only 1 file");
         assertThat(revisions()).hasSize(2);
@@ -174,7 +175,7 @@ class PageReleasesIT {
                 work.resolve("policy"));
         Path approval = approve("4");
         browser.drop(site);
-        user.sees(FORM, "Approval files");
+        user.sees(FORM, "Approval files", "Change");
         browser.choose("approval-files", approval);
         user.press(FORM, "Publish");
         user.sees("#label", "now names version 4", "1 of 2 maintainers", "approved:");

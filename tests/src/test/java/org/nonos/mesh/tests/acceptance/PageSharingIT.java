@@ -353,7 +353,7 @@ class PageSharingIT {
         user.press("#share-panel", "Create link");
         user.sees("#share-panel", "Encrypting", "of 33.6 MB");
         user.press("#share-panel", "Cancel");
-        user.sees("#share-panel", "Create link");
+        user.sees("#share-panel", "Create link", "Cancelled. Nothing was shared.");
         browser.limitUploads(-1);
         user.get(user.createLink());
         assertThat(owner.client().list(ZoneApi.list()).filter(zone -> zone.bytes() == LARGE_BYTES))

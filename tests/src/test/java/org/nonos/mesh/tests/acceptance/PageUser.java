@@ -50,6 +50,16 @@ record PageUser(Browser browser) {
         browser.paste(text);
     }
 
+    /** Clicks a checkbox, or a {@code summary}. */
+    void toggle(String selector) {
+        focus(element(selector));
+        browser.evaluate("document.activeElement.click()");
+    }
+
+    void seesValue(String selector, String value) {
+        PageIT.shows(browser, element(selector) + "?.value", value);
+    }
+
     void submit(String selector, String text) {
         fill(selector, text);
         browser.press("Enter");
