@@ -131,11 +131,17 @@ final class Browser implements AutoCloseable {
 
     /** As from a file manager onto the page. */
     void drop(Path... paths) {
+        awaitPaint();
         List<String> files = Stream.of(paths).map(Path::toString).toList();
         Map<String, Object> data = Map.of("items", List.of(), "files", files, "dragOperationsMask", 1);
         for (String type : List.of("dragEnter", "dragOver", "drop")) {
             driver.executeCdpCommand("Input.dispatchDragEvent", Map.of("type", type, "x", 5, "y", 5, "data", data));
         }
+    }
+
+    /** A page that has not been painted yet gets no input. */
+    void awaitPaint() {
+        resolve("new Promise(painted => requestAnimationFrame(() => requestAnimationFrame(painted)))");
     }
 
     /** Into the field that has the focus. */

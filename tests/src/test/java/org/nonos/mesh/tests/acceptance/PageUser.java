@@ -40,8 +40,7 @@ record PageUser(Browser browser) {
 
     private void focus(String element) {
         PageIT.shows(browser, "(" + element + "?.focus(), document.activeElement === " + element + ")", "true");
-        // A page that has not been painted yet gets no keys.
-        browser.resolve("new Promise(painted => requestAnimationFrame(() => requestAnimationFrame(painted)))");
+        browser.awaitPaint();
     }
 
     void fill(String selector, String text) {
