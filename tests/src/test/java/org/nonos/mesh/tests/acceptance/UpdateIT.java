@@ -2,6 +2,7 @@ package org.nonos.mesh.tests.acceptance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +11,9 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,12 +22,15 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.admin.zone.ShareOptions;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.publish.ReadPolicy;
@@ -193,6 +199,52 @@ class UpdateIT {
                 var row = sql.executeQuery(
                         "select integrity_check || (select count(*) from t) from pragma_integrity_check")) {
             assertThat(row.getString(1)).isEqualTo("ok3");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "app.db"})
+    void aWatchNoticesACommitThatChangesOnlyTheLog(String watched, @TempDir Path received) throws Exception {
+        try (Connection writer = DriverManager.getConnection("jdbc:sqlite:" + source.resolve("app.db"));
+                Statement sql = writer.createStatement()) {
+            sql.executeUpdate("pragma journal_mode=wal; create table t(v); insert into t values (1)");
+            TestNode owner = mesh.node(1);
+            link = owner.mesh("share", source.resolve(watched), "--as", name).done();
+            Process watch = new ProcessBuilder(
+                            "../mesh",
+                            "share",
+                            source.resolve(watched).toString(),
+                            "--as=" + name,
+                            "--watch",
+                            "--data=" + owner.folder(),
+                            "--url=" + owner.client().url(),
+                            "--token-file=" + owner.folder().resolve("gateway/admin-token"))
+                    .redirectErrorStream(true)
+                    .redirectOutput(received.resolve("log").toFile())
+                    .start();
+            try {
+                for (int rows = 2; rows <= 4; rows++) {
+                    sql.executeUpdate("insert into t values (1)");
+                    await().atMost(TestMesh.LIMIT)
+                            .failFast(() -> !watch.isAlive())
+                            .pollInterval(Duration.ofSeconds(1))
+                            .until(() -> sharedRows(received, watched.isEmpty()), Predicate.isEqual(rows));
+                }
+            } finally {
+                watch.destroyForcibly().waitFor();
+                System.out.println(Files.readString(received.resolve("log")));
+            }
+        }
+    }
+
+    private int sharedRows(Path parent, boolean isFolder) throws IOException, SQLException {
+        Path got = Files.createTempDirectory(parent, "get").resolve("got");
+        mesh.node(2).mesh("get", link, "-o", got).done();
+        try (Connection reader =
+                        DriverManager.getConnection("jdbc:sqlite:" + (isFolder ? got.resolve("app.db") : got));
+                Statement sql = reader.createStatement();
+                var row = sql.executeQuery("select count(*) from t")) {
+            return row.getInt(1);
         }
     }
 
