@@ -80,8 +80,8 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <commons-statistics.version>1.1</commons-statistics.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <jgit.version>7.8.0.202609011348-r</jgit.version>
-    <endive.version>1.0.0</endive.version>
+    <jgit.version>7.8.1.202611041320-r</jgit.version>
+    <endive.version>1.1.0</endive.version>
     <!-- These three are newer than the versions that Spring Boot names. -->
     <netty.version>4.2.21.Final</netty.version>
     <grpc-java.version>1.85.1</grpc-java.version>
@@ -448,8 +448,10 @@
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
-        <artifactId>asm</artifactId>
-        <version>9.10.1</version>
+        <artifactId>asm-bom</artifactId>
+        <version>9.11.1</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
