@@ -5,8 +5,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <!-- Spring Boot 4.2 has dropped the exporter for Zipkin, which the setting mesh.tracing.endpoint promises. -->
-    <version>4.1.3</version>
+    <version>4.2.0</version>
     <relativePath/>
   </parent>
 
@@ -430,6 +429,12 @@
         <groupId>org.nonos.mesh</groupId>
         <artifactId>mesh-capsule</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <!-- This is the last release of the exporter, so OpenTelemetry's bill of materials does not name it. -->
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-exporter-zipkin</artifactId>
+        <version>1.64.0</version>
       </dependency>
       <dependency>
         <groupId>run.endive</groupId>

@@ -2,6 +2,7 @@ package org.nonos.mesh.kit.trace;
 
 import io.micrometer.observation.ObservationRegistry;
 import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.exporter.zipkin.ZipkinSpanExporter;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.Map;
 import org.nonos.mesh.kit.health.ServiceResources;
@@ -9,13 +10,13 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.OpenTelemetryTracingAutoConfiguration;
 import org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.SpanExporters;
 import org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.otlp.OtlpTracingAutoConfiguration;
-import org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.zipkin.ZipkinWithOpenTelemetryTracingAutoConfiguration;
 import org.springframework.boot.opentelemetry.autoconfigure.OpenTelemetrySdkAutoConfiguration;
 import org.springframework.boot.zipkin.autoconfigure.ZipkinAutoConfiguration;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
+import zipkin2.reporter.BytesMessageSender;
 
 /**
  * Runs Spring Boot's OpenTelemetry auto-configuration in a context of its own. Spring AOT fixes the beans of the main context
@@ -34,7 +35,12 @@ final class SpanExport implements AutoCloseable {
         beans.setEnvironment(environment(settings, node));
         beans.register(OpenTelemetrySdkAutoConfiguration.class, OpenTelemetryTracingAutoConfiguration.class);
         if (settings.usesZipkin()) {
-            beans.register(ZipkinAutoConfiguration.class, ZipkinWithOpenTelemetryTracingAutoConfiguration.class);
+            beans.register(ZipkinAutoConfiguration.class);
+            beans.registerBean(
+                    SpanExporter.class,
+                    () -> ZipkinSpanExporter.builder()
+                            .setSender(beans.getBean(BytesMessageSender.class))
+                            .build());
         } else {
             beans.register(OtlpTracingAutoConfiguration.class);
         }

@@ -117,4 +117,28 @@ class TracingTest {
             collector.stop(0);
         }
     }
+
+    /** Zipkin's exporter is older than the SDK, so this test also shows that the two still fit together. */
+    @Test
+    @Tag("slow")
+    void spansGoOutInZipkinsFormat() throws Exception {
+        BlockingQueue<String> bodies = new LinkedBlockingQueue<>();
+        HttpServer collector =
+                HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/api/v2/spans", exchange -> {
+                    try (exchange) {
+                        bodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+                        exchange.sendResponseHeaders(202, -1);
+                    }
+                });
+        collector.start();
+        TracingProperties settings = new TracingProperties(
+                "http://127.0.0.1:" + collector.getAddress().getPort() + "/api/v2/spans", 0);
+        try (Tracing tracing = new Tracing(new SimpleMeterRegistry(), settings, new StandardEnvironment())) {
+            tracing.request(PARENT).end("GET /chosen", "200", false);
+
+            assertThat(bodies.poll(1, TimeUnit.MINUTES)).contains("\"traceId\":\"" + "ab".repeat(16), "get /chosen");
+        } finally {
+            collector.stop(0);
+        }
+    }
 }
