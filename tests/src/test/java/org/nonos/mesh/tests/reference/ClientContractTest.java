@@ -31,6 +31,7 @@ import org.nonos.mesh.admin.PagedList;
 import org.nonos.mesh.admin.Route;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.rollout.ApprovalsJson;
 import org.nonos.mesh.admin.rollout.RolloutApi;
 import org.nonos.mesh.admin.run.RunApi;
 import org.nonos.mesh.admin.run.RunOptions;
@@ -135,6 +136,9 @@ class ClientContractTest {
         calls.add(CapsuleApi.withProof(CapsuleApi.publish(new byte[1], "x", "x"), new byte[1]));
         calls.add(RolloutApi.withBase(
                 RolloutApi.upload("x", HttpRequest.BodyPublishers.noBody(), "x", "x", 7, null, null), "x", 7));
+        calls.add(RolloutApi.withPublic(
+                RolloutApi.upload("x", HttpRequest.BodyPublishers.noBody(), "x", "x", 7, null, null), true));
+        calls.add(RolloutApi.withPublic(RolloutApi.stageApprovals("x", new ApprovalsJson(List.of("x"))), true));
         for (Call<?> call : List.of(
                 CapsuleApi.show("x"),
                 CapsuleApi.content("x"),

@@ -40,6 +40,7 @@ class EveryDecoderTest {
             Map.entry("Tables.readAnchor", STORED),
             Map.entry("Tables.readTransfer", STORED),
             Map.entry("Tables.readSlot", STORED),
+            Map.entry("LabelCodec.read", "is read by the target of a zone's content"),
             Map.entry("BeaconIntake.beacon", THROUGH),
             Map.entry("BeaconIntake.record", THROUGH),
             Map.entry("RingIntake.read", THROUGH),
@@ -110,6 +111,7 @@ class EveryDecoderTest {
                         "TrustTables",
                         "SlashedSlots",
                         // These read rows of the state layer's own store.
+                        "AccessTable",
                         "CacheTable",
                         "ClaimTable");
     }

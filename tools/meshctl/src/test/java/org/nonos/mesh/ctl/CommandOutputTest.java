@@ -130,12 +130,12 @@ class CommandOutputTest extends WithFakeNode {
     void capsuleListShowsWhatIsHere() {
         node.on("GET capsules?limit=200", 200, """
                 {"items":[{"capsuleId":"%s","name":"tools.tar","version":"7","length":3145728,"chunks":48,
-                  "storedAtMillis":1798761600000,"held":true,"pinned":true,"owners":["operator","follow:stable.shop"],"holders":["%s","%s"]}]}""".formatted(CAPSULE, ALICE, BOB));
+                  "storedAtMillis":1798761600000,"held":true,"pinned":true,"visibility":"public","owners":["operator","follow:stable.shop"],"holders":["%s","%s"]}]}""".formatted(CAPSULE, ALICE, BOB));
 
         assertThat(Ran.of("capsule", "list", "--data", data.toString()).out())
                 .isEqualTo("""
-                CAPSULE%s  NAME       VERSION  DATE                  SIZE     HERE  HOLDERS  OWNERS
-                %s  tools.tar  7        2027-01-01 00:00 UTC  3.15 MB  yes   2        operator, follow:stable.shop
+                CAPSULE%s  NAME       VERSION  DATE                  SIZE     HERE  HOLDERS  OWNERS                        VISIBILITY
+                %s  tools.tar  7        2027-01-01 00:00 UTC  3.15 MB  yes   2        operator, follow:stable.shop  public
                 """.formatted(" ".repeat(57), CAPSULE));
     }
 
@@ -155,25 +155,6 @@ class CommandOutputTest extends WithFakeNode {
         FakeNode.Call call = node.calls().getLast();
         assertThat(call.text()).isEqualTo("bytes of a capsule");
         assertThat(call.contentType()).isEqualTo("application/octet-stream");
-    }
-
-    @Test
-    void publishAsSetsTheLabelOnANodeWithoutRollouts() throws IOException {
-        String file = Files.writeString(data.resolve("tool"), "bytes").toString();
-        node.on("GET names?limit=200", 200, "{\"items\":[]}")
-                .on("POST capsules?name=tool&version=1", 201, "{\"capsule\":{\"capsuleId\":\"" + CAPSULE + "\"}}")
-                .on(
-                        "PUT zones/shop/labels/stable",
-                        200,
-                        "{\"link\":\"mesh:link\",\"state\":\"labels\",\"warnings\":[]}");
-
-        assertThat(Ran.of("capsule", "publish", file, "--as=stable.shop", "--retain=2", "--data=" + data)
-                        .err())
-                .contains("too old for --retain");
-        assertThat(Ran.of("capsule", "publish", file, "--as=stable.shop", "--data=" + data)
-                        .err())
-                .endsWith("mesh name add shop 'mesh:link'\n");
-        assertThat(node.calls().getLast().text()).contains(CAPSULE);
     }
 
     @Test

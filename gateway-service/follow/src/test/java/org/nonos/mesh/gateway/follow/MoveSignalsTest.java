@@ -67,7 +67,7 @@ class MoveSignalsTest extends WithSignals {
     @Test
     void changedFilesSendNoSignal() {
         follow("seed stable.shop");
-        owner.roles.owned().combined().allow(owner.roles.typed().zone("shop"));
+        owner.combine("shop");
         owner.share("shop", new byte[10]);
         owner.share("diary", new byte[10]);
         owner.share("diary", new byte[11]);

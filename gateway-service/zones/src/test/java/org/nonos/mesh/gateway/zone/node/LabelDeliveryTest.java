@@ -92,6 +92,7 @@ class LabelDeliveryTest extends WithMesh {
     @Test
     void removingTheLastLabelOfSharedFilesMustReachAnotherNode() {
         owner.share("shop", FIRST);
+        owner.combine("shop");
         owner.setLabel("shop", "stable", OLD);
         connect(false);
 

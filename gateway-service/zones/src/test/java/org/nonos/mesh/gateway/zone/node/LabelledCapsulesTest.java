@@ -145,6 +145,7 @@ class LabelledCapsulesTest extends WithMesh {
     void whileAnUpdateWaitsTheCapsuleThatReadersStillGetIsKeptToo() {
         mirror.invite(owner, 10 * MB);
         owner.share("shop", FIRST);
+        owner.combine("shop");
         set("stable", OLD);
         mirror.online = false;
         owner.share("shop", SECOND);

@@ -39,6 +39,7 @@ class NamesTest extends WithMesh {
     void namesResolveThroughPetnamesAndDelegation() {
         String capsule = Hashes.sha256(FIRST).hex();
         mirror.share("bob", SECOND);
+        mirror.combine("bob");
         mirror.setLabel("bob", "code", capsule);
         owner.setLabel("me", "bob", mirror.roles.resolver().linkOf("bob").secretText());
         owner.setLabel("me", "home", owner.id.onionAddress().text());

@@ -295,4 +295,9 @@ public final class VirtualNode implements HiddenServices {
     public boolean awaitReachable(Bytes32 zone) {
         return true;
     }
+
+    /** Lets a zone have both shared files and releases. */
+    public void combine(String zone) {
+        roles.owned().combined().allow(roles.typed().zone(zone));
+    }
 }
