@@ -127,7 +127,7 @@ declare namespace Api {
   interface NewPeerName { name?: string | null }
   interface NewQrCode { text?: string | null }
   interface NewReceipt { capsuleId?: string | null; kind?: string | null; anonymous?: boolean | null }
-  interface NewRelease { capsuleId?: string | null; retain?: number | null; allowShrink?: boolean | null; allowOlder?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null }
+  interface NewRelease { capsuleId?: string | null; retain?: number | null; allowShrink?: boolean | null; allowOlder?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; retry?: string | null }
   interface NewReport { target?: string | null; name?: string | null; state?: string | null; wanted?: string | null; running?: string | null; version?: string | null; attempt?: string | null; reason?: string | null; silentAfterSeconds?: number | null }
   interface NewService { targetPort?: number | null; port?: number | null; atNode?: boolean | null; clients?: string[] | null; targetHost?: string | null; reducedAnonymity?: boolean | null }
   interface News { newer: boolean; waited: boolean; metered: boolean }
@@ -146,7 +146,7 @@ declare namespace Api {
   interface Preparation { stage: string; loadedBytes: number; totalBytes: number }
   interface Price { method: string; currency: string; amount: number }
   interface Process { layers: string[]; cpuPercent: number; memoryBytes: number; memoryLimitBytes: number; heapBytes: number; heapLimitBytes: number }
-  interface Promotion { from?: string | null; retain?: number | null; allowShrink?: boolean | null; allowMissing?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; ifComplete?: boolean | null }
+  interface Promotion { from?: string | null; retain?: number | null; allowShrink?: boolean | null; allowMissing?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; ifComplete?: boolean | null; capsuleId?: string | null; retry?: string | null }
   interface PublishTicket { ticket: number; capsuleName?: string | null; closed: boolean; needsApprovals: boolean; failedCapsuleId?: string | null; nextCycleInMillis: number }
   interface PublishToken { tokenId: string; label: string; description: string; createdAtMillis: number }
   interface Published { capsule: Capsule; receipt: Receipt }
@@ -192,7 +192,7 @@ declare namespace Api {
   interface Transfer { transferId: string; capsuleId: string; state: string; doneBytes: number; totalBytes: number; readableBytes: number; verifiedChunks: number; rebuiltChunks: number; refusedShards: number; failure?: string | null; holders: string[]; startedAtMillis: number; endedAtMillis?: number | null; anonymity: string; profile: string; legsWanted: number; legs: Leg[]; path: string[]; fare: string; waitingFor?: string | null; reusedBytes: number; servedBytes: number; patchBytes: number; direct: boolean; checkedBytes: number }
   interface Trust { verdict: string; score: number; tier: number }
   interface Turn { number: number; phase: number; participant: string; lastCycle: number; own: boolean }
-  interface Undo { toRevision?: number | null; to?: string | null; allowMissing?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; lastGood?: boolean | null }
+  interface Undo { toRevision?: number | null; to?: string | null; allowMissing?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; lastGood?: boolean | null; ifCurrent?: string | null }
   interface Uploaded { capsule: Capsule; receipt?: Receipt | null }
   interface Verdict { valid: boolean; reason: string; verifyingMillis: number; receipt?: Receipt | null }
   interface Verification { receiptId: string; system: string; standing: string; verdict: string; verifiedAtMillis: number; batchMillis: number; batchItems: number }

@@ -194,7 +194,7 @@ final class FolderHost implements RolloutHost {
                                 + (folder.isAcknowledged()
                                         ? " and started again"
                                         : ", but the command has failed for that release too")
-                                + "; publish a repair; to try this release again, repeat its publish, or give the same mesh follow command with --retry");
+                                + "; publish a repair; to try this release again, repeat its publish with --retry ID, or give the same mesh follow command with --retry");
             }
             return installer.prepare(next, wanted);
         });

@@ -134,7 +134,9 @@ public final class RolloutStatusCommand implements Callable<Integer> {
                     ExitCode.FAILED,
                     "the rollout has failed. " + status.summary()
                             + " If the cause is in the release, publish a repair, or go back with mesh rollout undo --last-good "
-                            + status.name() + ". To have a refused release tried again, repeat its publish.");
+                            + status.name()
+                            + ". To have a refused release tried again, repeat its publish with --retry "
+                            + Sizes.brief(status.capsuleId()) + ".");
         }
         boolean late = waits && status.knownState() == RolloutStatusJson.State.PENDING;
         return new CtlFailure(
