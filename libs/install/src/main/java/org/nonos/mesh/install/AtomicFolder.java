@@ -83,6 +83,7 @@ public final class AtomicFolder implements ReleaseFiles {
 
     /** Gives a folder that may have been in use the links of {@code --persist} that it lacks. */
     private void linkData(LocalTree tree) throws IOException {
+        terms.persisted().requirePresent();
         if (!FileTrees.isRealFolder(tree.root())) {
             return;
         }
@@ -292,6 +293,9 @@ public final class AtomicFolder implements ReleaseFiles {
         staging.discard();
 
         folder.recover();
+        if (next.path().isEmpty()) {
+            data.look(installed());
+        }
         return outcome;
     }
 

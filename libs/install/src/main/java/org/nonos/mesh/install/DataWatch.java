@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -51,17 +52,41 @@ final class DataWatch {
         if (found.isEmpty() && (warning.isPresent() || nowMillis >= olderDueAtMillis)) {
             olderDueAtMillis = nowMillis + OLDER_INTERVAL_MILLIS;
             for (Path folder : old.recentOrUsed()) {
-                SortedSet<String> left = found.isEmpty() ? dataIn(old.treeOf(folder)) : new TreeSet<>();
-                if (!left.isEmpty()) {
+                SortedSet<String> left = dataIn(old.treeOf(folder));
+                if (left.isEmpty()) {
+                    Files.deleteIfExists(link.dataMarkOf(folder));
+                } else {
+                    mark(folder);
                     found = Optional.of("the installed release lacks the data that is in " + shown(folder) + " ("
                             + named(left) + "). " + remedy(left));
                 }
             }
         }
+        found = found.or(() -> undoneIn(installed.root()));
         if (!found.equals(warning)) {
             found.ifPresent(old.notes());
         }
         warning = found;
+    }
+
+    private void mark(Path folder) {
+        try {
+            Files.write(link.dataMarkOf(folder), new byte[0]);
+        } catch (IOException _) {
+            // On a full disk, the warning lasts only while the release is a recent one.
+        }
+    }
+
+    /** An application may keep its settings in a file of code, so a repair stays on show until the operator has dealt with the changed file. */
+    private Optional<String> undoneIn(Path release) {
+        ReleaseRepair.Undone undone = StateFile.read(
+                link.undoneOf(release), ReleaseRepair.Undone.class, new ReleaseRepair.Undone(List.of(), ""));
+        return Optional.of(undone)
+                .filter(it -> !it.names().isEmpty() && Files.exists(Path.of(it.folder())))
+                .map(it -> "a repair has undone changes to " + named(new TreeSet<>(it.names()))
+                        + ". The changed files are in " + shown(Path.of(it.folder()))
+                        + "; delete that folder to end this warning"
+                        + (terms.hasOptions() ? ". If the application writes those files, use --persist" : ""));
     }
 
     /** @throws InstallFailure if the output path, or an older release that a program still uses, holds data */
@@ -108,7 +133,7 @@ final class DataWatch {
                         .limit(MAX_NAMED)
                         .map(it -> "--persist " + quoted(it))
                         .collect(Collectors.joining(" ")))
-                + ". If it is not needed, delete it or use --ignore";
+                + ". If it is no data, use --ignore, or delete it; a deleted file of the release is restored";
     }
 
     private static String quoted(String name) {

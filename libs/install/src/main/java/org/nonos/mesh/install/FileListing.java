@@ -130,10 +130,9 @@ record FileListing(
         return new FileListing(zoneId, version, contentId, entries, origins, others, adopted);
     }
 
-    /** Returns whether a release has an executable file or a symbolic link at this path. */
-    boolean isProgramOrLink(String name) {
-        return EXECUTABLE.equals(origins.get(name))
-                || entries.getOrDefault(name, "").startsWith(LINK);
+    /** Returns whether a release has a symbolic link at this path. */
+    boolean isLink(String name) {
+        return entries.getOrDefault(name, "").startsWith(LINK);
     }
 
     /** Returns this listing without some of its paths. */

@@ -45,9 +45,9 @@ final class LocalFiles {
         this.builtAt = built.isEmpty() ? FileTime.fromMillis(0) : Files.getLastModifiedTime(additions);
     }
 
-    /** Returns whether the file is one that programs run or serve, and do not write. */
-    static boolean isCode(String name) {
-        return CODE.matcher(name).matches();
+    /** Returns whether the file is one that programs run or serve, and do not write. Some builds make every file executable, so that bit counts only without an ending. */
+    static boolean isCode(String name, boolean executable) {
+        return CODE.matcher(name).matches() || (executable && name.indexOf('.', name.lastIndexOf('/') + 1) < 0);
     }
 
     /** Returns whether the file is a log, a core dump or the record of a process's id. */
@@ -79,7 +79,10 @@ final class LocalFiles {
         // A write changes a file's time, whereas a failing disk does not.
         boolean decayed = found.isRegularFile()
                 && LocalTree.stamp(found).equals(tree.listing().stamps().get(name));
-        boolean code = isCode(name) || tree.listing().isProgramOrLink(name);
+        boolean code = isCode(
+                        name,
+                        FileListing.EXECUTABLE.equals(tree.listing().origins().get(name)))
+                || tree.listing().isLink(name);
         return found.isDirectory() || !(code || decayed);
     }
 

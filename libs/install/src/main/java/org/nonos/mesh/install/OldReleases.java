@@ -59,9 +59,13 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Predicate<String> i
         return millis >= term.fromMillis() - START_ERROR_MILLIS && millis <= term.untilMillis() + START_ERROR_MILLIS;
     }
 
-    /** Returns the replaced folders in which an application may have written lately. */
+    /** Returns the replaced folders in which an application may have written lately, or in which data was found before. */
     List<Path> recentOrUsed() throws IOException {
-        return Stream.of(link.previous().stream(), others().stream().limit(1), used().stream())
+        return Stream.of(
+                        link.previous().stream(),
+                        others().stream().limit(1),
+                        others().stream().filter(it -> Files.exists(link.dataMarkOf(it))),
+                        used().stream())
                 .flatMap(it -> it)
                 .distinct()
                 .toList();
@@ -160,6 +164,8 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Predicate<String> i
         Files.deleteIfExists(link.additionsOf(folder));
         Files.deleteIfExists(link.digestsOf(folder));
         Files.deleteIfExists(link.termOf(folder));
+        Files.deleteIfExists(link.undoneOf(folder));
+        Files.deleteIfExists(link.dataMarkOf(folder));
         Files.deleteIfExists(link.listingOf(folder));
         Files.deleteIfExists(link.trialMarkOf(folder));
     }
@@ -183,10 +189,11 @@ record OldReleases(ReleaseLink link, ReplacedFiles replaced, Predicate<String> i
     }
 
     /** Tells the user where the files are that were saved from this tree, if there are any. */
-    void finishSaving(LocalTree tree) throws IOException {
-        replaced.finish(tree.listing().version())
-                .ifPresent(saved -> notes.accept("what was written in " + tree.root() + " has been set aside in "
-                        + saved + ", and stays there until you delete it"));
+    Optional<Path> finishSaving(LocalTree tree) throws IOException {
+        Optional<Path> folder = replaced.finish(tree.listing().version());
+        folder.ifPresent(saved -> notes.accept("what was written in " + tree.root() + " has been set aside in " + saved
+                + ", and stays there until you delete it"));
+        return folder;
     }
 
     LocalTree treeOf(Path folder) {

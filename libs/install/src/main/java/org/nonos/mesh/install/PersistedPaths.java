@@ -26,6 +26,9 @@ public final class PersistedPaths {
 
     private static final String STATE_FILE = "persisted.json";
 
+    /** This file in the data folder tells that folder from an empty mount point. The follow's own folder has one too, once the first exists. */
+    private static final String MARKER = ".mesh-persist";
+
     private final ReleaseLink link;
 
     /** The name of a folder ends in a slash. */
@@ -42,8 +45,9 @@ public final class PersistedPaths {
                     "--persist needs --atomic; without --atomic, the files that you add to the folder stay there anyway");
         }
         List<String> stored = List.of(StateFile.read(folder.stateFile(STATE_FILE), String[].class, new String[0]));
+        boolean missing = isMissing();
         stored.stream()
-                .filter(it -> Files.exists(link.data().resolve(it), NOFOLLOW_LINKS))
+                .filter(it -> missing || Files.exists(link.data().resolve(it), NOFOLLOW_LINKS))
                 .forEach(typed::add);
         typed.addAll(given);
         if (!typed.equals(Set.copyOf(stored))) {
@@ -54,6 +58,20 @@ public final class PersistedPaths {
         this.names = all.stream()
                 .filter(it -> all.stream().noneMatch(other -> it.startsWith(other + "/")))
                 .toList();
+    }
+
+    private boolean isMissing() {
+        return Files.exists(link.staging().resolve(MARKER))
+                && Files.notExists(link.data().resolve(MARKER));
+    }
+
+    /** @throws InstallFailure if the data folder has gone, because a release would otherwise begin again with empty data */
+    void requirePresent() {
+        if (isMissing()) {
+            throw new InstallFailure("the application's data in " + link.data()
+                    + " is missing; mount or restore that folder. To begin again without the data, create the empty file "
+                    + link.data().resolve(MARKER));
+        }
     }
 
     /** Returns a typed path without redundant parts, or nothing unless it names one place within a release. */
@@ -101,6 +119,7 @@ public final class PersistedPaths {
 
     /** Links the paths into a release that has never run. What the release has there becomes the first content of a path that has none. */
     void linkIntoNew(LocalTree tree) throws IOException {
+        requirePresent();
         for (String name : names) {
             requireParents(tree, name);
             if (isVacant(name) && isReal(tree, name)) {
@@ -201,6 +220,11 @@ public final class PersistedPaths {
     private void createParentsOf(String name) throws IOException {
         if (!Files.exists(link.data())) {
             Files.copy(link.releases(), link.data(), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        for (Path marker : List.of(link.data().resolve(MARKER), link.staging().resolve(MARKER))) {
+            if (Files.notExists(marker)) {
+                DurableFiles.replace(marker, new byte[0]);
+            }
         }
         Path parent = link.data().resolve(LocalTree.parentOf(name));
         if (!Files.isDirectory(parent)) {

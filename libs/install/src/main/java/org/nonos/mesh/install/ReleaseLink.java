@@ -72,6 +72,16 @@ record ReleaseLink(Path root, Staging staging) {
         return staging.resolve("trial-" + nameOf(folder));
     }
 
+    /** Returns the file that marks a replaced release in which data has been found. */
+    Path dataMarkOf(Path folder) {
+        return staging.resolve("data-" + nameOf(folder));
+    }
+
+    /** Returns the file that holds the {@link ReleaseRepair.Undone} of a release. */
+    Path undoneOf(Path folder) {
+        return staging.resolve("undone-" + nameOf(folder) + ".json");
+    }
+
     /** Returns the folder that holds the {@link PersistedPaths}. */
     Path data() {
         return root.resolveSibling(nameOf(root) + ".data");

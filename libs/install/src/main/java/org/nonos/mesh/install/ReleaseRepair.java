@@ -7,16 +7,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.UnixInode;
 import org.nonos.mesh.platform.file.UnixModes;
 
 /** Restores the missing files and the damaged code in a folder of {@code --atomic}. Added files and {@link LocalFiles#mayBeData data} stay as they are. */
 record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, OldReleases old) {
+
+    /** Records which changed files the last repair of a release has restored, and where it has set them aside. */
+    record Undone(List<String> names, String folder) {}
 
     /** Holds the numbers of paths that were restored. */
     record Restored(int missing, int damaged) {}
@@ -29,7 +35,7 @@ record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, OldReleases old) 
     /** Replaces each missing or damaged path with its copy in the staging folder, which must hold the same release. */
     Restored restoreFiles(LocalTree tree) throws IOException {
         int missing = 0;
-        int damaged = 0;
+        List<String> undone = new ArrayList<>();
         tree.staging().endDownload();
         replaced.finish("");
         for (String name : tree.listing().paths()) {
@@ -42,14 +48,37 @@ record ReleaseRepair(ReleaseLink link, ReplacedFiles replaced, OldReleases old) 
                     && !tree.isOurs(name)
                     && !Bytecode.isAt(tree, name)
                     && !LocalFiles.mayBeData(tree, name)) {
+                Optional<UnixInode> edited = UnixInode.of(path);
                 replace(name, path, clean);
-                damaged++;
+                if (edited.filter(it -> it.regular() && it.links() > 1).isPresent()) {
+                    restoreInOthers(name, edited.orElseThrow(), path);
+                }
+                undone.add(name);
             } else if (tree.lostExecutableBit(name) && tree.isOurs(name)) {
                 UnixModes.makeExecutable(path);
             }
         }
-        old.finishSaving(tree);
-        return new Restored(missing, damaged);
+        Optional<Path> saved = old.finishSaving(tree);
+        if (saved.isPresent()) {
+            StateFile.write(
+                    link.undoneOf(tree.root()), new Undone(undone, saved.get().toString()));
+        }
+        return new Restored(missing, undone.size());
+    }
+
+    /** An edit reaches every release that shares the file through a hard link, and a program may be running from one of them. */
+    private void restoreInOthers(String name, UnixInode edited, Path clean) throws IOException {
+        Path pending = link.staging().resolve("restored");
+        for (Path folder : link.ownFolders()) {
+            LocalTree other = new LocalTree(folder, link.staging(), FileListing.EMPTY, Map.of());
+            if (other.has(name)
+                    && UnixInode.of(folder.resolve(name))
+                            .filter(it -> it.number() == edited.number())
+                            .isPresent()) {
+                Files.deleteIfExists(pending);
+                DurableFiles.commit(Files.createLink(pending, clean), folder.resolve(name));
+            }
+        }
     }
 
     /** One rename replaces a regular file, so a running program never finds that file missing. */

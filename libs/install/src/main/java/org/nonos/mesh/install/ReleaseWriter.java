@@ -126,7 +126,9 @@ final class ReleaseWriter implements Unpacking.FileWriter {
             if (fingerprint.isEmpty()) {
                 return Optional.empty();
             }
-            boolean linked = links && (LocalFiles.isCode(name) || (file.executable() && !Databases.isDatabase(old)));
+            boolean linked = links
+                    && LocalFiles.isCode(name, file.executable())
+                    && !(file.executable() && Databases.isDatabase(old));
             if (linked) {
                 Files.createLink(path, old);
             } else {

@@ -93,6 +93,14 @@ class UnchangedFilesTest {
     }
 
     @Test
+    void aRepairAlsoReachesTheOldReleasesThatShareTheFile() throws Exception {
+        Files.writeString(installNext(), "edit");
+        byte[] archive = zip("lib/same.js=same", "main=4");
+        folder.stage(Hashes.sha256(new byte[number]), () -> new CapsuleContent("app.zip", ArchiveBytes.of(archive)));
+        assertThat(first.resolve("lib/same.js")).hasContent("same");
+    }
+
+    @Test
     void aWriteToAFileThatMayBeDataReachesNoOtherRelease() throws Exception {
         Path second = install("lib/same.js=same", "main=2", "state.json=0");
         Files.writeString(second.resolve("state.json"), "1");

@@ -157,6 +157,52 @@ class ApplicationDataTest extends WithFakeReleases {
     }
 
     @Test
+    void theWarningAboutStrandedDataOutlastsLaterReleases() throws Exception {
+        String first = install("1");
+        install("2");
+        takeOrders(out());
+        point(first);
+        succeeds(NONE);
+        install("3");
+        install("4");
+        install("5");
+        assertThat(lastReason()).contains("lacks the data");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void noReleaseBeginsAgainWithoutTheData(boolean leavesMountPoint) throws Exception {
+        persisted = List.of("shop.db", "uploads/");
+        install("1");
+        write(out(), DATABASE + "orders");
+        write(out(), "uploads/2027/photo=mine");
+        Path away = Files.move(work.resolve("app.data"), work.resolve("away"));
+        persisted = NONE;
+        if (leavesMountPoint) {
+            Files.createDirectory(work.resolve("app.data"));
+        }
+        release("main.js=2", DATABASE);
+        assertThat(fails(NONE)).contains("app.data is missing");
+
+        Files.deleteIfExists(work.resolve("app.data"));
+        Files.move(away, work.resolve("app.data"));
+        succeeds(NONE);
+        assertHasOrders();
+    }
+
+    @Test
+    void aRepairOfCodeStaysOnShowAndAnExecutableBitMakesNoCode() throws Exception {
+        release("config.php=1", "*notes.json=1");
+        succeeds(NONE);
+        write(out(), "config.php=mine");
+        succeeds(NONE);
+        assertThat(lastReason()).contains("undone changes to config.php", "/kept/");
+        write(out(), "*notes.json=mine");
+        succeeds(NONE);
+        assertThat(content()).isEqualTo("config.php=1 *notes.json=mine");
+    }
+
+    @Test
     void anOpenDatabaseDoesNotMove() throws Exception {
         install("1");
         takeOrders(out());

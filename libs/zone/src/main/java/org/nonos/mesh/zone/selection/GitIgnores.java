@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Says which entries of one folder Git ignores. People have Git ignore two kinds of things: their secrets and local data, which must stay
@@ -13,9 +14,9 @@ public final class GitIgnores {
     public static final String FILE = ".gitignore";
 
     /** This applies above the outermost folder. */
-    public static final GitIgnores NONE = new GitIgnores(List.of(), false);
+    public static final GitIgnores NONE = new GitIgnores(List.of(), List.of(), false);
 
-    private static final GitIgnores BUILD = new GitIgnores(List.of(), true);
+    private static final GitIgnores IN_PACKAGES = new GitIgnores(List.of(), List.of(), true);
 
     /** Other people's packages bring their own .gitignore files, which name the very files that they need. */
     private static final Pattern PACKAGES =
@@ -27,6 +28,10 @@ public final class GitIgnores {
 
     private static final Pattern COMPILED_FILE =
             Pattern.compile("(?i).+\\.(py[cod]|class|[jw]ar|so(\\.\\d+)*|dll|dylib|exe|wasm|node|[oa])");
+
+    /** No compiler writes such files, so a pattern that names one means it even inside a build. */
+    private static final Pattern SETTINGS_OR_DATA = Pattern.compile(
+            "(?i).+\\.(json|ya?ml|toml|ini|conf|cfg|properties|env|tfvars|tfstate|pem|key|p12|sql|sqlite3?|db|dump|bak|csv)");
 
     /** Only a pattern for all entries of a folder matches this name. */
     private static final String ANY_NAME = "\u0001";
@@ -60,9 +65,13 @@ public final class GitIgnores {
     /** The innermost folder's patterns come first. */
     private final List<Scope> scopes;
 
+    /** These patterns apply only to settings and data, because the folder is ignored as a whole. */
+    private final List<Scope> lifted;
+
     private final boolean build;
 
-    private GitIgnores(List<Scope> scopes, boolean build) {
+    private GitIgnores(List<Scope> scopes, List<Scope> lifted, boolean build) {
+        this.lifted = lifted;
         this.scopes = scopes;
         this.build = build;
     }
@@ -70,17 +79,22 @@ public final class GitIgnores {
     /** Returns what applies inside a subfolder. Its own patterns are not asked for if it is a part of a build. */
     public GitIgnores enter(String name, Supplier<Patterns> own) {
         boolean namedAsBuild = isBuildName(name);
-        if (build || PACKAGES.matcher(name).matches() || (namedAsBuild && ignores(name, true))) {
-            return BUILD;
+        if (PACKAGES.matcher(name).matches()) {
+            return IN_PACKAGES;
+        }
+        if (build || (namedAsBuild && ignores(name, true))) {
+            return descend(name, Patterns.NONE).lift(true);
         }
         GitIgnores inside = descend(name, own.get());
-        return namedAsBuild && inside.ignores(ANY_NAME, false) ? BUILD : inside;
+        return namedAsBuild && inside.ignores(ANY_NAME, false)
+                ? descend(name, Patterns.NONE).lift(true)
+                : inside;
     }
 
     /** Does the same for a folder that the user has named, or one above it. If Git ignores all of it, it is meant all the same. */
     public GitIgnores enterChosen(String name, Supplier<Patterns> own) {
         boolean wholly = ignores(name, true) || descend(name, Patterns.NONE).ignores(ANY_NAME, false);
-        return (wholly ? NONE : this).enter(name, own);
+        return (wholly ? lift(false) : this).enter(name, own);
     }
 
     private GitIgnores descend(String name, Patterns own) {
@@ -88,8 +102,19 @@ public final class GitIgnores {
         if (!own.rules.isEmpty()) {
             inner.add(new Scope("", own.rules));
         }
-        scopes.forEach(scope -> inner.add(new Scope(scope.path() + IgnoreRule.composed(name) + "/", scope.rules())));
-        return new GitIgnores(inner, false);
+        inner.addAll(within(name, scopes));
+        return new GitIgnores(inner, within(name, lifted), false);
+    }
+
+    private static List<Scope> within(String name, List<Scope> outer) {
+        return outer.stream()
+                .map(it -> new Scope(it.path() + IgnoreRule.composed(name) + "/", it.rules()))
+                .toList();
+    }
+
+    private GitIgnores lift(boolean asBuild) {
+        return new GitIgnores(
+                List.of(), Stream.concat(scopes.stream(), lifted.stream()).toList(), asBuild);
     }
 
     /** Returns whether this folder is an ignored build, holds other people's packages, or lies in such a folder. */
@@ -102,13 +127,23 @@ public final class GitIgnores {
         return PACKAGES.matcher(name).matches() || BUILD_FOLDER.matcher(name).matches();
     }
 
-    /** Returns whether an entry of this folder is ignored, and is no build. */
+    /** Returns whether an entry of this folder is ignored, and is no product of a build. */
     public boolean withholds(String name, boolean folder) {
+        if (!folder
+                && SETTINGS_OR_DATA.matcher(name).matches()
+                && ignores(lifted, name, false)
+                && !ignores(lifted, ANY_NAME, false)) {
+            return true;
+        }
         return ignores(name, folder)
                 && !(folder ? isBuildName(name) : COMPILED_FILE.matcher(name).matches());
     }
 
     private boolean ignores(String name, boolean folder) {
+        return ignores(scopes, name, folder);
+    }
+
+    private static boolean ignores(List<Scope> scopes, String name, boolean folder) {
         for (Scope scope : scopes) {
             String path = scope.path() + IgnoreRule.composed(name);
             for (IgnoreRule rule : scope.rules().reversed()) {

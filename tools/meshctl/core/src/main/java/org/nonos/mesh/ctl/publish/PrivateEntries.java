@@ -43,16 +43,15 @@ final class PrivateEntries {
         }
         GitIgnores git = ignoresIn(Objects.requireNonNull(path.getParent()));
         String name = FolderSelection.nameOf(path);
-        if (git.isBuild()) {
-            return Optional.empty();
-        }
+
         boolean folder = Files.isDirectory(path);
         if (git.withholds(name, folder)) {
             return Optional.of(Omission.GIT_IGNORED);
         }
         // A link is judged by its target. What even the owner cannot read is a fault, for which readers must not lose
         // their copies.
-        return !Files.isSymbolicLink(path)
+        return !git.isBuild()
+                        && !Files.isSymbolicLink(path)
                         && (UnixModes.of(path) & READ_BY_OWNER) != 0
                         && isOwnerOnly(UnixModes.of(path))
                         && !(folder && GitIgnores.isBuildName(name))

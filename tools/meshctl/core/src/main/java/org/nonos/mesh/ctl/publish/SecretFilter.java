@@ -92,7 +92,7 @@ final class SecretFilter {
             throw new CtlFailure(
                     ExitCode.FAILED,
                     "the release would lack these files, which may be secret, so nothing was published; leave each"
-                            + " out with --exclude PATTERN or .meshignore, or make it public with --include PATTERN:"
+                            + " out with --exclude PATTERN or .meshignore, or publish it with --include PATTERN:"
                             + names.stream()
                                     .limit(MAX_LISTED)
                                     .map(it -> "\n  " + PeerText.plain(it) + cause(omitted.get(it)))

@@ -56,7 +56,7 @@ class PrivateEntriesTest {
         write(".git/info/exclude", "notes");
         write("node_modules/a/.gitignore", "index.js");
         create("config/secrets.yml", "lib/prod.tfvars", "demo.tfvars", "uploads/1.jpg", "notes", "app.pyc");
-        create("dist/x.tfvars", "node_modules/a/index.js", ".hg/store", "a/.svn/wc.db");
+        create("dist/x.js", "node_modules/a/index.js", ".hg/store", "a/.svn/wc.db");
         Files.createSymbolicLink(repo.resolve("shortcut"), Path.of("uploads/1.jpg"));
 
         for (FolderSelection.Use use : List.of(FolderSelection.Use.CAPSULE, FolderSelection.Use.SHARE)) {
@@ -91,6 +91,20 @@ class PrivateEntriesTest {
 
         assertThat(omitted("shop")).isEmpty();
         assertThat(omitted("shop/web")).isEmpty();
+    }
+
+    @Test
+    void settingsAndDataThatAPatternNamesStayHereEvenInsideABuild() throws IOException {
+        write(".gitignore", "dist\n*.js\n*.sql\nsecrets.json\n");
+        create(
+                "dist/app.js",
+                "dist/manifest.json",
+                "dist/secrets.json",
+                "dist/db/dump.sql",
+                "dist/node_modules/a/schema.sql");
+
+        assertThat(omitted("")).containsOnlyKeys("dist/secrets.json", "dist/db/dump.sql");
+        assertThat(omitted("dist")).containsOnlyKeys("secrets.json", "db/dump.sql");
     }
 
     @Test

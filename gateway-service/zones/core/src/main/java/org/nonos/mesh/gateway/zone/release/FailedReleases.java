@@ -31,7 +31,18 @@ public record FailedReleases(HistoryTable table, ReleaseStore store) {
                 "has failed on a server of " + label,
                 "The command mesh rollout history " + name + " shows how each release has fared, and "
                         + (isToken ? "the node's operator can choose one" : "you can choose any of them")
-                        + ", as in --to " + ShortId.print(capsule) + " (to over REST).");
+                        + ", as in --to " + ShortId.print(lastGood(history).orElse(capsule))
+                        + ". Over REST, the field is named to.");
+    }
+
+    /** Returns the newest release besides the present one that is not known to have failed. */
+    private Optional<Bytes32> lastGood(LabelHistory history) {
+        List<Revision> revisions = history.revisions();
+        return revisions.reversed().stream()
+                .map(Revision::capsule)
+                .filter(it -> !it.equals(revisions.getLast().capsule())
+                        && failedUnder(it, List.of(history)).isEmpty())
+                .findFirst();
     }
 
     public void checkPromotion(LabelHistory source, LabelHistory target, Bytes32 capsule, MoveOptions options) {

@@ -78,7 +78,13 @@ class TarSelectionTest {
     void whatGitIgnoresIsLeftOutUnlessItIsABuild() throws IOException {
         String[] entries = {".gitignore=*.yml\ndist\ndata", "a/b.yml", "dist/", "dist/b.yml", "data/", "a/c"};
         assertThat(leftOut("", false, entries))
-                .isEqualTo(Map.of("a/b.yml", Exclusion.GIT_IGNORED, "data/", Exclusion.GIT_IGNORED));
+                .isEqualTo(Map.of(
+                        "a/b.yml",
+                        Exclusion.GIT_IGNORED,
+                        "data/",
+                        Exclusion.GIT_IGNORED,
+                        "dist/b.yml",
+                        Exclusion.GIT_IGNORED));
         assertThat(leftOut("", true, entries)).isEmpty();
     }
 
