@@ -13,6 +13,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -28,8 +29,9 @@ import org.nonos.mesh.platform.file.SystemPaths;
  */
 final class LocalFiles {
 
-    private static final Pattern CODE = Pattern.compile(
-            "(?is).*\\.([cm]?[jt]s|[jt]sx|map|css|html?|wasm|py|pyi|rb|php|pl|pm|lua|sh|bash|jar|war|class|so(\\.\\d+)*|dylib|dll|exe|node)");
+    private static final Set<String> CODE_ENDINGS = Set.of(
+            "js cjs mjs jsx ts cts mts tsx map css htm html wasm py pyi rb php pl pm lua sh bash jar war class so dylib dll exe node"
+                    .split(" "));
 
     private static final Pattern DIAGNOSTIC =
             Pattern.compile("(?s)(.*/)?([^/]*\\.log(\\.\\d+)?(\\.gz)?|[^/]*\\.pid|nohup\\.out|core(\\.\\d+)?)");
@@ -47,7 +49,12 @@ final class LocalFiles {
 
     /** Returns whether the file is one that programs run or serve, and do not write. Some builds make every file executable, so that bit counts only without an ending. */
     static boolean isCode(String name, boolean executable) {
-        return CODE.matcher(name).matches() || (executable && name.indexOf('.', name.lastIndexOf('/') + 1) < 0);
+        int start = name.lastIndexOf('/') + 1;
+        int dot = name.lastIndexOf('.');
+        return dot < start
+                ? executable
+                : CODE_ENDINGS.contains(name.substring(dot + 1).toLowerCase(Locale.ROOT))
+                        || name.indexOf(".so.", start) >= 0;
     }
 
     /** Returns whether the file is a log, a core dump or the record of a process's id. */
@@ -91,7 +98,10 @@ final class LocalFiles {
         Predicate<String> counts = name -> !Bytecode.matches(name) && !isDiagnostic(name) && !ignored.test(name);
         List<String> found = new ArrayList<>();
         List<String> folders = new ArrayList<>(List.of(""));
-        for (Map.Entry<String, LocalTree.State> entry : tree.survey().entrySet()) {
+        // Most files of a large release are code, which need not be looked at.
+        Predicate<String> mayChange = name -> !isCode(name, false)
+                || FileListing.FOLDER.equals(tree.listing().entries().get(name));
+        for (Map.Entry<String, LocalTree.State> entry : tree.survey(mayChange).entrySet()) {
             String name = entry.getKey();
             if (entry.getValue() == LocalTree.State.KEPT && counts.test(name) && mayBeData(tree, name)) {
                 found.add(name);

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.UnixModes;
 
@@ -53,10 +54,16 @@ record LocalTree(Path root, Staging staging, FileListing listing, Map<String, Ch
 
     /** Reads only the files whose stamps have changed. */
     Map<String, State> survey() throws IOException {
+        return survey(_ -> true);
+    }
+
+    /** Does the same for some of the paths, which must include the folders above them. */
+    Map<String, State> survey(Predicate<String> wanted) throws IOException {
         Map<String, State> states = HashMap.newHashMap(listing.entries().size());
         // A folder's name is shorter than the names of its entries, and comparing lengths is much cheaper than
         // comparing paths.
         for (String name : listing.entries().keySet().stream()
+                .filter(wanted)
                 .sorted(Comparator.comparingInt(String::length))
                 .toList()) {
             State parent = states.getOrDefault(parentOf(name), State.INTACT);
