@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
@@ -32,7 +31,7 @@ public final class PersistedPaths {
     private final ReleaseLink link;
 
     /** The name of a folder ends in a slash. */
-    private final SortedSet<String> typed = new TreeSet<>();
+    private final Set<String> typed = new TreeSet<>();
 
     private final List<String> names;
 

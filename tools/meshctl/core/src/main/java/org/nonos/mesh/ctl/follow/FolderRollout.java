@@ -291,6 +291,11 @@ public final class FolderRollout {
                     ExitCode.USAGE,
                     "--health and --rolling apply only to a label that names capsules; leave them out for a shared folder");
         }
+        if (!release && !parts.terms().persisted().isEmpty()) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "--persist applies only to a label that names capsules; a shared folder keeps the files that you add");
+        }
         if (!release && parts.source().subject().listed()) {
             throw new CtlFailure(
                     ExitCode.USAGE,
