@@ -73,6 +73,9 @@ public final class PeerNames {
     }
 
     private static Optional<String> normalise(String typed) {
+        if (TypedText.strip(typed).lines().count() > 1) {
+            return Optional.empty();
+        }
         String name = TypedText.name(typed).replaceAll(" +", " ");
         return Optional.of(name).filter(NAME.asMatchPredicate());
     }
