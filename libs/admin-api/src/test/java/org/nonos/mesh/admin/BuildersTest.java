@@ -41,6 +41,8 @@ class BuildersTest {
             7L,
             boolean.class,
             true,
+            Boolean.class,
+            true,
             List.class,
             List.of("item"),
             Map.class,

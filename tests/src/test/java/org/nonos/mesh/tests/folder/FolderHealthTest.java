@@ -66,7 +66,8 @@ class FolderHealthTest extends WithFakeReleases {
         assertThat(fails(required))
                 .startsWith("the command of --health ended with status 7, so the previous release was put back");
 
-        assertThat(hooked).containsExactly("main=old", "main=new", "app.log=started main=old");
+        assertThat(hooked)
+                .containsExactly("main=old", "main=new", required.isEmpty() ? "app.log=started main=old" : "main=old");
     }
 
     @Test

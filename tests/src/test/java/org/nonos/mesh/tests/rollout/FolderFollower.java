@@ -39,6 +39,8 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
     private FolderRollout rollout;
     private Optional<Published> hooked = Optional.empty();
     private Optional<Path> edited = Optional.empty();
+    private Optional<Published> failed = Optional.empty();
+    private Optional<Published> rolledBack = Optional.empty();
     private long sessions;
     private boolean hookFails;
     private boolean hookEdits;
@@ -71,6 +73,10 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
     }
 
     private void startCommand() {
+        startCommand(false);
+    }
+
+    private void startCommand(boolean retry) {
         close();
         Network network = machine.network;
         FolderTerms terms = new FolderTerms(
@@ -81,7 +87,7 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
                 false,
                 (_, _) -> false,
                 List.of(),
-                new FolderTerms.Hooks(Optional.empty(), Optional.of(run -> hook(run.variables())), false));
+                new FolderTerms.Hooks(Optional.empty(), Optional.of(run -> hook(run.variables())), retry));
         rollout = unchecked(() -> {
             folder = Optional.of(new FollowedFolder(root, () -> Instant.ofEpochMilli(network.nowMillis()), _ -> {}));
             folder.get().recover();
@@ -104,6 +110,8 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
     }
 
     private void hook(Map<String, String> variables) throws IOException {
+        noticeRollback(publisher.release(
+                Bytes32.parseHex(variables.get("MESH_CAPSULE_ID")).asOptional().orElseThrow()));
         Published release = oracle.running().orElseThrow();
         assertThat(variables).containsEntry("MESH_CAPSULE_ID", release.id().hex());
         assertThat(oracle.meets(release))
@@ -119,14 +127,37 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
             editFile();
         }
         if (fails) {
+            failed = Optional.of(release);
             throw new HookFailure("ended with status 1");
         }
         tally.count(Tally.Outcome.HOOK_RAN);
+        failed = Optional.empty();
         hooked = Optional.of(release);
+    }
+
+    /** After a failed hook, the folder may return to the last release whose hook has succeeded, and to no other. */
+    private void noticeRollback(Published present) {
+        if (failed.isPresent()
+                && failed.equals(oracle.running())
+                && !failed.get().equals(present)
+                && hooked.equals(Optional.of(present))) {
+            rolledBack = failed;
+            failed = Optional.empty();
+            oracle.wentBackTo(present);
+        }
+    }
+
+    /** A release that was rolled back stays out until the operator asks for it. */
+    private void retryIfRepaired() {
+        if (rolledBack.isPresent() && !hookFails) {
+            rolledBack = Optional.empty();
+            startCommand(true);
+        }
     }
 
     void letHookFail(boolean fails) {
         hookFails = fails;
+        retryIfRepaired();
     }
 
     void letHookEdit() {
@@ -145,6 +176,7 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
         hookEdits = false;
         edited.ifPresent(file -> unchecked(() -> Files.deleteIfExists(file)));
         edited = Optional.empty();
+        retryIfRepaired();
     }
 
     @Override
@@ -209,7 +241,7 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
 
     @Override
     boolean rejects(Published release) {
-        return edited.isPresent() || release.bareZip();
+        return edited.isPresent() || release.bareZip() || rolledBack.equals(Optional.of(release));
     }
 
     static <T> T unchecked(Task<T> task) {

@@ -169,6 +169,17 @@ final class Oracle {
         return true;
     }
 
+    /** Takes a switch back. The failed release is due again at once, unless the label has left it for an older one. */
+    void wentBackTo(Published restored) {
+        Published failed = running.orElseThrow();
+        waiting.addFirst(new Waiting(failed, network.nowMillis(), network.nowMillis(), true));
+        if (label.equals(Optional.of(restored))) {
+            waiting.clear();
+        }
+        running = Optional.of(restored);
+        previous = Optional.empty();
+    }
+
     private Optional<Waiting> find(Published release) {
         return waiting.stream().filter(it -> it.release().equals(release)).findFirst();
     }
