@@ -178,7 +178,7 @@ final class SelfStatement {
         }
     }
 
-    /** Its record then has no address and no proof key, so that even earlier releases put it into no ring. */
+    /** Its record then has no address and no proof key, so nobody puts it into a ring. */
     private boolean isGuest() {
         return Capability.GUEST.in(settings.capabilities());
     }

@@ -93,9 +93,6 @@ final class AddressTargets {
                 Target.of("hello", Hello.MAX_BYTES + 8, Hello::decode, "Hello.decode")
                         .holding((decoder, input, answer) -> hello(input, answer))
                         .seededWith(
-                                hello(List.of())
-                                        .with(new Hello.KeyOffer(Samples.hash(55), true))
-                                        .encode(),
                                 hello(List.of("192.0.2.7:4051", "[2001:db8::7]:4051"))
                                         .encode(),
                                 hello(List.of()).encode()),
@@ -131,7 +128,8 @@ final class AddressTargets {
     }
 
     private static Hello hello(List<String> endpoints) {
-        return Hello.of(new Realm("fuzz"), 5, 6, Samples.hash(54), endpoints);
+        return Hello.of(
+                new Realm("fuzz"), 5, 6, Samples.hash(54), endpoints, new Hello.KeyOffer(Samples.hash(55), false));
     }
 
     private static byte[] encoded(String endpoint) {

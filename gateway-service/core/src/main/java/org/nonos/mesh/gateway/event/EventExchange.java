@@ -54,8 +54,6 @@ public final class EventExchange {
         final TokenBucket ungossiped;
         final TokenBucket answers;
         long summaryDueMillis;
-        /** An earlier release never does, and is sent nothing after the first summary. */
-        boolean takesPart;
 
         Peer(NodeId id, long nowMillis) {
             this.id = id;
@@ -101,7 +99,7 @@ public final class EventExchange {
     public void keep(EventRecord record, Clocks now) {
         if (log.add(record, now.wallMillis())) {
             EventMessage news = new EventMessage.Have(List.of(record.ref()));
-            peers.values().stream().filter(peer -> peer.takesPart).forEach(peer -> send(peer, news));
+            peers.values().forEach(peer -> send(peer, news));
         }
     }
 
@@ -109,7 +107,6 @@ public final class EventExchange {
     public void received(NodeId from, byte[] payload, Clocks now) {
         Peer peer = peers.get(from);
         if (peer != null && EventMessage.decode(payload) instanceof Decoded.Ok<EventMessage>(EventMessage message)) {
-            peer.takesPart = true;
             take(peer, message, now);
         } else {
             refusals.accept("bad-event-message");
@@ -162,7 +159,7 @@ public final class EventExchange {
     public void tick(Clocks now) {
         for (Peer peer : peers.values()) {
             ask(peer, now.steadyMillis());
-            if (peer.takesPart && now.steadyMillis() >= peer.summaryDueMillis) {
+            if (now.steadyMillis() >= peer.summaryDueMillis) {
                 summarise(peer, now);
             }
         }

@@ -38,7 +38,7 @@ final class LinkFares {
         }
     }
 
-    /** A peer of an earlier release gives no credit, and so is sent no cell that it does not know. */
+    /** Fares are offered only to a peer that has given enough credit. */
     boolean mayOffer(PlaneLink link, FareTerms terms) {
         return stance.isOn() && link.meter.creditGot() >= (long) LEAST_CELLS * terms.units();
     }

@@ -30,13 +30,12 @@ public final class IdentityHandshake {
         return new KeyOffer(own.postQuantum().publicKey().hash(), cachedKey.isPresent());
     }
 
-    /** Why a HELLO with this offer, or without one, ends the connection. */
-    public Optional<LinkEnd> checkOffer(Optional<KeyOffer> theirs) {
-        Optional<Bytes32> pinned = own.pins().hashOf(peer);
-        if (pinned.isEmpty() || pinned.equals(theirs.map(KeyOffer::keyHash))) {
-            return Optional.empty();
-        }
-        return refuse(theirs.isEmpty() ? LinkEnd.PINNED_KEY_MISSING : LinkEnd.PINNED_KEY_CHANGED);
+    /** Why a HELLO with this offer ends the connection. */
+    public Optional<LinkEnd> checkOffer(KeyOffer theirs) {
+        return own.pins()
+                .hashOf(peer)
+                .filter(pinned -> !pinned.equals(theirs.keyHash()))
+                .flatMap(_ -> refuse(LinkEnd.PINNED_KEY_CHANGED));
     }
 
     /** This node's proof, encoded. */

@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.link;
 import org.nonos.mesh.gateway.GatewayLimits;
 
 /**
- * When a link is due a PING, and when its peer has been silent for too long. Between two ends that both know of it, whatever
+ * When a link is due a PING, and when its peer has been silent for too long. Whatever
  * arrives serves as a sign of life, and a link without cells is asked seldom. Times are of the steady clock.
  */
 public final class KeepAlive {
@@ -45,10 +45,10 @@ public final class KeepAlive {
     /**
      * Once in each ping interval.
      *
-     * @param peerRests false for a peer of an earlier release, which wants to hear something every time
+     * @param reads is false while this end does not read; it cannot answer then, so it pings every time
      * @param used whether cells have passed since the last look
      */
-    public Due look(boolean peerRests, boolean used, long heardAtMillis, long nowMillis) {
+    public Due look(boolean reads, boolean used, long heardAtMillis, long nowMillis) {
         usedAtMillis = used ? nowMillis : usedAtMillis;
         if (heardAtMillis >= unansweredSinceMillis) {
             unansweredSinceMillis = NOT_ASKED;
@@ -58,7 +58,7 @@ public final class KeepAlive {
         }
         boolean busy = nowMillis - usedAtMillis < BUSY_INTERVALS * intervalMillis;
         boolean roundTripIsOld = nowMillis - pingedAtMillis >= restingMillis * (busy ? 1 : 10);
-        if (peerRests && !roundTripIsOld && nowMillis - heardAtMillis < (busy ? intervalMillis : restingMillis)) {
+        if (reads && !roundTripIsOld && nowMillis - heardAtMillis < (busy ? intervalMillis : restingMillis)) {
             return Due.NOTHING;
         }
         pingedAtMillis = nowMillis;

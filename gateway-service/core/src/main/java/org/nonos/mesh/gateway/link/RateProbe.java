@@ -43,7 +43,7 @@ public final class RateProbe {
         return nowMillis >= askAtMillis;
     }
 
-    /** A peer that is busy, metered or of an earlier release does not answer, and is asked ever more rarely. */
+    /** A peer that is busy or metered does not answer, and is asked ever more rarely. */
     public Frame ask(long nowMillis) {
         asked = true;
         askAtMillis = nowMillis + retryMillis;

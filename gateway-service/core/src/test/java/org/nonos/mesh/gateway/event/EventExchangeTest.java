@@ -150,16 +150,14 @@ class EventExchangeTest {
     }
 
     @Test
-    void aLostAnnouncementIsRepairedAndAnEarlierReleaseIsLeftAlone() {
+    void aLostAnnouncementIsRepaired() {
         link(alice, bob);
         bob.deaf = true;
         OperatorEvent event = alice.issue("notice");
-        carol.exchange.linkUp(bob.id, now());
-        carol.issue("unheard");
+
         bob.deaf = false;
         run(EventExchange.SUMMARY_MILLIS / 1_000);
         assertThat(bob.listed()).containsExactly(event);
-        assertThat(carol.sent).isEqualTo(1);
     }
 
     @Test

@@ -56,7 +56,7 @@ class FaresTest {
         assertThat(stream(ORDINARY).download(20)).isEqualTo(20);
     }
 
-    /** It gives no credit, as one of an earlier release does not. */
+    /** It gives no credit. */
     @Test
     void aHopThatTakesNoFaresIsSentNoneAndTheOriginPaysOnlyAsFarAsItIsTaken() {
         mesh.takeFares(PLENTY);

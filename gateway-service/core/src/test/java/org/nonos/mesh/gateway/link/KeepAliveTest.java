@@ -9,13 +9,13 @@ import org.nonos.mesh.gateway.GatewayLimits;
 class KeepAliveTest {
     @ParameterizedTest
     @CsvSource({"false, false, 720, 20", "true, true, 720, 20", "true, false, 65, 70"})
-    void pingsInAnHourAndSecondsUntilADeadPeerIsGivenUp(boolean peerRests, boolean used, int pings, int seconds) {
+    void pingsInAnHourAndSecondsUntilADeadPeerIsGivenUp(boolean reads, boolean used, int pings, int seconds) {
         KeepAlive alive = new KeepAlive(GatewayLimits.defaults(), false, 0);
         long heard = 0;
         long now = 5_000;
         int counted = 0;
         for (; now <= 7_200_000; now += 5_000) {
-            KeepAlive.Due due = alive.look(peerRests, used, heard, now);
+            KeepAlive.Due due = alive.look(reads, used, heard, now);
             assertThat(due).isNotEqualTo(KeepAlive.Due.CLOSE);
             if (due == KeepAlive.Due.PING) {
                 heard = now;
@@ -23,7 +23,7 @@ class KeepAliveTest {
             }
         }
         assertThat(counted).isBetween(pings, pings + 1);
-        while (now < 8_000_000 && alive.look(peerRests, used, heard, now) != KeepAlive.Due.CLOSE) {
+        while (now < 8_000_000 && alive.look(reads, used, heard, now) != KeepAlive.Due.CLOSE) {
             now += 5_000;
         }
         assertThat(now - heard).isEqualTo(1_000L * seconds);

@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -14,14 +13,14 @@ import org.nonos.mesh.protocol.wire.Hashes;
 
 /**
  * The first frame in each direction: {@code version u8 | realm tag 8 | boot id 8 | dial sequence u63 | share 32 | count u8
- * | endpoints (length u16, text)}. Version 3 appends a {@link KeyOffer}; further bytes belong to newer versions and are skipped.
+ * | endpoints (length u16, text) | key offer}. Further bytes belong to newer versions and are skipped.
  *
  * @param realmTagHex the realm's tag, sixteen hexadecimal digits
  * @param bootId drawn at random when the sender's process started or lost an address: another one means that its old link is dead
  * @param dialSequence grows with every dial of the sender; only the dialler's counts. Ties between links are broken by it
  * @param share drawn at random for this link: the secret from which both ends make circuit ids is made of both shares
  * @param endpoints "host:port" where the sender accepts links, at most {@link #MAX_ENDPOINTS}; unproven
- * @param keyOffer from version 3 on; an {@link IdentityProof} follows if both ends make one
+ * @param keyOffer names the post-quantum key that the following {@link IdentityProof} must prove
  */
 public record Hello(
         int version,
@@ -30,16 +29,14 @@ public record Hello(
         long dialSequence,
         Bytes32 share,
         List<String> endpoints,
-        Optional<KeyOffer> keyOffer) {
+        KeyOffer keyOffer) {
 
-    public static final int VERSION = 2;
+    public static final int VERSION = 3;
     public static final int MAX_ENDPOINTS = 8;
     public static final int MAX_ENDPOINT_BYTES = 128;
 
     /** No honest HELLO is longer, newer versions' extra fields included. */
     public static final int MAX_BYTES = 4096;
-
-    private static final int KEY_OFFER_VERSION = 3;
 
     /**
      * {@code key hash 32 | has peer's key u8}.
@@ -57,19 +54,9 @@ public record Hello(
         endpoints = List.copyOf(endpoints);
     }
 
-    /** Without a post-quantum key. */
-    public Hello(
-            int version, String realmTagHex, long bootId, long dialSequence, Bytes32 share, List<String> endpoints) {
-        this(version, realmTagHex, bootId, dialSequence, share, endpoints, Optional.empty());
-    }
-
-    /** The same in version 3. */
-    public Hello with(KeyOffer offer) {
-        return new Hello(KEY_OFFER_VERSION, realmTagHex, bootId, dialSequence, share, endpoints, Optional.of(offer));
-    }
-
-    public static Hello of(Realm realm, long bootId, long dialSequence, Bytes32 share, List<String> endpoints) {
-        return new Hello(VERSION, realm.tagHex(), bootId, dialSequence, share, endpoints);
+    public static Hello of(
+            Realm realm, long bootId, long dialSequence, Bytes32 share, List<String> endpoints, KeyOffer keyOffer) {
+        return new Hello(VERSION, realm.tagHex(), bootId, dialSequence, share, endpoints, keyOffer);
     }
 
     /** The secret of a link: SHA-256 of {@code "nonos-mesh-v1/link-secret" | 0 | dialler's share | other share}. */
@@ -97,8 +84,7 @@ public record Hello(
                 .bytes32(share)
                 .u8(endpoints.size());
         endpoints.forEach(out::text);
-        keyOffer.ifPresent(offer -> out.bytes32(offer.keyHash()).u8(offer.hasPeerKey() ? 1 : 0));
-        return out.toArray();
+        return out.bytes32(keyOffer.keyHash()).u8(keyOffer.hasPeerKey() ? 1 : 0).toArray();
     }
 
     public static Decoded<Hello> decode(byte[] bytes) {
@@ -113,7 +99,7 @@ public record Hello(
         Bytes32 share = in.bytes32();
         int count = in.u8();
         if (version < VERSION) {
-            in.fail("bad-version", "version " + version + ", this node knows " + VERSION);
+            in.fail(LinkEnd.RELEASE_TOO_OLD.code(), "version " + version + ", this node knows " + VERSION);
         }
         if (count > MAX_ENDPOINTS) {
             in.fail("too-many-endpoints", count + " endpoints, at most " + MAX_ENDPOINTS);
@@ -122,9 +108,7 @@ public record Hello(
         for (int i = 0; i < count && !in.failed(); i++) {
             endpoints.add(in.text(MAX_ENDPOINT_BYTES));
         }
-        Optional<KeyOffer> offer = version >= KEY_OFFER_VERSION && in.remaining() > Bytes32.LENGTH
-                ? Optional.of(new KeyOffer(in.bytes32(), in.flag()))
-                : Optional.empty();
+        KeyOffer offer = new KeyOffer(in.bytes32(), in.flag());
         if (version > VERSION) {
             in.bytes(in.remaining());
         }

@@ -64,9 +64,9 @@ public enum LinkEnd {
 
     /** This machine has lost the address from which the link ran. */
     ADDRESS_LOST,
-    /** The peer's post-quantum key is pinned, and it offered none. */
-    PINNED_KEY_MISSING,
-    /** It offered another one. */
+    /** The peer speaks a version of the link protocol that this node no longer does. */
+    RELEASE_TOO_OLD,
+    /** The peer's post-quantum key is pinned, and it offered another one. */
     PINNED_KEY_CHANGED,
     /** It did not prove the post-quantum key that it offered. */
     POST_QUANTUM_PROOF,

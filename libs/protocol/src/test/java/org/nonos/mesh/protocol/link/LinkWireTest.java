@@ -15,15 +15,22 @@ import org.nonos.mesh.protocol.wire.Hashes;
 class LinkWireTest {
 
     private static final Bytes32 SHARE = Hashes.sha256(new byte[] {5});
-    private final Hello hello =
-            Hello.of(new Realm("nonos"), 0x0102030405060708L, 7, SHARE, List.of("192.0.2.1:40511", "[::1]:9"));
+    private static final Bytes32 KEY_HASH = Hashes.sha256(new byte[] {6});
+
+    private final Hello hello = Hello.of(
+            new Realm("nonos"),
+            0x0102030405060708L,
+            7,
+            SHARE,
+            List.of("192.0.2.1:40511", "[::1]:9"),
+            new Hello.KeyOffer(KEY_HASH, true));
 
     @Test
     void helloIsThisOnTheWire() {
-        String expected = "02" + new Realm("nonos").tagHex() + "0102030405060708" + "0000000000000007" + SHARE.hex()
+        String expected = "03" + new Realm("nonos").tagHex() + "0102030405060708" + "0000000000000007" + SHARE.hex()
                 + "02" + "000f"
                 + HexFormat.of().formatHex("192.0.2.1:40511".getBytes()) + "0007"
-                + HexFormat.of().formatHex("[::1]:9".getBytes());
+                + HexFormat.of().formatHex("[::1]:9".getBytes()) + KEY_HASH.hex() + "01";
         assertThat(HexFormat.of().formatHex(hello.encode())).isEqualTo(expected);
         assertThat(Hello.decode(hello.encode()).asOptional()).contains(hello);
     }
@@ -42,7 +49,7 @@ class LinkWireTest {
     void helloOfANewerVersionMayCarryMore() {
         byte[] longer = Arrays.copyOf(hello.encode(), hello.encode().length + 5);
         assertThat(Hello.decode(longer).refusalCode()).isEqualTo("trailing-bytes");
-        longer[0] = 3;
+        longer[0] = 4;
         assertThat(Hello.decode(longer).asOptional()).map(Hello::endpoints).contains(hello.endpoints());
     }
 
@@ -54,7 +61,7 @@ class LinkWireTest {
             byte[] bytes = new byte[random.nextInt(160)];
             random.nextBytes(bytes);
             if (bytes.length > 0) {
-                bytes[0] = (byte) random.nextInt(4);
+                bytes[0] = (byte) random.nextInt(5);
             }
             assertThat(Hello.decode(bytes)).as("seed %d", seed).isNotNull();
             assertThat(CertificateBinding.decode(bytes)).as("seed %d", seed).isNotNull();

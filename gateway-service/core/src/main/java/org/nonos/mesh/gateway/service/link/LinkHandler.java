@@ -158,14 +158,6 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void greet(ChannelHandlerContext context, NodeId proven, IdentityHandshake handshake) {
-        byte[] own = node.hello()
-                .with(opening.dialSequence(), share)
-                .with(handshake.offer())
-                .encode();
-        // An earlier release counts a link as up at our HELLO. If it may be refused, it should see a failed dial and
-        // back off.
-        boolean waits =
-                opening.inbound() && node.identity().pins().hashOf(proven).isPresent();
         expect(
                 context,
                 Stage.HELLO,
@@ -176,14 +168,15 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
                         refuse(context, refusal.get());
                         return;
                     }
-                    if (waits) {
-                        write(context, LinkMessage.HELLO, own);
-                    }
+
                     hello(context, proven, hello, handshake);
                 }));
-        if (!waits) {
-            write(context, LinkMessage.HELLO, own);
-        }
+        write(
+                context,
+                LinkMessage.HELLO,
+                node.hello()
+                        .with(opening.dialSequence(), share, handshake.offer())
+                        .encode());
     }
 
     static void write(ChannelHandlerContext context, LinkMessage message, byte[] payload) {
@@ -309,8 +302,6 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     /** Ends the connection if the frame is none. */
     private Optional<Hello> readHello(ChannelHandlerContext context, Frame frame) {
         if (is(frame, LinkMessage.KEY_PROOF)) {
-            // This end may have held its HELLO back. The empty answer tells the closed node that there is no key here.
-            write(context, LinkMessage.KEY_PROOF, new byte[0]);
             exclude(context, LinkEnd.REALM_KEY_NEEDED);
             return Optional.empty();
         }
@@ -321,7 +312,8 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         Decoded<Hello> hello = Hello.decode(frame.payload());
         if (!hello.isOk()) {
             node.refused(hello.refusalCode());
-            end(context, LinkEnd.BAD_HELLO);
+            LinkEnd named = LinkEnd.ofCode(hello.refusalCode());
+            end(context, named == LinkEnd.OTHER ? LinkEnd.BAD_HELLO : named);
         }
         return hello.asOptional();
     }
@@ -335,11 +327,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             return;
         }
         context.pipeline().get(FrameDecoder.class).allowFullFrames();
-        if (hello.keyOffer().isEmpty()) {
-            up(context, proven, hello);
-            return;
-        }
-        Hello.KeyOffer offer = hello.keyOffer().get();
+        Hello.KeyOffer offer = hello.keyOffer();
         expect(context, Stage.PROOF, frame -> {
             Optional<LinkEnd> refusal = is(frame, LinkMessage.IDENTITY)
                     ? handshake.checkProof(offer, frame.payload(), opening.inbound())
@@ -417,7 +405,9 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             case PROBE_ASK -> standing.serveProbe();
             case PROBE -> standing.probeArrived(frame.payload());
             case PROBE_RESULT -> standing.probeReported(frame.payload());
-            case RESTS -> standing.peerRests();
+            case RESTS -> {
+                // Every peer rests.
+            }
             case SHORT_CELL -> node.refused("bad-short-cell");
             case EVENTS -> node.listener().events(standing, frame.payload());
             case KEY_PROOF -> {

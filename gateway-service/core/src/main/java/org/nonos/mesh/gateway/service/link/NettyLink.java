@@ -84,7 +84,6 @@ final class NettyLink implements Link {
     private volatile boolean up = true;
     private volatile @Nullable LinkEnd reason;
     private volatile int rttMicros;
-    private volatile boolean peerRests;
     private volatile boolean used;
     private volatile boolean capped;
     private volatile boolean shortQueue;
@@ -150,10 +149,6 @@ final class NettyLink implements Link {
     @Override
     public Optional<Carrier> carrier() {
         return carrier;
-    }
-
-    void peerRests() {
-        peerRests = true;
     }
 
     /** This machine has slept, or its clock was set: the peer may be long gone. */
@@ -233,7 +228,7 @@ final class NettyLink implements Link {
         }
         ByteBuf buffer = channel.alloc().directBuffer(count * (FrameBytes.HEAD_BYTES + Cell.CELL_BYTES));
         for (int i = 0; i < count; i++) {
-            if (peerRests && ShortCells.fits(cells[i])) {
+            if (ShortCells.fits(cells[i])) {
                 FrameBytes.appendShortCell(buffer, cells[i]);
             } else {
                 FrameBytes.appendCell(buffer, cells[i]);
@@ -413,6 +408,7 @@ final class NettyLink implements Link {
             congestion.start();
             keepQueueShort();
         }
+        // Without this frame, a node of release 0.6.0 would ping every few seconds and send no short cells.
         send(new Frame(Layer.GATEWAY, LinkMessage.RESTS.wireNumber(), new byte[0]));
         askTime();
         ping();
@@ -424,9 +420,8 @@ final class NettyLink implements Link {
             return;
         }
         long now = node.now();
-        // While this end does not read, it cannot answer either, so it gives signs of life by itself.
         boolean reads = channel.config().isAutoRead();
-        KeepAlive.Due due = keepAlive.look(peerRests && reads, used, reads ? heardAtMillis.getAsLong() : now, now);
+        KeepAlive.Due due = keepAlive.look(reads, used, reads ? heardAtMillis.getAsLong() : now, now);
         used = false;
         boolean silent = due == KeepAlive.Due.CLOSE;
         boolean stuck = queued.get() > 0 && now - writtenAtMillis.get() > silenceMillis;

@@ -39,8 +39,8 @@ final class OwnHello {
         return Bytes32.of(share);
     }
 
-    Hello with(long dialSequence, Bytes32 share) {
-        return Hello.of(realm, bootId, dialSequence, share, endpoints);
+    Hello with(long dialSequence, Bytes32 share, Hello.KeyOffer offer) {
+        return Hello.of(realm, bootId, dialSequence, share, endpoints, offer);
     }
 
     boolean sharesRealmWith(Hello other) {

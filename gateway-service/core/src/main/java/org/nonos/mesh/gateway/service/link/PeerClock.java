@@ -27,7 +27,7 @@ final class PeerClock {
         this.node = node;
     }
 
-    /** One question at a time, so a peer of an earlier release is asked once. */
+    /** Only one question is open at a time. */
     synchronized Optional<Frame> question() {
         if (asking || node.now() < dueAtMillis) {
             return Optional.empty();

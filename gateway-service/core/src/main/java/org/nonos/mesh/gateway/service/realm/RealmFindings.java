@@ -20,8 +20,8 @@ public final class RealmFindings {
                         "Ask the mesh's operator for the key file, name it in mesh.realm-key-file or MESH_REALM_KEY_FILE, and start again.");
             case REALM_KEY_ABSENT ->
                 mismatch(
-                        "This mesh needs a key, and the other node has none: it is open, or runs release 0.4.0 or older.",
-                        "If it belongs to your mesh, upgrade it and set its mesh.realm-key-file. To use another mesh, name a new folder with --data, and set no key file.");
+                        "This mesh needs a key, and the other node has none.",
+                        "If it belongs to your mesh, set its mesh.realm-key-file. To use another mesh, name a new folder with --data, and set no key file.");
             default ->
                 mismatch(
                         "The keys differ: this node and the other have no realm key in common.",

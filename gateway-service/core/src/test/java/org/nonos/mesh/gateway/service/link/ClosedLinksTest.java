@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
+import org.nonos.mesh.gateway.identity.IdentityHandshake;
 import org.nonos.mesh.gateway.identity.PinTable;
 import org.nonos.mesh.gateway.identity.TestIdentities;
 import org.nonos.mesh.gateway.realm.TestKeys;
@@ -33,7 +34,8 @@ class ClosedLinksTest {
 
     private static final int ALICE = 1;
     private static final int BOB = 2;
-    private static final Hello HELLO = Hello.of(new Realm("test"), 1, 1, Bytes32.ZERO, List.of());
+    private static final Hello HELLO = Hello.of(
+            new Realm("test"), 1, 1, Bytes32.ZERO, List.of(), new Hello.KeyOffer(TestIdentities.keyHash(ALICE), false));
 
     private final HybridIdentity bobs = TestIdentities.of(BOB);
     private final TestNode bob = new TestNode(bobs, TestKeys.gate(1));
@@ -169,6 +171,10 @@ class ClosedLinksTest {
                 bob.links.replaceKeys(TestKeys.keys(2));
             }
             removed.send(LinkMessage.HELLO, HELLO.encode());
+            removed.send(
+                    LinkMessage.IDENTITY,
+                    new IdentityHandshake(TestIdentities.of(ALICE), bob.id(), removed.session())
+                            .prove(new Hello.KeyOffer(TestIdentities.keyHash(BOB), false)));
             if (!duringGreeting) {
                 removed.await(LinkMessage.PING);
                 bob.links.replaceKeys(TestKeys.keys(2));
@@ -182,7 +188,7 @@ class ClosedLinksTest {
         try (TestNode open = alice();
                 RawPeer peer = new RawPeer(BOB, open, HELLO)) {
             assertThat(List.of(peer.next().message(), peer.next().message()))
-                    .containsExactly(LinkMessage.HELLO.wireNumber(), LinkMessage.RESTS.wireNumber());
+                    .containsExactly(LinkMessage.HELLO.wireNumber(), LinkMessage.IDENTITY.wireNumber());
         }
     }
 

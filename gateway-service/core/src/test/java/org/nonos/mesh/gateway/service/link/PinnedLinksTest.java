@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,6 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 class PinnedLinksTest {
     private static final int ALICE = 1;
     private static final int BOB = 2;
-    private static final Hello EARLIER = Hello.of(new Realm("test"), 1, 1, Bytes32.ZERO, List.of());
     private final HybridIdentity bobs = TestIdentities.of(BOB);
     private final TestNode bob = new TestNode(bobs);
     private final NodeId aliceId = TestIdentities.key(ALICE).nodeId();
@@ -53,7 +53,7 @@ class PinnedLinksTest {
         }
         linkOnce(TestIdentities.of(ALICE));
         try (RawPeer peer = new RawPeer(ALICE, bob, offering(ALICE, false))) {
-            assertThat(Hello.decode(peer.await(LinkMessage.HELLO)).asOptional().flatMap(Hello::keyOffer))
+            assertThat(Hello.decode(peer.await(LinkMessage.HELLO)).asOptional().map(Hello::keyOffer))
                     .contains(new Hello.KeyOffer(TestIdentities.keyHash(BOB), true));
         }
     }
@@ -69,17 +69,20 @@ class PinnedLinksTest {
     }
 
     @Test
-    void anEarlierReleaseIsRefusedUntilTheNodeHasAskedToBeUnpinned() throws IOException {
-        linkOnce(TestIdentities.of(ALICE));
-        try (RawPeer stripped = new RawPeer(ALICE, bob, EARLIER)) {
-            assertThat(stripped.next().message()).isEqualTo(LinkMessage.GOODBYE.wireNumber());
-            assertRefused(LinkEnd.PINNED_KEY_MISSING);
+    void aHelloOfAnOlderVersionIsRefusedAsTooOld() throws IOException {
+        byte[] hello = offering(ALICE, false).encode();
+        byte[] withoutKey = Arrays.copyOf(hello, hello.length - Bytes32.LENGTH - 1);
+        withoutKey[0] = 2;
+        try (RawPeer old = new RawPeer(ALICE, bob)) {
+            old.send(LinkMessage.HELLO, withoutKey);
+            assertRefused(LinkEnd.RELEASE_TOO_OLD);
         }
+    }
+
+    @Test
+    void aGuestLinksAndLeavesNoPin() {
         linkOnce(TestIdentities.of(ALICE, ALICE, false));
-        try (RawPeer earlier = new RawPeer(ALICE, bob, EARLIER)) {
-            earlier.await(LinkMessage.PING);
-            assertThat(bob.links.find(aliceId)).isPresent();
-        }
+        assertThat(bobs.pins().all()).isEmpty();
     }
 
     @Test
@@ -102,7 +105,13 @@ class PinnedLinksTest {
     }
 
     private static Hello offering(int node, boolean hasPeerKey) {
-        return EARLIER.with(new Hello.KeyOffer(TestIdentities.keyHash(node), hasPeerKey));
+        return Hello.of(
+                new Realm("test"),
+                1,
+                1,
+                Bytes32.ZERO,
+                List.of(),
+                new Hello.KeyOffer(TestIdentities.keyHash(node), hasPeerKey));
     }
 
     private void linkOnce(HybridIdentity keys) {

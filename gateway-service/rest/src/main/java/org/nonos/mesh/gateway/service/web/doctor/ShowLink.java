@@ -29,7 +29,7 @@ final class ShowLink {
                 .orElseGet(() -> links.isDialling(peer)
                         ? new LinkJson("dialling", "This node is connecting to it.", "")
                         : links.lastFailure(peer)
-                                .map(this::explain)
+                                .map(ShowLink::explain)
                                 .orElse(new LinkJson(
                                         "none",
                                         "This node has not tried to connect to it. A node keeps only a few connections, and"
@@ -47,13 +47,8 @@ final class ShowLink {
                 "");
     }
 
-    private LinkJson explain(LinkEnd reason) {
-        // Release 0.4.0 closes without a word if it has pinned this node.
-        LinkJson link = reason == LinkEnd.CLOSED_BEFORE_HELLO && links.gate().isClosed()
-                ? failed(
-                        "It has closed the connection. This mesh needs a key, and it may have none.",
-                        "If it runs release 0.4.0 or older, upgrade it and set its mesh.realm-key-file.")
-                : failed(reason);
+    private static LinkJson explain(LinkEnd reason) {
+        LinkJson link = failed(reason);
         return new LinkJson(link.state(), link.sentence(), link.remedy(), reason.code());
     }
 
@@ -94,10 +89,8 @@ final class ShowLink {
                         "Something answers at its address, but a secure connection cannot be established.",
                         "On a public network, such as in a hotel or train, sign in with a browser first."
                                 + " Otherwise check both clocks.");
-            case PINNED_KEY_MISSING ->
-                failed(
-                        "This node has pinned a post-quantum key for it, but it did not present one.",
-                        "If its operator confirms a return to an earlier release, run mesh peers unpin; otherwise it is an impostor.");
+            case RELEASE_TOO_OLD ->
+                failed("It runs a release that is too old for this node.", "Ask its operator to upgrade it.");
             case PINNED_KEY_CHANGED, POST_QUANTUM_PROOF ->
                 failed(
                         "The post-quantum keys were not proved as expected, so somebody may be posing as one of the two nodes.",

@@ -216,7 +216,7 @@ public final class TicketTable {
         }
         LinkEnd failure =
                 network.dial(needsDial(mirror) ? List.of(mirror) : List.of()).get(mirror.node());
-        if (failure == LinkEnd.PINNED_KEY_CHANGED || failure == LinkEnd.PINNED_KEY_MISSING) {
+        if (failure == LinkEnd.PINNED_KEY_CHANGED) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.BAD_TICKET,
                     "The ticket contains a post-quantum key that differs from the one that its mirror has"
