@@ -44,7 +44,7 @@ public class DiscoveryAutoConfiguration {
 
     @Bean(destroyMethod = "close")
     DiscoveryDisk discoveryDisk(MeshProperties mesh) {
-        DataFolder folder = DataFolder.open(mesh.folder(Layer.DISCOVERY));
+        DataFolder folder = DataFolder.openUnchanged(mesh.folder(Layer.DISCOVERY));
         return new DiscoveryDisk(folder, folder.store(STORE_FILE));
     }
 

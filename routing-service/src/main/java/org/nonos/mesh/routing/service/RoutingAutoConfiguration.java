@@ -21,7 +21,7 @@ public class RoutingAutoConfiguration {
 
     @Bean(destroyMethod = "close")
     DataFolder routingDataFolder(MeshProperties mesh) {
-        return DataFolder.open(mesh.folder(Layer.ROUTING));
+        return DataFolder.openUnchanged(mesh.folder(Layer.ROUTING));
     }
 
     @Bean(destroyMethod = "close")

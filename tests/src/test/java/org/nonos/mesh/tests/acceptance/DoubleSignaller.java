@@ -69,7 +69,7 @@ final class DoubleSignaller {
                     copy.resolve(file),
                     java.nio.file.StandardCopyOption.COPY_ATTRIBUTES);
         }
-        return IdentityCustody.open(copy, null, new SecureRandom());
+        return IdentityCustody.open(copy, null, new SecureRandom(), List.of());
     }
 
     String ringRoot() {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.OptionalInt;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
@@ -36,7 +37,7 @@ final class Liar {
                 Files.copy(file, copy.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
-        try (IdentityCustody identity = IdentityCustody.open(copy, null, random)) {
+        try (IdentityCustody identity = IdentityCustody.open(copy, null, random, List.of())) {
             ReceiptIssuer issuer = new ReceiptIssuer(
                     identity.key().deriveSecret("proof-key"),
                     RealmTag.of(new Realm(node.client().send(NodeApi.status()).realm())),

@@ -29,6 +29,7 @@ import org.nonos.mesh.capsule.TestModules;
 import org.nonos.mesh.ctl.run.FreePorts;
 import org.nonos.mesh.gateway.service.link.PeerNames;
 import org.nonos.mesh.kit.store.DataFolder;
+import org.nonos.mesh.kit.store.DataFormat;
 
 /** What an operator does over the years, on two real nodes. The second has a quota of 1 MB. */
 class OperatingIT {
@@ -241,7 +242,7 @@ class OperatingIT {
         assertThat(Typed.launcher(folder, "config", "check"))
                 .matches(it -> it.status() == 78 && it.err().contains("link-port"));
         DataFolder.open(folder.resolve("layer")).close();
-        Files.writeString(folder.resolve("layer/format"), "6\n");
+        Files.writeString(folder.resolve("layer/format"), (DataFormat.CURRENT + 1) + "\n");
         assertThatThrownBy(() -> DataFolder.open(folder.resolve("layer"))).hasMessageContaining("later release");
     }
 

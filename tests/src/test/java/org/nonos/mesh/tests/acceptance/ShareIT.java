@@ -195,7 +195,7 @@ class ShareIT {
             Path copy = work.resolve("gateway" + node.number());
             // A file that the running node renames meanwhile makes cp complain.
             Typed.other("cp", "-a", node.folder().resolve("gateway"), copy);
-            try (IdentityCustody identity = IdentityCustody.open(copy, null, new SecureRandom())) {
+            try (IdentityCustody identity = IdentityCustody.open(copy, null, new SecureRandom(), List.of())) {
                 FileTables tables = ZoneDisk.open(copy, identity.key(), 0, 0, new SecureRandom(), () -> {})
                         .records();
                 Stream.of("directory", "mirrored", "audits")

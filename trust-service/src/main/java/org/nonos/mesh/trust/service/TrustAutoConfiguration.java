@@ -35,7 +35,7 @@ public class TrustAutoConfiguration {
 
     @Bean(destroyMethod = "close")
     DataFolder trustDataFolder(MeshProperties mesh) {
-        return DataFolder.open(mesh.folder(Layer.TRUST));
+        return DataFolder.openUnchanged(mesh.folder(Layer.TRUST));
     }
 
     @Bean

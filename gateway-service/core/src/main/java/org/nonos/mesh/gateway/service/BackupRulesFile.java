@@ -8,6 +8,7 @@ import org.nonos.mesh.gateway.service.feature.FeatureSettings;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.kit.store.DataFolder;
+import org.nonos.mesh.kit.store.DataFormat;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.backup.BackupRules;
 import org.nonos.mesh.protocol.realm.RealmKeys;
@@ -23,6 +24,7 @@ final class BackupRulesFile {
                     IdentityCustody.KEY_FILE,
                     "passphrase",
                     "realm",
+                    DataFormat.FILE,
                     RealmKeys.MARK_FILE,
                     MappingService.INVITED_FILE,
                     BackupRules.FILE),

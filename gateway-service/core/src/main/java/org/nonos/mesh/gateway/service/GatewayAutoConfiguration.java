@@ -36,6 +36,7 @@ import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.link.PeerNames;
+import org.nonos.mesh.gateway.service.migration.GatewayMigrations;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.gateway.service.network.NetworkWatch;
@@ -103,14 +104,18 @@ public class GatewayAutoConfiguration {
             GatewayProperties properties,
             HiddenMode hidden,
             List<FeatureSettings> features,
+            List<GatewayMigrations> migrations,
             Environment settings,
             SecureRandom gatewayRandom,
             Findings gatewayFindings) {
         hidden.check(mesh.folder(Layer.GATEWAY));
         RealmSpelling.record(settings);
         gatewayFindings.when(RealmSpelling.isKept(settings), GatewayStatus.keptRealm(mesh.meshRealm()));
-        IdentityCustody custody =
-                IdentityCustody.open(mesh.folder(Layer.GATEWAY), properties.passphraseFile(), gatewayRandom);
+        IdentityCustody custody = IdentityCustody.open(
+                mesh.folder(Layer.GATEWAY),
+                properties.passphraseFile(),
+                gatewayRandom,
+                GatewayMigrations.inOrder(migrations));
         hidden.mark(custody.folder().path());
         RealmKeyFile.mark(mesh);
         BackupRulesFile.write(custody.folder().path(), features);

@@ -8,11 +8,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Objects;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileLocks;
 import org.nonos.mesh.platform.file.PrivateFiles;
+import org.nonos.mesh.platform.migration.Migration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A layer's folder on the disk: mode 0700, held by one process at a time through a lock file.
@@ -22,8 +26,10 @@ import org.nonos.mesh.platform.file.PrivateFiles;
  */
 public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
+
     /**
-     * Creates the folder if need be, checks it and locks it.
+     * Creates the folder if need be, checks it and locks it. Its layer must call {@link #migrate} before it reads anything.
      *
      * @throws OperatorError when others may read it, when it cannot be written, or when another node holds it
      */
@@ -42,7 +48,7 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
             }
             signWithProcess(channel);
             try {
-                DataFormat.claim(path);
+                DataFormat.of(path);
             } catch (IOException | OperatorError e) {
                 channel.close();
                 throw e;
@@ -50,6 +56,39 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
             return new DataFolder(path, lock);
         } catch (IOException e) {
             throw unusable("the data folder " + path + " cannot be used", e, path);
+        }
+    }
+
+    /** Opens the folder of a layer that has no migrations, and records that its data is current. */
+    public static DataFolder openUnchanged(Path path) {
+        DataFolder folder = open(path);
+        try {
+            folder.migrate(List.of(), path);
+            return folder;
+        } catch (OperatorError e) {
+            folder.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Converts what an earlier release has stored here.
+     *
+     * @param steps are all steps of this layer, in order
+     * @throws OperatorError if the disk refuses a change; the next start then continues with the same step
+     */
+    public <T> void migrate(List<? extends Migration<? super T>> steps, T data) {
+        String what = "the data folder " + path + " cannot be used";
+        try {
+            int before = DataFormat.of(path);
+            DataFormat.migrate(path, steps, data);
+            if (before > 0 && before < DataFormat.CURRENT) {
+                LOG.info("converted {} from format {} to format {}", path, before, DataFormat.CURRENT);
+            }
+        } catch (IOException e) {
+            throw unusable(what, e, path);
+        } catch (StoreException e) {
+            throw unusable(what, e);
         }
     }
 

@@ -1,33 +1,54 @@
 package org.nonos.mesh.kit.store;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.platform.migration.Migration;
+import org.nonos.mesh.platform.migration.MigrationRunner;
+import org.nonos.mesh.platform.migration.NewerFormatException;
 
-/** The number in each layer's file {@code format}; docs/reference/compatibility.md lists them. A folder without one is of format 3 or older. */
-final class DataFormat {
-    static final int CURRENT = 5;
+/**
+ * The number in each layer's file {@code format}. All layers share one sequence of numbers, which docs/reference/compatibility.md
+ * lists. Releases up to 0.6.0 wrote 4 or nothing, whatever they had converted, so every step has a higher number.
+ */
+public final class DataFormat {
+
+    public static final String FILE = "format";
+
+    /** A new migration of any layer raises this number by one, and takes it. */
+    public static final int CURRENT = 16;
+
+    /** Converts nothing. It comes first so that release 0.6.0, which would drop private releases, refuses the folder from then on. */
+    private record ExcludeOldReleases() implements Migration<Object> {
+        @Override
+        public int format() {
+            return 5;
+        }
+
+        @Override
+        public void apply(Object data) {}
+    }
 
     private DataFormat() {}
 
-    /** @throws OperatorError where a later release has written the folder */
-    static void claim(Path folder) throws IOException {
-        Path file = folder.resolve("format");
-        String written = Files.exists(file)
-                ? Files.readString(file, StandardCharsets.ISO_8859_1).strip()
-                : "";
-        int format = written.matches("\\d{1,9}") ? Integer.parseInt(written) : 0;
-        if (format > CURRENT) {
-            throw new OperatorError(
-                    "data-format-newer",
-                    folder + " has format " + format + " of a later release, but this release reads only formats up to "
-                            + CURRENT + "; run that release, or restore a backup from before the upgrade");
+    /** @throws OperatorError if a later release has written the folder */
+    static int of(Path folder) throws IOException {
+        try {
+            return runner(folder).storedFormat();
+        } catch (NewerFormatException e) {
+            throw new OperatorError("data-format-newer", String.valueOf(e.getMessage()), e);
         }
-        if (format < CURRENT) {
-            Files.deleteIfExists(file);
-            DataFolder.createPrivateFile(file, (CURRENT + "\n").getBytes(StandardCharsets.US_ASCII));
-        }
+    }
+
+    static <T> void migrate(Path folder, List<? extends Migration<? super T>> steps, T data) throws IOException {
+        List<Migration<? super T>> all = new ArrayList<>(steps);
+        all.addFirst(new ExcludeOldReleases());
+        runner(folder).run(all, data);
+    }
+
+    private static MigrationRunner runner(Path folder) {
+        return new MigrationRunner(folder.resolve(FILE), CURRENT);
     }
 }

@@ -25,7 +25,7 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
 
     /** @throws OperatorError with one sentence when the folder is locked, open to others, or cannot be written */
     public static StateStorage open(Path path) {
-        DataFolder folder = DataFolder.open(path);
+        DataFolder folder = DataFolder.openUnchanged(path);
         try {
             ContentStore content = ContentStore.open(path.resolve("content"));
             return new StateStorage(folder, folder.store("state.db"), content);

@@ -6,19 +6,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.identity.Passphrase;
 import org.nonos.mesh.gateway.identity.SealedSeed;
 import org.nonos.mesh.gateway.identity.SealedSeed.Unsealed;
+import org.nonos.mesh.gateway.service.migration.GatewayData;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.platform.migration.Migration;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.secret.SecretText;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The identity key of this node and the lock on its folder. The folder is 0700, the files in it 0600, and the node does
@@ -38,13 +43,29 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
     }
 
     /**
-     * Opens the folder, and the key in it; makes both at the first start.
+     * Opens the folder, converts what an earlier release has stored there, and opens the key. The first start makes both.
      *
      * @param passphraseFile the operator's own, which replaces one beside the key; null: a random one is kept there
+     * @param migrations are the steps of the core and of all features, in order
      * @throws OperatorError with one sentence, for everything that an operator can mend
      */
-    public static IdentityCustody open(Path folderPath, @Nullable Path passphraseFile, SecureRandom random) {
+    public static IdentityCustody open(
+            Path folderPath,
+            @Nullable Path passphraseFile,
+            SecureRandom random,
+            List<Migration<GatewayData>> migrations) {
         DataFolder folder = DataFolder.open(folderPath);
+        try {
+            Supplier<IdentityKey> key = SingletonSupplier.of(() -> openKey(folderPath, passphraseFile, random))::obtain;
+            folder.migrate(migrations, new GatewayData(folderPath, key));
+            return new IdentityCustody(key.get(), folder, passphraseFile == null);
+        } catch (RuntimeException e) {
+            folder.close();
+            throw e;
+        }
+    }
+
+    private static IdentityKey openKey(Path folderPath, @Nullable Path passphraseFile, SecureRandom random) {
         try {
             // A passphrase that is drawn at random just now needs no stretching.
             Sealing first = passphraseFile == null && !Files.exists(folderPath.resolve(OWN_PASSPHRASE_FILE))
@@ -53,20 +74,14 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
             Path named = passphraseFile != null ? passphraseFile : ownPassphrase(folderPath, random);
             try (Passphrase passphrase = PassphraseFile.read(named)) {
                 Path file = folderPath.resolve(KEY_FILE);
-                IdentityKey key = Files.exists(file)
+                return Files.exists(file)
                         ? reopen(file, named, passphrase, random)
                         : create(file, named, passphrase, first, random);
-                return new IdentityCustody(key, folder, passphraseFile == null);
             }
         } catch (IOException e) {
-            folder.close();
             throw DataFolder.unusable("the identity key in " + folderPath + " cannot be used", e, folderPath);
         } catch (StoreException e) {
-            folder.close();
             throw DataFolder.unusable("the identity key in " + folderPath + " cannot be used", e);
-        } catch (RuntimeException e) {
-            folder.close();
-            throw e;
         }
     }
 

@@ -41,7 +41,7 @@ class IdentityCustodyTest {
     private final SecureRandom random = new SecureRandom();
 
     private NodeId open(Path passphrase) {
-        try (IdentityCustody custody = IdentityCustody.open(temp.resolve("gateway"), passphrase, random)) {
+        try (IdentityCustody custody = IdentityCustody.open(temp.resolve("gateway"), passphrase, random, List.of())) {
             return custody.key().nodeId();
         }
     }
@@ -140,7 +140,7 @@ class IdentityCustodyTest {
 
     @Test
     void oneFolderServesOneNodeAtATime() {
-        try (IdentityCustody held = IdentityCustody.open(temp.resolve("gateway"), null, random)) {
+        try (IdentityCustody held = IdentityCustody.open(temp.resolve("gateway"), null, random, List.of())) {
             assertThat(held.passphraseBesideKey()).isTrue();
             assertThatExceptionOfType(OperatorError.class)
                     .isThrownBy(() -> open(null))
