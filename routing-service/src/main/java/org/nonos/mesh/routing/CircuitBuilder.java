@@ -83,13 +83,7 @@ final class CircuitBuilder {
             out.add(new RoutingEffect.DialOrigin(circuit.handle, circuit.nextHop()));
             return Optional.empty();
         }
-        return shakeHands(
-                circuit,
-                relay.get(),
-                relay.get().onionKey().orElse(new byte[0]),
-                relay.get().takesUndatedHandshakes(),
-                clocks,
-                out);
+        return shakeHands(circuit, relay.get(), relay.get().onionKey().orElse(new byte[0]), clocks, out);
     }
 
     Optional<BuildOutcome> dialled(RoutingInput.OriginDialled dialled, Clocks clocks, Effects<RoutingEffect> out) {
@@ -100,27 +94,15 @@ final class CircuitBuilder {
         Optional<Relay> next = nodes.hop(circuit.nextHop());
         Optional<byte[]> key = next.flatMap(hop -> PeerRecords.onionKey(hop, dialled.record(), clocks.wallMillis()));
         return key.isPresent()
-                ? shakeHands(
-                        circuit,
-                        next.orElseThrow(),
-                        key.get(),
-                        PeerRecords.takesUndatedHandshakes(dialled.record()),
-                        clocks,
-                        out)
+                ? shakeHands(circuit, next.orElseThrow(), key.get(), clocks, out)
                 : failed(circuit, BuildFailure.ofHop("dialled-record"), true, clocks, out);
     }
 
     private Optional<BuildOutcome> shakeHands(
-            CircuitBuild circuit,
-            Relay relay,
-            byte[] onionKey,
-            boolean undated,
-            Clocks clocks,
-            Effects<RoutingEffect> out) {
-        byte[] message =
-                undated ? new byte[0] : CreateMessage.at(clocks.wallMillis()).encode();
+            CircuitBuild circuit, Relay relay, byte[] onionKey, Clocks clocks, Effects<RoutingEffect> out) {
+
         VerificationString verification = anchors.of(relay, clocks.wallMillis());
-        return switch (handshake.begin(circuit.nextHop(), onionKey, message, verification.bytes())) {
+        return switch (handshake.begin(circuit.nextHop(), onionKey, new byte[0], verification.bytes())) {
             case Decoded.Ok<CircuitHandshake.Pending>(CircuitHandshake.Pending pending) -> {
                 circuit.asked = new AskedHop(pending, verification.proven());
                 circuit.askedAtMillis = clocks.steadyMillis();

@@ -138,24 +138,19 @@ final class CreateResponder {
                 return Decoded.refused("handshake-type", "handshake type " + envelope.type() + " is not known");
             }
             byte[] request = envelope.handshake();
-            return handshake.answer(
-                    request, own, verifications, message -> admit(filter, request, message, nowMillis), keyBytes);
+            return handshake.answer(request, own, verifications, _ -> admit(filter, request, nowMillis), keyBytes);
         });
     }
 
-    /** Fresh and never seen: then our message back. */
-    private Decoded<byte[]> admit(ReplayFilter filter, byte[] request, byte[] message, long nowMillis) {
+    /** Returns this node's message for a request that is new. The origin's message means nothing, whatever it holds. */
+    private Decoded<byte[]> admit(ReplayFilter filter, byte[] request, long nowMillis) {
         byte[] mac = Arrays.copyOfRange(request, request.length - MAC_BYTES, request.length);
-        Decoded<ReplayFilter.Verdict> verdict = message.length == 0
-                ? Decoded.ok(filter.checkUndated(mac, nowMillis))
-                : CreateMessage.decode(message)
-                        .then(made -> Decoded.ok(filter.check(mac, made.madeAtMillis(), nowMillis)));
-        return verdict.then(it -> switch (it) {
-            case FRESH -> Decoded.ok(reply.encode());
-            case REPLAYED -> Decoded.refused("create-replayed", "this request was answered before");
-            case STALE -> Decoded.refused("create-stale", "the request was made more than five minutes from now");
-            case BEFORE_MEMORY -> Decoded.refused("create-before-memory", "made before this node began to remember");
-            case FULL -> Decoded.refused("create-filter-full", "too many requests in ten minutes");
-        });
+        ReplayFilter.Verdict verdict = filter.checkUndated(mac, nowMillis);
+        if (verdict == ReplayFilter.Verdict.FRESH) {
+            return Decoded.ok(reply.encode());
+        }
+        return verdict == ReplayFilter.Verdict.FULL
+                ? Decoded.refused("create-filter-full", "too many requests in ten minutes")
+                : Decoded.refused("create-replayed", "this request was answered before");
     }
 }

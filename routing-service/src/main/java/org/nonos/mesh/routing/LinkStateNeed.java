@@ -6,18 +6,12 @@ import org.nonos.mesh.routing.topology.Nodes;
 /** Whether anybody's paths still rest on this node's link-states. */
 final class LinkStateNeed {
 
-    /** A node that knows no roll may be back within this time. */
-    private static final long WAIT_MILLIS = 8 * 86_400_000L;
-    /** From here on link-states cost more than a mesh can pay for such nodes. */
-    private static final int TOO_MANY_NODES = 1_000;
-
     /** With so many relays, a node that starts has read the roll and found its doors within the grace. */
     private static final int LONG_ROLL = 64;
 
     private static final long GRACE_MILLIS = 60_000;
 
     private final Nodes nodes;
-    private long untilMillis = Long.MIN_VALUE;
     private long unservedSinceMillis = Long.MAX_VALUE;
 
     LinkStateNeed(Nodes nodes) {
@@ -25,13 +19,10 @@ final class LinkStateNeed {
     }
 
     boolean exists(RollUse use, RollSide roll, long steadyMillis) {
-        if (!nodes.allDial()) {
-            untilMillis = steadyMillis + WAIT_MILLIS;
-        }
         boolean served = use == RollUse.FIRST && roll.hasOwnEntry();
         unservedSinceMillis = served ? Long.MAX_VALUE : Math.min(unservedSinceMillis, steadyMillis);
         boolean waits = (roll.isReadingFirst() || nodes.listedRelays() >= LONG_ROLL)
                 && steadyMillis - unservedSinceMillis < GRACE_MILLIS;
-        return !served && !waits || steadyMillis < untilMillis && nodes.hops() + 1 < TOO_MANY_NODES;
+        return !served && !waits;
     }
 }

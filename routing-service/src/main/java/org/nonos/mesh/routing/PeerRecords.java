@@ -6,7 +6,6 @@ import java.util.Set;
 import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.bound.TokenBuckets;
 import org.nonos.mesh.protocol.core.Effects;
-import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -53,16 +52,9 @@ final class PeerRecords {
         }
     }
 
-    /** A node of an earlier release would not understand the question. */
     void linked(NodeId peer, Effects<RoutingEffect> out) {
         if (wanted.contains(peer)) {
-            boolean earlier = nodes.find(peer)
-                    .filter(node -> node.hasOnionKey() && !node.dials())
-                    .isPresent();
-            out.add(
-                    earlier
-                            ? new RoutingEffect.RefuseLink(peer)
-                            : new RoutingEffect.Send(peer, new RollMessage.AskRecord()));
+            out.add(new RoutingEffect.Send(peer, new RollMessage.AskRecord()));
         }
     }
 
@@ -94,15 +86,6 @@ final class PeerRecords {
                                 .map(line -> line.onionKeys().equals(RollLine.hashOf(key))
                                         || record.stamp().issuedAtMillis() > line.issuedMillis())
                                 .orElse(true)));
-    }
-
-    /** Of a record whose key was taken. */
-    static boolean takesUndatedHandshakes(byte[] encoded) {
-        return NodeRecord.peek(encoded)
-                .asOptional()
-                .filter(record ->
-                        Capability.UNDATED_HANDSHAKES.in(record.claim().facts().capabilities()))
-                .isPresent();
     }
 
     private static Optional<byte[]> onionKey(NodeRecord record) {

@@ -59,7 +59,7 @@ final class Recommendations {
             return;
         }
         List<NodeId> peers = nodes.linked().stream()
-                .filter(Relay::dials)
+                .filter(Relay::isHop)
                 .map(Relay::id)
                 .collect(Collectors.toCollection(ArrayList::new));
         if (!untold.isEmpty() && steadyMillis >= tellAtMillis) {

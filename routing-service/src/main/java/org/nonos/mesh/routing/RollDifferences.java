@@ -45,7 +45,7 @@ final class RollDifferences {
             return;
         }
         for (Relay peer : nodes.linked()) {
-            if (peer.dials() && told.add(peer.id())) {
+            if (peer.isHop() && told.add(peer.id())) {
                 out.add(new RoutingEffect.Send(peer.id(), new RollMessage.Digest(roll.digest())));
             }
         }

@@ -107,7 +107,7 @@ final class RollReader {
 
     private boolean begin(Clocks clocks, Effects<RoutingEffect> out) {
         List<Relay> open = new ArrayList<>(nodes.linked().stream()
-                .filter(peer -> peer.dials() && !asked.contains(peer.id()))
+                .filter(peer -> peer.isHop() && !asked.contains(peer.id()))
                 .toList());
         if (open.isEmpty()) {
             return false;

@@ -85,18 +85,9 @@ public sealed interface RoutingInput {
      */
     record RecordSeen(NodeId node, byte[] onionKey, List<String> endpoints, long capabilities) implements RoutingInput {
 
-        /** Of a relay that wants dated handshakes. */
-        public RecordSeen(NodeId node, byte[] onionKey, List<String> endpoints, boolean dials) {
-            this(
-                    node,
-                    onionKey,
-                    endpoints,
-                    Capability.bits(dials ? Set.of(Capability.RELAY, Capability.DIALS) : Set.of(Capability.RELAY)));
-        }
-
-        /** Of a node that knows no roll. */
+        /** Of a node that relays and takes no fares. */
         public RecordSeen(NodeId node, byte[] onionKey, List<String> endpoints) {
-            this(node, onionKey, endpoints, false);
+            this(node, onionKey, endpoints, Capability.bits(Set.of(Capability.RELAY)));
         }
     }
 

@@ -181,7 +181,7 @@ class AddressChecksTest {
     void guardsAreDrawnFromVerifiedNetworks() {
         IntStream.range(100, 250)
                 .forEach(i -> node.tell(new RoutingInput.RecordSeen(
-                        id(i), new byte[OnionKeys.PUBLIC_BYTES], List.of("13." + i + ".0.1:1"), true)));
+                        id(i), new byte[OnionKeys.PUBLIC_BYTES], List.of("13." + i + ".0.1:1"))));
         IntStream.range(100, 250).forEach(i -> node.line(i, "13." + i + ".0.1:1"));
         List<NodeId> first = node.guards();
         first.forEach(guard -> node.tell(new RoutingInput.TrustChanged(guard, TrustLevel.DISTRUSTED, 0)));

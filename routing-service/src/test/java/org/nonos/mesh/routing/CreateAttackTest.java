@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.nonos.mesh.routing.MiniMesh.asker;
 import static org.nonos.mesh.routing.MiniMesh.id;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +16,6 @@ import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.Envelope;
 import org.nonos.mesh.onion.handshake.NtorV3;
 import org.nonos.mesh.onion.handshake.OnionKeys;
-import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -34,20 +32,26 @@ class CreateAttackTest {
     private long seeds;
 
     @Test
-    void aReplayedOrOldCreateIsRefused() {
+    void aReplayedCreateIsRefused() {
         byte[] create = create(UNPROVEN);
         ask(1, create);
         ask(2, create);
-        byte[] old = create(UNPROVEN);
-        mesh.setClocks(7 * 60_000);
-        ask(2, old);
+
         assertThat(served()).isEqualTo(1);
-        assertThat(refusals()).containsExactly("create-replayed", "create-stale");
+        assertThat(refusals()).containsExactly("create-replayed");
+    }
+
+    /** Release 0.6.0 writes a date there if it has not read the relay's capabilities. */
+    @Test
+    void theOriginsMessageIsIgnored() {
+        ask(1, create(UNPROVEN, new byte[] {1, 0, 0, 0, 0}));
+
+        assertThat(served()).isEqualTo(1);
     }
 
     @Test
     void theClassicalHandshakeIsNeitherAnsweredNorOffered() {
-        byte[] message = CreateMessage.at(mesh.nowMillis()).encode();
+        byte[] message = new byte[0];
         byte[] classical = ok(new NtorV3(new Random(1)::nextBytes)
                         .begin(
                                 id(RELAY),
@@ -159,20 +163,16 @@ class CreateAttackTest {
     }
 
     @Test
-    void aClockThatJumpsReopensNothingAndServesAgain() {
+    void aClockThatJumpsStillKnowsAReplayAndServesNewRequests() {
         byte[] create = create(UNPROVEN);
         ask(1, create);
-        long before = mesh.nowMillis();
-        mesh.setClocks(40 * 60_000);
-        ask(1, create);
-        ask(1, create(UNPROVEN));
-        assertThat(refusals()).containsExactly("create-stale");
-        assertThat(served()).isEqualTo(2);
-        mesh.setClocks(before - mesh.nowMillis());
-        ask(2, create);
-        assertThat(served()).as("the replay").isEqualTo(2);
-        mesh.setClocks(before + 45 * 60_000 - mesh.nowMillis());
-        ask(2, create(UNPROVEN));
+        for (long jumpMillis : new long[] {40 * 60_000, -40 * 60_000}) {
+            mesh.setClocks(jumpMillis);
+            ask(1, create);
+            ask(2, create(UNPROVEN));
+        }
+
+        assertThat(refusals()).containsExactly("create-replayed", "create-replayed");
         assertThat(served()).isEqualTo(3);
     }
 
@@ -182,11 +182,7 @@ class CreateAttackTest {
         mesh.setClocks(30_000);
         mesh.closeCycle(List.of());
         long closed = MiniMesh.CYCLES.cycleAt(mesh.nowMillis()) - 1;
-        List<byte[]> recorded = new ArrayList<>();
-        // Origins whose clocks are right, and up to the most that is taken ahead.
-        for (long ahead = 0; ahead <= 5; ahead++) {
-            recorded.add(create(boundTo(RELAY, closed), mesh.nowMillis() + ahead * 60_000 - 30_000));
-        }
+        List<byte[]> recorded = List.of(create(boundTo(RELAY, closed)));
         recorded.forEach(create -> ask(1, create));
         assertThat(served()).isEqualTo(recorded.size());
 
@@ -202,23 +198,18 @@ class CreateAttackTest {
         assertThat(served()).isEqualTo(1);
     }
 
-    /** What stays open, as docs/spec/onion.md says: no anchor, and named the minute of the restart or a later one. */
+    /** This gap stays open, as docs/spec/onion.md says. */
     @Test
-    void afterARestartAnUnprovenRequestOfALaterMinuteIsAnsweredOnceAndOneOfAnEarlierNever() {
+    void afterARestartAnUnprovenRequestIsAnsweredOnceMore() {
         byte[] before = create(UNPROVEN);
-        byte[] ahead = create(UNPROVEN, mesh.nowMillis() + 4 * 60_000);
         ask(1, before);
-        ask(1, ahead);
-        assertThat(served()).isEqualTo(2);
-        mesh.setClocks(60_000);
+
         restart();
-        for (int minute = 0; minute < 12; minute++) {
-            ask(2, before);
-            ask(3, ahead);
-            mesh.setClocks(60_000);
-        }
+        ask(2, before);
+        ask(3, before);
+
         assertThat(served()).isEqualTo(1);
-        assertThat(refusals()).contains("create-before-memory", "create-replayed", "create-stale");
+        assertThat(refusals()).containsExactly("create-replayed");
     }
 
     private void restart() {
@@ -274,17 +265,12 @@ class CreateAttackTest {
     }
 
     private byte[] create(VerificationString verification) {
-        return create(verification, mesh.nowMillis());
+        return create(verification, new byte[0]);
     }
 
-    /** @param madeAtMillis by the clock of its origin */
-    private byte[] create(VerificationString verification, long madeAtMillis) {
+    private byte[] create(VerificationString verification, byte[] message) {
         byte[] request = ok(new CircuitHandshake(new Random(++seeds)::nextBytes)
-                        .begin(
-                                id(RELAY),
-                                mesh.keys.get(RELAY).publicKey(),
-                                CreateMessage.at(madeAtMillis).encode(),
-                                verification.bytes()))
+                        .begin(id(RELAY), mesh.keys.get(RELAY).publicKey(), message, verification.bytes()))
                 .request();
         return new Envelope(Envelope.HYBRID, request).encode();
     }
@@ -310,21 +296,12 @@ class CreateAttackTest {
     }
 
     @Test
-    void aRelayThatNeedsNoDateIsToldNoneAndStillKnowsAReplay() {
-        for (int node = 1; node <= RELAY; node++) {
-            mesh.give(
-                    0,
-                    new RoutingInput.RecordSeen(
-                            id(node),
-                            mesh.keys.get(node).publicKey(),
-                            List.of(),
-                            Capability.bits(Set.of(Capability.RELAY, Capability.UNDATED_HANDSHAKES))));
-        }
+    void anOriginSendsNoDateAndTheRelayStillKnowsAReplay() {
         mesh.give(0, new RoutingInput.Acquire(asker(1), id(RELAY), Set.of()));
         assertThat(mesh.lent(0)).hasSize(1);
         byte[] sent =
                 mesh.effects(0, RoutingEffect.ExtendOrigin.class).getLast().handshake();
-        assertThat(sent).hasSize(create(UNPROVEN).length - CreateMessage.at(0).encode().length);
+        assertThat(sent).hasSize(create(UNPROVEN).length);
         mesh.setClocks(9 * 60_000);
         ask(1, sent);
         assertThat(refusals()).containsExactly("create-replayed");

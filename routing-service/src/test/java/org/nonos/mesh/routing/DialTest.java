@@ -32,8 +32,8 @@ class DialTest {
     @Test
     void onlyAddressesOnTheRollAreDialledWhateverRecordsSay() {
         for (int node : List.of(15, 30)) {
-            relay.tell(new RoutingInput.RecordSeen(
-                    id(node), new byte[OnionKeys.PUBLIC_BYTES], List.of("203.0.113.9:80"), true));
+            relay.tell(
+                    new RoutingInput.RecordSeen(id(node), new byte[OnionKeys.PUBLIC_BYTES], List.of("203.0.113.9:80")));
         }
         assertThat(want(15)).containsExactly(RollNode.address(15));
         assertRefused(30, "dial-unlisted");

@@ -101,7 +101,7 @@ class DowngradeTest {
                     .begin(
                             id(DESTINATION),
                             new MiniMesh(4, 42).keys.get(DESTINATION).publicKey(),
-                            CreateMessage.at(1_800_000_000_000L).encode(),
+                            new byte[0],
                             VerificationString.unproven(new Realm("test")).bytes())
                     .asOptional()
                     .orElseThrow()

@@ -112,12 +112,6 @@ class LargeMeshTest {
     }
 
     @Test
-    void aGuardThatKnowsNoRollIsNotAskedToDial() {
-        IntStream.rangeClosed(1, RollNode.LINKED).forEach(peer -> node.record(peer, false));
-        assertThat(node.pathTo(20)).isEmpty();
-    }
-
-    @Test
     void aNodeWithoutALineIsReachedByTheDoorsOfItsNewestList() {
         assertThat(node.pathTo(30)).isEmpty();
         doorsOf(30, node.nowMillis(), id(15), id(16));
@@ -222,19 +216,6 @@ class LargeMeshTest {
                         .storers()
                         .all())
                 .hasSize(100);
-    }
-
-    @Test
-    void linkStatesComeBackForANodeThatKnowsNoRollAndStayEightDaysLonger() {
-        node.record(50, false);
-        assertThat(linkStatesInAnHour(node)).isEqualTo(12);
-        node.tell(new RoutingInput.RecordGone(id(50)));
-        for (int day = 0; day < 8; day++) {
-            assertThat(linkStatesInAnHour(node)).isEqualTo(12);
-            IntStream.rangeClosed(1, RollNode.LISTED).forEach(relay -> node.line(relay, RollNode.address(relay)));
-            node.time.passMillis(23 * HOUR);
-        }
-        assertThat(linkStatesInAnHour(node)).isZero();
     }
 
     @Test

@@ -229,8 +229,7 @@ final class MiniMesh {
                 loops.keySet().stream()
                         .filter(other -> other != node)
                         .forEach(other -> send(other, new RoutingInput.LinkStateIn(publish.encoded())));
-            case RoutingEffect.Send(NodeId peer, RollMessage message)
-            when message instanceof RollMessage.AskLinkStates || message instanceof RollMessage.LinkStates ->
+            case RoutingEffect.Send(NodeId peer, RollMessage message) ->
                 loops.keySet().stream()
                         .filter(other -> id(other).equals(peer))
                         .forEach(other ->

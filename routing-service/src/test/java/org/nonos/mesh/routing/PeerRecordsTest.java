@@ -62,12 +62,10 @@ class PeerRecordsTest {
     }
 
     @Test
-    void noRecordComesOfWhoIsUnlistedOfAnEarlierReleaseOrAnswersWithAnothers() {
-        relay.record(3, false);
+    void noRecordComesOfWhoIsUnlistedOrAnswersWithAnothers() {
         relay.tell(new RoutingInput.RecordWanted(id(2)));
 
         assertThat(after(new RoutingInput.RecordWanted(id(30)))).startsWith(new RoutingEffect.RefuseLink(id(30)));
-        assertThat(after(new RoutingInput.RecordWanted(id(3)))).containsExactly(new RoutingEffect.RefuseLink(id(3)));
         assertThat(after(frame(2, new RollMessage.OwnRecord(record(4, 0, 0)))))
                 .containsExactly(new RoutingEffect.RefuseLink(id(2)));
     }

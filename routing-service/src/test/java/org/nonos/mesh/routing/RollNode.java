@@ -65,7 +65,7 @@ final class RollNode {
         loop = new SimulatedLoop<>(skipsTicks ? core : neverIdle, disk, host.start(), this::carryOut);
         tell(new RoutingInput.CircuitLineUp());
         tell(new RoutingInput.OnionKeysReady(OnionKeys.of(id(0), new byte[32])));
-        IntStream.range(1, known).forEach(node -> record(node, true));
+        IntStream.range(1, known).forEach(node -> record(node));
         IntStream.rangeClosed(1, LINKED).forEach(node -> tell(new RoutingInput.LinkUp(id(node), address(node))));
         IntStream.rangeClosed(1, LISTED).forEach(node -> line(node, address(node)));
         loop.repeat(new RoutingInput.Tick(), 250);
@@ -84,9 +84,8 @@ final class RollNode {
         loop.tell(input);
     }
 
-    void record(int node, boolean dials) {
-        tell(new RoutingInput.RecordSeen(
-                id(node), ONION_KEY, node > LISTED ? List.of() : List.of(address(node)), dials));
+    void record(int node) {
+        tell(new RoutingInput.RecordSeen(id(node), ONION_KEY, node > LISTED ? List.of() : List.of(address(node))));
     }
 
     void line(int node, String address) {

@@ -263,7 +263,6 @@ class RollSideTest {
             for (int peer = 0; peer < PEERS; peer++) {
                 if (peer != number) {
                     node.nodes.record(key(peer).nodeId(), new byte[32], List.of());
-                    node.nodes.dials(key(peer).nodeId(), true);
                     node.nodes.linkUp(key(peer).nodeId(), "1" + peer + ".0.0.1:1");
                 }
             }

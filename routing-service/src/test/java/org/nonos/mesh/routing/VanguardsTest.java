@@ -136,16 +136,6 @@ class VanguardsTest {
     }
 
     @Test
-    void thoseThatStopDiallingAreReplaced() {
-        Set<NodeId> kept = secondHops("blog");
-        IntStream.rangeClosed(1, RollNode.LISTED)
-                .filter(node -> kept.contains(id(node)))
-                .forEach(node -> host.record(node, false));
-
-        assertThat(secondHops("blog")).hasSize(4).doesNotContainAnyElementsOf(kept);
-    }
-
-    @Test
     @Tag("slow")
     void theyOutlastARestartAndExpireWithinTwelveDays() {
         Set<NodeId> kept = secondHops("blog");

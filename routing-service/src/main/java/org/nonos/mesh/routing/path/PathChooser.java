@@ -166,13 +166,6 @@ public final class PathChooser {
         return nodes.find(id);
     }
 
-    /** Whether one of the guards that are linked can reach any relay of the roll. */
-    boolean aGuardDials(long nowMillis) {
-        return guards.inOrder(nowMillis).stream()
-                .flatMap(guard -> find(guard).stream())
-                .anyMatch(guard -> guard.linked() && guard.dials());
-    }
-
     Nodes nodes() {
         return nodes;
     }

@@ -51,15 +51,10 @@ final class PathDraw {
         return switch (chooser.rollUse()) {
             case NONE -> overEdges(firsts, apart);
             case FALLBACK -> overEdges(firsts, apart).or(() -> roll.full(firsts, apart));
-            case FIRST ->
-                roll.full(firsts, apart)
-                        .or(() -> chooser.aGuardDials(nowMillis)
-                                ? roll.towardsEdges(firsts, this::neighbours, apart)
-                                : overEdges(firsts, apart));
+            case FIRST -> roll.full(firsts, apart).or(() -> roll.towardsEdges(firsts, this::neighbours, apart));
         };
     }
 
-    /** Relays of earlier releases lie on edges too, and cannot be asked for a record. */
     private Optional<List<NodeId>> overEdges(List<Relay> firsts, Apart apart) {
         return last.hasOnionKey() ? threeHops(firsts, apart).or(() -> fourHops(firsts, apart)) : Optional.empty();
     }

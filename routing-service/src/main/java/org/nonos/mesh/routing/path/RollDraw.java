@@ -66,10 +66,10 @@ final class RollDraw {
     }
 
     private Optional<Relay> first(List<Relay> firsts, Apart apart) {
-        List<Relay> dialling = firsts.stream()
-                .filter(first -> first.dials() && chooser.areApart(first, last, apart))
+        List<Relay> usable = firsts.stream()
+                .filter(first -> chooser.areApart(first, last, apart))
                 .toList();
-        return (dialling.size() < 2 ? dialling.stream().findFirst() : Optional.of(chooser.pick(dialling)))
+        return (usable.size() < 2 ? usable.stream().findFirst() : Optional.of(chooser.pick(usable)))
                 .filter(first -> hasSecondHop(first, apart));
     }
 
@@ -96,7 +96,6 @@ final class RollDraw {
     private boolean canFollow(Relay first, Relay node, Apart apart) {
         return constraints.allowsSecondHop(node.id())
                 && serves(node)
-                && node.dials()
                 && first.canDial(node)
                 && areApart(node, first, apart)
                 && areApart(node, last, apart);

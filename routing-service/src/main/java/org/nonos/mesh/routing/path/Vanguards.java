@@ -100,7 +100,7 @@ public final class Vanguards {
     private Stream<Relay> behindFirstGuard(List<NodeId> guards) {
         return guards.stream()
                 .flatMap(id -> chooser.find(id).stream())
-                .filter(guard -> guard.linked() && guard.dials())
+                .filter(guard -> guard.linked() && guard.isHop())
                 .limit(1)
                 .flatMap(guard -> chooser
                         .nodes()
@@ -111,7 +111,7 @@ public final class Vanguards {
     }
 
     private boolean isListed(Relay relay) {
-        return relay.isListedRelay() && relay.dials() && chooser.canRelay(relay);
+        return relay.isListedRelay() && chooser.canRelay(relay);
     }
 
     /** Only relays that have left the roll, dial nobody or are distrusted lose their place early. */

@@ -54,7 +54,6 @@ public final class Nodes {
     private int hops;
     private int listed;
     private int listedRelays;
-    private int notDialling;
     private final DoorTable doors;
     private int localLinks;
     private boolean hidden;
@@ -71,8 +70,6 @@ public final class Nodes {
     public Nodes(NodeId self, int limit) {
         this.self = self;
         this.own = blank(self);
-        own.dials = true;
-        own.undated = true;
         this.limit = limit;
         this.doors = new DoorTable(limit, id -> id.equals(self) || byId.containsKey(id));
     }
@@ -281,11 +278,6 @@ public final class Nodes {
         return listedRelays;
     }
 
-    /** Whether no known node depends on link-states. */
-    public boolean allDial() {
-        return notDialling == 0;
-    }
-
     /** Whether this node has named it as a door. */
     public boolean isOwnDoor(NodeId id) {
         return doors.find(self).filter(list -> list.doors().contains(id)).isPresent();
@@ -361,29 +353,16 @@ public final class Nodes {
 
     /** @param bits of {@link Capability}, from its record */
     public void capabilities(NodeId id, long bits) {
-        dials(id, Capability.DIALS.in(bits));
         find(id).ifPresent(node -> {
             version += node.relays == Capability.RELAY.in(bits) ? 0 : 1;
             node.relays = Capability.RELAY.in(bits);
             node.lowestFare = Fares.lowestIn(bits);
             node.capabilities = bits;
-            node.undated = Capability.UNDATED_HANDSHAKES.in(bits);
         });
     }
 
     public void bandwidthClass(NodeId id, int claimed) {
         find(id).ifPresent(node -> node.bandwidthClass = claimed);
-    }
-
-    /** Whether the node's record says that it dials for others. */
-    public void dials(NodeId id, boolean dials) {
-        Relay node = byId.get(id);
-        if (node != null && node.dials != dials) {
-            version++;
-            count(node, -1);
-            node.dials = dials;
-            count(node, 1);
-        }
     }
 
     /** Who told us of a node whose record we hold. */
@@ -542,7 +521,6 @@ public final class Nodes {
         hops += node.isHop() && !node.guest ? by : 0;
         listed += node.isListed() ? by : 0;
         listedRelays += node.isListedRelay() ? by : 0;
-        notDialling += node.hasOnionKey() && !node.dials ? by : 0;
         localLinks += node.linked && node.linkIsLocal ? by : 0;
     }
 }

@@ -44,9 +44,7 @@ public final class Relay {
     long verifiedSinceMillis;
     int bandwidthClass;
     AddressScope lineScope = AddressScope.IPV4;
-    boolean dials;
     boolean relays = true;
-    boolean undated;
     int lowestFare;
     long capabilities;
     boolean linkIsLocal;
@@ -151,11 +149,6 @@ public final class Relay {
         return bandwidthClass;
     }
 
-    /** Whether it extends circuits to nodes on the roll with which it has no link. */
-    public boolean dials() {
-        return hasOnionKey() ? dials : line != null;
-    }
-
     /** False where its operator does not want it to. */
     public boolean relays() {
         return relays;
@@ -175,11 +168,6 @@ public final class Relay {
         return line == null ? ZoneRoles.NONE : line.zoneRoles();
     }
 
-    /** Whether it answers handshakes that do not say when they were made. */
-    public boolean takesUndatedHandshakes() {
-        return undated;
-    }
-
     /** It is on the roll, and its operator lets it relay. */
     public boolean isListedRelay() {
         return line != null && line.relays();
@@ -192,7 +180,7 @@ public final class Relay {
 
     /** Whether it would open a link to the other for a circuit. */
     public boolean canDial(Relay other) {
-        return dials() && other.isListed() && (other.scope() == AddressScope.IPV4 || other.scope() == scope());
+        return isHop() && other.isListed() && (other.scope() == AddressScope.IPV4 || other.scope() == scope());
     }
 
     /** By the address that we see, or else by the one at which others dial it, or else by its record's. A private address in a record says nothing

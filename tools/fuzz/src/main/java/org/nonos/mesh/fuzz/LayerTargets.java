@@ -16,7 +16,6 @@ import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.routing.CreateMessage;
 import org.nonos.mesh.routing.CreatedMessage;
 import org.nonos.mesh.routing.RollMessage;
 import org.nonos.mesh.state.message.MessageFraming;
@@ -39,7 +38,7 @@ final class LayerTargets {
     private LayerTargets() {}
 
     static List<Target<?>> all() {
-        return List.of(gossip(), trust(), fees(), slot(), create(), created(), roll(), roots(), stream(), framing());
+        return List.of(gossip(), trust(), fees(), slot(), created(), roll(), roots(), stream(), framing());
     }
 
     private static Target<GossipFrame> gossip() {
@@ -169,12 +168,6 @@ final class LayerTargets {
         return Target.of("created-message", 48, CreatedMessage::decode, "CreatedMessage.decode")
                 .holding(Oracle.canonical(CreatedMessage::encode))
                 .seededWith(new CreatedMessage(7, Samples.hash(113)).encode());
-    }
-
-    private static Target<CreateMessage> create() {
-        return Target.of("create-message", 16, CreateMessage::decode, "CreateMessage.decode")
-                .holding(Oracle.canonical(CreateMessage::encode))
-                .seededWith(CreateMessage.at(Samples.TIME).encode());
     }
 
     private static Target<RootsFrame> roots() {

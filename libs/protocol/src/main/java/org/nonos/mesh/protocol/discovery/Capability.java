@@ -10,11 +10,11 @@ public enum Capability {
     STORE(1, true),
     GOSSIP(2, true),
     VERIFY_CHAUM_PEDERSEN(3, true),
-    /** It is on the roll where it can be, and dials for the circuits of others. */
+    /** It dials for the circuits of others. Every node sets this bit, and only release 0.6.0 reads it. */
     DIALS(4, false),
     /** It keeps records by place; no node does yet. */
     KEEPS_BY_PLACE(5, false),
-    /** It answers handshakes that do not say when they were made. */
+    /** It answers handshakes that carry no date. Every node sets this bit, and only release 0.6.0 reads it. */
     UNDATED_HANDSHAKES(6, false),
     /** It keeps heads of zones. Set together with {@link #STORE}. */
     ZONE_DIRECTORY(9, false),

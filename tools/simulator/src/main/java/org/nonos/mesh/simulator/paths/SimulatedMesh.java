@@ -155,7 +155,7 @@ final class SimulatedMesh {
             if (lures && node == LURE) {
                 continue;
             }
-            nodes.dials(id(node), true);
+
             roll.add(new RollLine(
                     id(node),
                     START_MILLIS / 60_000,
