@@ -1,15 +1,11 @@
 package org.nonos.mesh.gateway.follow;
 
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.nonos.mesh.gateway.signal.SignalInbox;
 import org.nonos.mesh.gateway.signal.Sleep;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.FollowPause;
 import org.nonos.mesh.zone.rollout.RolloutDriver;
@@ -19,8 +15,6 @@ import org.nonos.mesh.zone.rollout.RolloutDriver;
  * newer version can end a fetch that hangs.
  */
 final class FollowLoops<F extends LabelFollow> {
-
-    private static final int MAX_REMEMBERED_MANIFESTS = 64;
 
     /** A node may need some minutes for its first links, so this many of its first lookups are repeated without backing off. */
     private static final int QUICK_RETRIES = 36;
@@ -40,8 +34,6 @@ final class FollowLoops<F extends LabelFollow> {
     private final FollowSignals signals;
     private final CandidateFetcher candidates;
     private final Runnable unsubscribe;
-    private final Map<String, Boolean> heard = new BoundedMap<>(MAX_REMEMBERED_MANIFESTS);
-    private final AtomicBoolean reacting = new AtomicBoolean();
     private Optional<LabelSource.Lookup> last = Optional.empty();
     private int quickRetriesLeft = QUICK_RETRIES;
     private long nextLookupForVisitorMillis = Long.MIN_VALUE;
@@ -172,31 +164,6 @@ final class FollowLoops<F extends LabelFollow> {
         listener.wake();
         fetcher.wake();
         carrier.wake();
-    }
-
-    /** A publisher of release 0.4.0 sends no signals, so her manifest is a reason to watch the label. */
-    synchronized void heardOf(String series, String capsuleId) {
-        if (driver.status()
-                        .state()
-                        .releases()
-                        .anyMatch(it -> it.details().series().equals(series))
-                && heard.put(capsuleId, true) == null
-                && !reacting.getAndSet(true)) {
-            context.executor()
-                    .afterMillis(
-                            follow.spec().terms().listed() ? 0 : context.jitter(SignalInbox.MAX_HIDDEN_REACTION_MILLIS),
-                            () -> {
-                                reacting.set(false);
-                                if (driver.status()
-                                        .state()
-                                        .wanted()
-                                        .filter(it -> it.capsule().hex().equals(capsuleId))
-                                        .isEmpty()) {
-                                    pause.expectNews();
-                                    watcher.wake();
-                                }
-                            });
-        }
     }
 
     /** Reads the label once, and returns when the next lookup is due. */

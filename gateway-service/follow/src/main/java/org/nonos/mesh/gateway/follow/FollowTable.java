@@ -330,11 +330,6 @@ public final class FollowTable {
         return parts.inbox();
     }
 
-    /** Tells the follows of a manifest that gossip is bringing to every node. It does not block. */
-    public void heardOf(String series, String capsuleId) {
-        follows.values().forEach(it -> it.heardOf(series, capsuleId));
-    }
-
     /** Returns the link that the follows have for a zone's name, unless they disagree about the zone. It does not block. */
     public Optional<ZoneLink> linkOf(Petname zone) {
         List<ZoneLink> links = follows.values().stream()

@@ -10,8 +10,6 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.gateway.service.zone.disk.FileTables;
 import org.nonos.mesh.gateway.zone.InlineExecutor;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -31,7 +29,6 @@ class FollowLoopsTest {
 
     private final VirtualTime time = new VirtualTime();
     private final List<Long> lookups = new ArrayList<>();
-    private long changeAtMillis = Long.MAX_VALUE;
     private boolean offline;
     private int fullLookups;
     private int waits;
@@ -77,27 +74,19 @@ class FollowLoopsTest {
             throw new ZoneFailure(ZoneFailure.Reason.NOT_FOUND, "The node has no link.");
         }
         fullLookups += recheck ? 0 : 1;
-        int revision = revision();
         return new LabelSource.Lookup(
                 new Sighting(
                         Hashes.sha256(),
-                        new ZoneVersion(1, revision),
+                        new ZoneVersion(1, 1),
                         0,
                         Long.MAX_VALUE,
-                        Optional.of(Hashes.sha256(new byte[revision])),
+                        Optional.of(Hashes.sha256(new byte[1])),
                         true),
                 () -> {
                     waits++;
-                    time.passMillis(
-                            revision == 1
-                                    ? Math.clamp(changeAtMillis - time.nowMillis(), 0, MIRROR_WAIT_MILLIS)
-                                    : MIRROR_WAIT_MILLIS);
-                    return Optional.of(revision() > revision);
+                    time.passMillis(MIRROR_WAIT_MILLIS);
+                    return Optional.of(false);
                 });
-    }
-
-    private int revision() {
-        return time.nowMillis() < changeAtMillis ? 1 : 2;
     }
 
     private void watchFor(long millis) {
@@ -108,39 +97,12 @@ class FollowLoopsTest {
     }
 
     @Test
-    void aQuietFollowOnlyRechecksAndIgnoresOtherManifests() {
+    void aQuietFollowOnlyRechecks() {
         followUntilQuiet("seed");
-        loops.heardOf("stranger/site", "a");
-        loops.heardOf("publisher/other", "b");
         watchFor(4 * Intervals.HOUR);
 
         assertThat(lookups).hasSizeBetween(9, 15);
         assertThat(fullLookups + waits).isZero();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"seed, 0, 1", "start, 3000, 6000"})
-    void aManifestWakesAQuietFollowWhichThenWaitsForTheLabel(String action, long minMillis, long maxMillis) {
-        followUntilQuiet(action);
-        long heardAtMillis = time.nowMillis() + Intervals.MINUTE;
-        changeAtMillis = heardAtMillis + 20 * Intervals.SECOND;
-        time.afterMillis(Intervals.MINUTE, () -> loops.heardOf("publisher/site", "a"));
-        watchFor(2 * Intervals.MINUTE);
-
-        assertThat(lookups.get(1) - heardAtMillis).isBetween(minMillis, maxMillis);
-        assertThat(lookups.get(2)).isEqualTo(changeAtMillis);
-    }
-
-    @Test
-    void aRepeatedManifestWithoutANewLabelCostsOneMinuteOfWaiting() {
-        followUntilQuiet("seed");
-        for (int minute = 1; minute < 30; minute++) {
-            time.afterMillis(minute * Intervals.MINUTE, () -> loops.heardOf("publisher/site", "a"));
-        }
-        watchFor(Intervals.HOUR);
-
-        assertThat(waits).isEqualTo(3);
-        assertThat(fullLookups).as("in case the mirror has missed the version").isEqualTo(3);
     }
 
     @Test

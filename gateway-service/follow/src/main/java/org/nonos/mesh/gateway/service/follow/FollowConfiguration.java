@@ -9,7 +9,6 @@ import org.nonos.mesh.gateway.follow.ReportBoard;
 import org.nonos.mesh.gateway.follow.TypedLabel;
 import org.nonos.mesh.gateway.follow.ZoneLabels;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
-import org.nonos.mesh.gateway.service.event.EventBus;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard;
 import org.nonos.mesh.gateway.service.runtime.CapsuleClient;
@@ -157,8 +156,7 @@ public class FollowConfiguration {
     }
 
     @Bean
-    FollowLifecycle gatewayFollowLifecycle(
-            FollowTable follows, FolderFollows folders, EventBus events, FollowedSites sites) {
-        return new FollowLifecycle(follows, folders, events, sites);
+    FollowLifecycle gatewayFollowLifecycle(FollowTable follows, FolderFollows folders, FollowedSites sites) {
+        return new FollowLifecycle(follows, folders, sites);
     }
 }
