@@ -424,13 +424,6 @@ class CommandOutputTest extends WithFakeNode {
     }
 
     @Test
-    void whatTheFirstReleaseListsAsRunningWasReported() {
-        node.on("GET runtime/capsules?limit=200", 200, "{\"items\":[{\"capsuleId\":\"c0\"}]}");
-
-        assertThat(mesh("capsule", "ps").out()).containsPattern("c0 +reported");
-    }
-
-    @Test
     void jsonPrintsTheAnswerWhole() {
         String[][] commands = {
             {"GET status", "status"},

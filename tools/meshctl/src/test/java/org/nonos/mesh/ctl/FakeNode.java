@@ -160,9 +160,26 @@ final class FakeNode implements AutoCloseable {
 
     private Answer answer(String target) {
         Answer next = first.getOrDefault(target, new ConcurrentLinkedQueue<>()).poll();
-        return next != null
-                ? next
-                : answers.getOrDefault(target, problem(404, "{\"status\":404,\"detail\":\"there is no such thing\"}"));
+        return next != null ? next : answers.getOrDefault(target, usualAnswer(target));
+    }
+
+    private static Answer usualAnswer(String target) {
+        if (target.matches("POST storage/room\\?.*|PUT shares/[^/]+")) {
+            return json(204, "");
+        }
+        if (target.matches("GET peers/[^/]*/link")) {
+            return json(200, "{\"state\":\"linked\"}");
+        }
+        if (target.startsWith("GET sources/")) {
+            return json(200, "{\"paths\":[],\"excludes\":[]}");
+        }
+        return target.equals("GET follows")
+                ? json(200, "{\"items\":[]}")
+                : problem(404, "{\"status\":404,\"detail\":\"there is no such thing\"}");
+    }
+
+    private static Answer json(int status, String json) {
+        return new Answer(status, "application/json", json.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Answer problem(int status, String json) {

@@ -50,7 +50,11 @@ class PastedInputTest extends WithFakeNode {
     }
 
     private String sent() {
-        return node.calls().getLast().text();
+        return node.calls().stream()
+                .filter(it -> it.method().equals("POST"))
+                .toList()
+                .getLast()
+                .text();
     }
 
     @Test

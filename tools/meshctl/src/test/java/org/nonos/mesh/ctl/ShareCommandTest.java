@@ -119,7 +119,7 @@ class ShareCommandTest extends WithFakeZone {
                                     "--root",
                                     Files.write(out(), saved).toString()))
                             .out())
-                    .contains(LINK + "//min=2.1");
+                    .contains("rotated to version 2.1", LINK);
             assertThat(node.calls().getLast().text()).isEqualTo(json);
         }
     }

@@ -37,7 +37,7 @@ public final class ApprovalOption {
         return merged;
     }
 
-    /** Returns null unless the option was given, because an older node refuses the field. */
+    /** Returns null unless the option was given. */
     public @Nullable List<String> texts() {
         return merged().map(it -> List.of(it.text())).orElse(null);
     }

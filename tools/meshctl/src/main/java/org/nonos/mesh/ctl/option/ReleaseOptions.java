@@ -71,7 +71,7 @@ public final class ReleaseOptions {
                         "Make no patches for this move. Followers then download more, but no public patch shows which release follows which.")
         public boolean off;
 
-        /** Returns null unless the option was given, because an older node refuses the field. */
+        /** Returns null unless the option was given. */
         public @Nullable Boolean noPatches() {
             return off ? true : null;
         }

@@ -99,7 +99,7 @@ public final class NodeClient implements AutoCloseable {
         return terminal ? loginUrl() : url() + " (mesh page prints the address that signs in)";
     }
 
-    /** Empty for status 404, with which an older node also answers a path that it lacks. */
+    /** Returns nothing for status 404. */
     public <T> Optional<T> sendIfFound(Call<T> call) {
         try {
             return Optional.of(send(call));
@@ -172,14 +172,7 @@ public final class NodeClient implements AutoCloseable {
 
     /** @throws CtlFailure if a capsule of this length exceeds the node's size limit, its quota or its disk */
     public void makeRoom(long bytes) {
-        try {
-            send(CapsuleApi.makeRoom(bytes));
-        } catch (CtlFailure e) {
-            // Release 0.1.0 lacks the path, and refuses the upload itself.
-            if (e.exitCode() != ExitCode.NOT_FOUND) {
-                throw e;
-            }
-        }
+        send(CapsuleApi.makeRoom(bytes));
     }
 
     /** Repeats a call while a layer is busy, and says so if that takes more than a moment. */

@@ -57,7 +57,7 @@ public final class SlowNotice {
                     .filter(it -> !it.kind().equals("none"))
                     .map(it -> PeerText.plain(it.explanation()));
         } catch (CtlFailure e) {
-            // A node of an earlier release cannot tell, and the transfer itself reports one that has stopped.
+            // The transfer itself reports a node that has stopped.
             return Optional.empty();
         }
     }

@@ -27,8 +27,7 @@ public record PatchWait(NodeClient client, boolean showsBars) {
                 show(bar, progress);
             }
         } catch (CtlFailure e) {
-            // An older node lacks this call or its parameter.
-            // Any other cause also fails the move, whose message names the published capsule.
+            // The same cause also fails the move, whose message names the published capsule.
             return Optional.empty();
         }
     }
@@ -60,7 +59,7 @@ public record PatchWait(NodeClient client, boolean showsBars) {
                 show(bar, client.send(RolloutApi.patchProgress()));
             }
         } catch (CtlFailure _) {
-            // The move has ended, or the node is too old to make patches.
+            // The move has ended.
         }
     }
 

@@ -100,7 +100,7 @@ public final class NodeNames {
             return client.send(PeerApi.names()).items().stream()
                     .collect(Collectors.toMap(PeerNameJson::onionAddress, it -> PeerText.plain(it.name())));
         } catch (NodeRefusal e) {
-            // A node of 0.5.0 has no names, and a publish token may not read them.
+            // A publish token may not read the names.
             return Map.of();
         }
     }

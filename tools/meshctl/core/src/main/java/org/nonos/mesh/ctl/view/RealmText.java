@@ -22,7 +22,7 @@ public final class RealmText {
 
     private RealmText() {}
 
-    /** A node of an earlier release refuses the question, and is open. */
+    /** Returns false for a publish token, which may not ask. */
     public static boolean isClosed(NodeClient client) {
         try {
             return client.send(NodeApi.realm()).closed();

@@ -94,11 +94,7 @@ public final class CapsuleCommand {
             if (!capsule.held()) {
                 return "no";
             }
-            // An older node names no owners, and has only one kind of pin.
-            return capsule.pinnedByOperator()
-                            || (capsule.pinned() && capsule.owners().isEmpty())
-                    ? "pinned"
-                    : "yes";
+            return capsule.pinnedByOperator() ? "pinned" : "yes";
         }
     }
 

@@ -43,7 +43,7 @@ public final class ContentOptions {
     @Option(
             names = "--keep-links",
             description = "Store symbolic links without copies of their targets, and allow links that dangle or leave"
-                    + " the folder. Release 0.4.0 refuses such a capsule.")
+                    + " the folder.")
     boolean keepLinks;
 
     /** Refuses options that do not apply to this file. */

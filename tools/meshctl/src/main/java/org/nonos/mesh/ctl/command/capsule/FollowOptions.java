@@ -13,7 +13,6 @@ import org.nonos.mesh.admin.follow.NewFollowJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDelay;
@@ -83,16 +82,8 @@ public final class FollowOptions {
         };
     }
 
-    /** Lists the node's follows. A node of an earlier release does not know the call, and has none. */
     public static List<FollowJson> list(NodeClient client) {
-        try {
-            return client.send(FollowApi.list()).items();
-        } catch (NodeRefusal e) {
-            if (e.exitCode() == ExitCode.NOT_FOUND) {
-                return List.of();
-            }
-            throw e;
-        }
+        return client.send(FollowApi.list()).items();
     }
 
     /** Returns none if the node is stopped. */
@@ -127,12 +118,12 @@ public final class FollowOptions {
                         delayText(),
                         null,
                         live,
-                        dropRequire(required),
-                        reports(),
+                        drop.isGiven(required),
+                        report.isGiven(),
                         report.name,
-                        fetchesDirectly(),
+                        direct.isGiven(),
                         null,
-                        isReplica()));
+                        report.replica));
     }
 
     Answer<FollowJson> start(
@@ -165,29 +156,12 @@ public final class FollowOptions {
                         delayText(),
                         probe,
                         live,
-                        dropRequire(capsule.required),
-                        reports(),
+                        drop.isGiven(capsule.required),
+                        report.isGiven(),
                         report.name,
-                        fetchesDirectly(),
+                        direct.isGiven(),
                         listen,
-                        isReplica()));
-    }
-
-    /** A node of release 0.4.0 refuses the field, so it is sent only when it is true. */
-    private @Nullable Boolean dropRequire(RequireOption required) {
-        return drop.isGiven(required) ? Boolean.TRUE : null;
-    }
-
-    private @Nullable Boolean reports() {
-        return report.isGiven() ? Boolean.TRUE : null;
-    }
-
-    private @Nullable Boolean isReplica() {
-        return report.replica ? Boolean.TRUE : null;
-    }
-
-    private @Nullable Boolean fetchesDirectly() {
-        return direct.isGiven() ? Boolean.TRUE : null;
+                        report.replica));
     }
 
     private @Nullable String delayText() {

@@ -25,7 +25,7 @@ final class PreparationBar implements AutoCloseable {
                 draw(client.send(RunApi.preparation(capsuleId)));
             }
         } catch (CtlFailure | InterruptedException e) {
-            // An older node reports no progress, and the run itself reports any other failure.
+            // The run itself reports any failure.
         }
     }
 

@@ -184,8 +184,7 @@ final class ServiceCommands {
         private static String[] row(RunningJson it) {
             return new String[] {
                 it.capsuleId(),
-                // Release 0.1.0 has neither field, and only reported capsules.
-                it.reported() || it.kind().isEmpty() ? "reported" : it.kind(),
+                it.reported() ? "reported" : it.kind(),
                 Instant.ofEpochSecond(it.sinceMillis() / 1_000).toString(),
                 it.address()
             };

@@ -52,8 +52,8 @@ record SiteName(NodeClient client, Bytes32 folder) {
             client.send(RunApi.claimSiteName(name, folder.hex(), replace));
             return true;
         } catch (NodeRefusal e) {
-            // A node of an earlier release does not know the call, and a publish token may not make it.
-            boolean unavailable = e.exitCode() == ExitCode.NOT_FOUND || e.exitCode() == ExitCode.DENIED;
+            // A publish token may not make this call.
+            boolean unavailable = e.exitCode() == ExitCode.DENIED;
             if (!unavailable && !NodeRefusal.hasCode(e, RefusalCode.CONFLICT)) {
                 throw e;
             }

@@ -19,11 +19,9 @@ public final class JoinOutcome {
 
     private JoinOutcome() {}
 
-    /** @throws CtlFailure where no link comes about. A node of an earlier release does not tell, and is not waited for */
+    /** @throws CtlFailure where no link comes about */
     public static void await(NodeClient client, InvitedJson invited) throws InterruptedException {
-        if (!invited.link().isEmpty()) {
-            await(client, invited.onionAddress(), "there is no link with that node yet; this node keeps trying.");
-        }
+        await(client, invited.onionAddress(), "there is no link with that node yet; this node keeps trying.");
     }
 
     public static void await(NodeClient client, String peer, String otherwise) throws InterruptedException {

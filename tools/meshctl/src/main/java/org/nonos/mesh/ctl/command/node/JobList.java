@@ -55,7 +55,7 @@ final class JobList {
                 + " starts it.";
     }
 
-    /** The list is empty for the read-only token, a stopped node or an older one. */
+    /** The list is empty for the read-only token or a stopped node. */
     static List<JobJson> reported(NodeOptions node) {
         try (NodeClient client = node.connect()) {
             return client.list(JobApi.list()).toList();

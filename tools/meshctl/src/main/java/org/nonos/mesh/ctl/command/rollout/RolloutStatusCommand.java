@@ -11,9 +11,7 @@ import org.nonos.mesh.admin.follow.RolloutStatusJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.Polling;
-import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
@@ -160,14 +158,8 @@ public final class RolloutStatusCommand implements Callable<Integer> {
                 shown = before.summary();
                 System.err.println("waiting: " + shown);
             }
-            if (waitId == null) {
-                // This node is too old to hold a request until a report arrives.
-                polling.pause();
-            }
             answer = polling.repeat(
-                    limit,
-                    e -> ReadSession.mayPass(e) || e.exitCode() == ExitCode.UNREACHABLE,
-                    () -> ask(name, waitId != null));
+                    limit, e -> ReadSession.mayPass(e) || e.exitCode() == ExitCode.UNREACHABLE, () -> ask(name, true));
             if (!answer.value().capsuleId().equals(before.capsuleId())) {
                 throw superseded(before, answer.value());
             }
@@ -187,14 +179,6 @@ public final class RolloutStatusCommand implements Callable<Integer> {
     private Answer<RolloutStatusJson> ask(String name, boolean hold) {
         try (NodeClient client = node.connect()) {
             return client.exchange(ReportApi.status(name, expect, machines, waitId, hold));
-        } catch (NodeRefusal e) {
-            if (waitId == null || !NodeRefusal.hasCode(e, RefusalCode.UNKNOWN_PARAMETER)) {
-                throw e;
-            }
-            System.err.println(
-                    "warning: the node is too old to ask for fresh reports, so a server that was killed may still count");
-            waitId = null;
-            return ask(name, false);
         }
     }
 

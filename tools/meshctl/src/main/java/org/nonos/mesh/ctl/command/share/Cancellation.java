@@ -45,13 +45,7 @@ final class Cancellation implements AutoCloseable {
         if (!result.undone()) {
             return "too late to cancel: the version is stored, and readers may get it. mesh zone list shows its link; mesh withdraw ends the link, and mesh zone restore shares an earlier version again";
         }
-        if (!result.exposed()) {
-            return "cancelled; nothing was shared";
-        }
-        // Only a node of release 0.3.0 undoes a share that a mirror may have completed.
-        return result.confirmed()
-                ? "cancelled; the link has the earlier files, but the new ones may have been readable for a moment"
-                : "cancelled here, but a mirror may show the new files until this node reaches it; keep the node running, and see mesh zone list";
+        return "cancelled; nothing was shared";
     }
 
     /** Throws if the share was cancelled, so that no link is printed for it. */

@@ -136,7 +136,7 @@ final class KeepOption {
                 + ". mesh service forget " + job.id() + " ends it");
     }
 
-    /** Returns the job for which the node has started this process. A node of release 0.3.0 also starts those that have ended. */
+    /** Returns the job for which the node has started this process. It may have ended since. */
     Job stored(NodeOptions node, String id) {
         Job job = new JobFolder(node.data)
                 .read(id)
@@ -149,12 +149,6 @@ final class KeepOption {
     }
 
     JobReport report(NodeOptions node, Job job) {
-        if (supervised) {
-            // A node of release 0.5.0 starts a process for each job, and cannot end those when it is killed.
-            ProcessHandle.current()
-                    .parent()
-                    .ifPresent(it -> it.onExit().thenRun(() -> System.exit(ExitCode.UNREACHABLE)));
-        }
         return JobReport.open(node.own(), job, supervised);
     }
 }

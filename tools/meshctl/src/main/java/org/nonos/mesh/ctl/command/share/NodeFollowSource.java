@@ -73,9 +73,6 @@ final class NodeFollowSource implements FollowSource {
             if (!GetCommand.hasFiles(read)) {
                 throw GetCommand.noFiles(read, target);
             }
-        } else if (read.zoneId() == null) {
-            throw new CtlFailure(
-                    ExitCode.FAILED, "the node is too old to follow a label that names a capsule; upgrade it");
         } else if (!read.path().isEmpty()) {
             throw new CtlFailure(ExitCode.USAGE, "a capsule can only be followed as a whole; leave the path out");
         }

@@ -21,16 +21,15 @@ import org.nonos.mesh.ctl.view.ProgressBar;
 
 /** Brings one version to the node, and waits until its mirrors have been asked. Ctrl-C cancels it until its last chunk is sent. */
 record ShareUpload(NodeOptions node, NodeClient client) {
-    /** Of a name; a node of release 0.2.0 remembers nothing. */
     SourceJson remembered(String name) {
-        return client.sendIfFound(ZoneApi.source(name)).orElse(SourceJson.NONE);
+        return client.send(ZoneApi.source(name));
     }
 
     /** @param stored is given the node's first answer, which says what has changed */
     Answer<ZoneJson> run(SharedFiles files, ShareSource source, ShareOptions options, Consumer<ZoneJson> stored) {
         try (Cancellation cancellation = new Cancellation(node)) {
             if (options.name() != null) {
-                client.sendIfFound(ZoneApi.describe(cancellation.id, source.toJson()));
+                client.send(ZoneApi.describe(cancellation.id, source.toJson()));
             }
             Answer<ZoneJson> answer;
             try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "encrypting")) {

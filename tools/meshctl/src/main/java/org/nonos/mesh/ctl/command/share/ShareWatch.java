@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import org.nonos.mesh.admin.zone.ChangesJson;
 import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.admin.zone.ShareOptions;
-import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -159,8 +158,7 @@ final class ShareWatch {
         boolean withdrawn = client.sendIfFound(ZoneApi.show(watch.zoneId()))
                 .filter(it -> it.knownState() != ZoneJson.State.WITHDRAWN)
                 .isEmpty();
-        return switch (watch.next(
-                withdrawn, client.sendIfFound(ZoneApi.source(name)).orElse(SourceJson.NONE))) {
+        return switch (watch.next(withdrawn, client.send(ZoneApi.source(name)))) {
             case Watch.Round.Share share -> share;
             case Watch.Round.End(String reason) -> throw new JobEnded(reason);
         };

@@ -31,7 +31,6 @@ import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.ZoneText;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.Petname;
-import org.nonos.mesh.zone.ZoneLink;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -286,17 +285,7 @@ public final class ZoneCommand {
                         : ZoneApi.rotate(nameOrId(node, zone), key, adopt),
                 it -> "rotated to version " + it.version()
                         + ". Make a new backup, and revoke any publish token that a thief may have. Pass on this link, with which new readers refuse the old key:\n"
-                        + withMinimum(it));
-    }
-
-    private static String withMinimum(ZoneJson zone) {
-        if (zone.link().contains("min=")) {
-            return zone.link();
-        }
-        // Only a node of release 0.2.0 leaves the minimum out, and it writes parameters as a URL does.
-        return NameCommand.valid(
-                        ZoneLink.parse(zone.link() + (zone.link().contains("?") ? "&" : "?") + "min=" + zone.version()))
-                .secretText();
+                        + it.link());
     }
 
     static int change(NodeOptions node, Supplier<Call<ZoneJson>> call, Function<ZoneJson, String> done) {
