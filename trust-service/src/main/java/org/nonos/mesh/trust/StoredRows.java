@@ -2,7 +2,6 @@ package org.nonos.mesh.trust;
 
 import java.util.List;
 import org.nonos.mesh.protocol.core.Write;
-import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.ring.RingProtocol;
 
@@ -21,8 +20,7 @@ record StoredRows(
             return true;
         }
         return switch (row.table()) {
-            case TrustTables.OBSERVED, TrustTables.TALLY ->
-                observed(row, value, out).isOk();
+            case TrustTables.OBSERVED, TrustTables.TALLY -> observed(row, value).isOk();
             case TrustTables.EVIDENCE -> evidence(value, out).isOk();
             case RingProtocol.TABLE -> rings.restore(value);
             case TrustTables.SLASHED -> slashing.restore(row, value);
@@ -30,16 +28,11 @@ record StoredRows(
         };
     }
 
-    private Decoded<Boolean> observed(Write row, byte[] value, Step out) {
+    private Decoded<Boolean> observed(Write row, byte[] value) {
         return TrustTables.ObservedKey.decode(row.key())
                 .then(place -> Aggregate.decode(value).then(aggregate -> {
                     if (row.table().equals(TrustTables.TALLY)) {
                         tally.restore(place.subject(), place.evidenceClass(), aggregate);
-                    } else if (place.evidenceClass() == EvidenceClass.RELAY) {
-                        // Release 0.1.0 kept what circuits showed among the observations that it stated.
-                        tally.restore(place.subject(), place.evidenceClass(), aggregate);
-                        out.write(TrustTables.tallied(place.subject(), place.evidenceClass(), aggregate));
-                        out.write(TrustTables.forgotten(place.subject(), place.evidenceClass()));
                     } else {
                         observations.put(place.subject(), place.evidenceClass(), aggregate);
                     }

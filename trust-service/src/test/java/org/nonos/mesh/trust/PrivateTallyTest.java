@@ -67,22 +67,6 @@ class PrivateTallyTest {
     }
 
     @Test
-    void relayingThatAnEarlierReleaseCountedIsNeverStated() {
-        Aggregate counted = Aggregate.begin(0, mesh.nowMillis())
-                .plus(
-                        new Observation(GUARD, EvidenceClass.RELAY, 256, 0, ""),
-                        mesh.nowMillis(),
-                        SETTINGS.halfLifeMillis());
-        node.restartWith(List.of(TrustTables.observed(GUARD, EvidenceClass.RELAY, counted)));
-        mesh.run(180_000);
-        node.restart();
-
-        assertThat(node.effects).noneMatch(TrustEffect.Sign.class::isInstance);
-        assertThat(node.disk.rows(List.of(TrustTables.OBSERVED))).isEmpty();
-        assertThat(scores()).singleElement().matches(it -> it.earned() > 0.49);
-    }
-
-    @Test
     void aFullTallyEvictsLiarsLast() {
         PrivateTally tally = new PrivateTally(SETTINGS, 2);
         Step step = new Step(List.of());

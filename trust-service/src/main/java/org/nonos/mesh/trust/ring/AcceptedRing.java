@@ -97,9 +97,7 @@ record AcceptedRing(RingRecord record, List<ProofKey> keys, Set<NodeId> proposer
             int members = record.statement().members().size();
             List<byte[]> commitments = each(reader, members, ProofKey.COMMITMENT_BYTES);
             List<byte[]> leaves = each(reader, members, ProofKey.LEAF_BYTES);
-            List<byte[]> bindings = reader.remaining() == 0
-                    ? Collections.nCopies(members, new byte[ProofKey.BINDING_BYTES])
-                    : each(reader, members, ProofKey.BINDING_BYTES);
+            List<byte[]> bindings = each(reader, members, ProofKey.BINDING_BYTES);
             return reader.finish(() -> new AcceptedRing(
                     record,
                     IntStream.range(0, members)

@@ -22,6 +22,7 @@ import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.bls.Bls12381;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.trust.ring.KeyCheck;
+import org.nonos.mesh.trust.service.migration.TrustMigrations;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -35,7 +36,7 @@ public class TrustAutoConfiguration {
 
     @Bean(destroyMethod = "close")
     DataFolder trustDataFolder(MeshProperties mesh) {
-        return DataFolder.openUnchanged(mesh.folder(Layer.TRUST));
+        return DataFolder.open(mesh.folder(Layer.TRUST));
     }
 
     @Bean
@@ -65,7 +66,7 @@ public class TrustAutoConfiguration {
                         properties.toSettings(mesh.cycles()),
                         properties.toRingSettings(realm, mesh.cycles()),
                         proofs(realm, trustMemberProofs),
-                        trustDataFolder.store("trust.db"),
+                        trustDataFolder.store("trust.db", TrustMigrations.STEPS),
                         channels,
                         signer,
                         new TrustMetrics(registry),

@@ -325,7 +325,8 @@ class RingProtocolTest {
         assertThat(node.book.keysOf(before.root(), List.of(id(2), id(9))))
                 .isEqualTo(Map.of(id(2), Bench.proofKey(id(2))));
 
-        node.disk.replaceAll((root, row) -> Arrays.copyOf(row, row.length - 3 * ProofKey.BINDING_BYTES));
+        node.disk.replaceAll((root, row) ->
+                Arrays.copyOf(Arrays.copyOf(row, row.length - 3 * ProofKey.BINDING_BYTES), row.length));
         node.restart();
         assertThat(node.chosen())
                 .usingRecursiveComparison()

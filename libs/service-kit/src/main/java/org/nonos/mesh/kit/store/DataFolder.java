@@ -135,6 +135,18 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
         }
     }
 
+    /** Opens a database as above, and converts it with {@link #migrate}. */
+    public Store store(String name, List<Migration<Store>> steps) {
+        Store store = store(name);
+        try {
+            migrate(steps, store);
+            return store;
+        } catch (RuntimeException e) {
+            store.close();
+            throw e;
+        }
+    }
+
     /** Creates a file that only its owner may read, with these bytes, durably; fails if it exists. */
     public static void createPrivateFile(Path file, byte[] content) throws IOException {
         DurableFiles.create(file, content);
