@@ -124,7 +124,7 @@ class LabelDeliveryTest extends WithMesh {
     }
 
     @Test
-    void aSettledZoneOfAnEarlierReleaseCountsAsDelivered() {
+    void aSettledZoneWithoutARecordOfItsDeliveryCountsAsDelivered() {
         owner.setLabel("shop", "stable", OLD);
         mesh.advance(3, Intervals.HOUR);
         owner.storage

@@ -216,24 +216,15 @@ public record OwnedZone(
     }
 
     private static OwnedZone read(ByteReader in) {
-        OwnedZone zone = new OwnedZone(
+        return new OwnedZone(
                 in.text(RowFormat.MAX_LENGTH),
                 RowFormat.stored(ZoneLink.parse(in.text(RowFormat.MAX_LENGTH))).address(),
                 in.var(RowFormat.MAX_LENGTH),
                 RowFormat.readHead(in),
                 WrittenVersion.read(in),
                 Fields.readList(in, RowFormat.MAX_LENGTH, () -> new NodeId(in.bytes32())),
-                Optional.empty(),
-                PossibleHolders.NONE);
-        // Rows of release 0.2.0 end here, and rows of release 0.3.0 end after the next field.
-        zone = in.remaining() == 0
-                ? zone.heldBy(zone.holders)
-                : zone.mirroredAs(Fields.readList(in, 1, () -> MirroredHead.read(in)).stream()
-                        .findFirst());
-        if (in.remaining() > 0) {
-            return zone.withPossibleHolders(PossibleHolders.read(in));
-        }
-        return zone.head.isWithdrawn() ? zone.withPossibleHolders(zone.awaitingAllBefore(zone.head, List.of())) : zone;
+                Fields.readList(in, 1, () -> MirroredHead.read(in)).stream().findFirst(),
+                PossibleHolders.read(in));
     }
 
     @Override

@@ -70,7 +70,7 @@ public final class OwnerUpkeep {
         visitAllWithin(30 * Intervals.SECOND);
     }
 
-    /** Releases up to 0.4.0 kept no {@link DeliveredHeads}, but their last visit may show that other nodes have the head. */
+    /** An identity export holds no {@link DeliveredHeads}, and a full disk can lose one. The last visit may still show that other nodes have the head. */
     private void inferDelivery(OwnedZone zone) {
         if (parts.deliveries().of(zone.hash()).isEmpty()
                 && (zone.mirrored().isPresent()

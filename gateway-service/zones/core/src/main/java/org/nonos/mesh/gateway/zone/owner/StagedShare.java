@@ -40,7 +40,6 @@ record StagedShare(
         ZoneNotes.FORMAT.writer().accept(notes, out);
         choice.write(out);
         out.u8(purges ? 1 : 0);
-        // The zone comes last, because its format has grown at the end.
         OwnedZone.FORMAT.writer().accept(next, out);
     }
 

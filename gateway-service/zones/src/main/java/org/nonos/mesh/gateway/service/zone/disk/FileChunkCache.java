@@ -28,9 +28,6 @@ import org.nonos.mesh.protocol.wire.Hashes;
 public final class FileChunkCache implements ChunkCache {
     private static final Pattern NAME = Pattern.compile("([0-9a-f]{64})\\.(\\d{1,5})");
 
-    /** Of data format 3. */
-    private static final Pattern UNENCRYPTED_NAME = Pattern.compile("[0-9a-f]{64}-\\d{1,5}");
-
     private static final int COUNTER_BYTES = 16;
 
     private final ZoneFolder folder;
@@ -45,7 +42,6 @@ public final class FileChunkCache implements ChunkCache {
         this.names = new NameCipher(secret, "cache");
         this.folder = new ZoneFolder(path);
         this.capacityBytes = capacityBytes;
-        folder.recover(UNENCRYPTED_NAME).forEach(name -> folder.delete(name.group()));
         folder.recover(NAME)
                 .forEach(name -> add(new ChunkId(names.reveal(name.group(1)), Integer.parseInt(name.group(2)))));
     }

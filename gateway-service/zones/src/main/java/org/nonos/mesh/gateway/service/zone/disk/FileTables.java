@@ -62,6 +62,11 @@ public final class FileTables implements RowTable.Source {
         return new FileTable<>(name, format, Optional.of(new NameCipher(secret.getEncoded(), name)));
     }
 
+    /** Returns the name of a row's file in a concealed table. */
+    public String concealedName(String table, Bytes32 key) {
+        return new NameCipher(secret.getEncoded(), table).conceal(key) + CONCEALED;
+    }
+
     /** Whether a row could not be decrypted. It counts as missing, and its file stays. */
     public boolean hasDamage() {
         return !damaged.isEmpty();
@@ -80,12 +85,9 @@ public final class FileTables implements RowTable.Source {
             this.name = name;
             this.format = format;
             this.folder = new ZoneFolder(root.resolve(name));
-            folder.recover(ROW_NAME).forEach(row -> keys.add(ZoneFolder.hash(row.group())));
-            names.ifPresent(cipher -> {
-                // Rows of data format 3. Each rename is atomic, so the next start continues after a crash.
-                keys.forEach(key -> folder.rename(key.hex(), fileOf(key)));
-                folder.recover(CONCEALED_NAME).forEach(row -> keys.add(cipher.reveal(row.group(1))));
-            });
+            names.ifPresentOrElse(
+                    cipher -> folder.recover(CONCEALED_NAME).forEach(row -> keys.add(cipher.reveal(row.group(1)))),
+                    () -> folder.recover(ROW_NAME).forEach(row -> keys.add(ZoneFolder.hash(row.group()))));
         }
 
         private String fileOf(Bytes32 key) {

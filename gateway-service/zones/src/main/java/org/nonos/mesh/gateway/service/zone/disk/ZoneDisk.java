@@ -15,8 +15,8 @@ public record ZoneDisk(
         FilePackStore mirrored,
         FileChunkCache cache,
         long installation) {
-    private static final String KEYS = "zone-keys";
-    private static final String CACHE = "zone-cache";
+    public static final String KEYS = "zone-keys";
+    public static final String CACHE = "zone-cache";
 
     public static final BackupRules BACKUP_RULES = new BackupRules(Set.of(KEYS), Set.of(CACHE));
 
@@ -27,16 +27,24 @@ public record ZoneDisk(
             long cacheBytes,
             SecureRandom random,
             Runnable damageSeen) {
-        byte[] secret = identity.deriveSecret("zone-tables");
         Path zones = folder.resolve("zones");
         PackQuota quota = new PackQuota(quotaBytes);
         return new ZoneDisk(
-                new FileTables(folder.resolve(KEYS), secret, random),
-                new FileTables(zones, secret, random),
+                keyTables(folder, identity, random),
+                tables(zones, identity, random),
                 new FilePackStore(zones.resolve("own-packs"), quota, damageSeen),
                 new FilePackStore(zones.resolve("mirrored-packs"), quota, damageSeen),
                 new FileChunkCache(folder.resolve(CACHE), identity.deriveSecret("zone-cache"), cacheBytes),
                 Installation.of(folder));
+    }
+
+    /** Opens only the tables that an identity export holds. */
+    public static FileTables keyTables(Path folder, IdentityKey identity, SecureRandom random) {
+        return tables(folder.resolve(KEYS), identity, random);
+    }
+
+    private static FileTables tables(Path root, IdentityKey identity, SecureRandom random) {
+        return new FileTables(root, identity.deriveSecret("zone-tables"), random);
     }
 
     public ZoneStorage storage() {

@@ -64,14 +64,6 @@ record ZoneFolder(Path path) {
         }
     }
 
-    void rename(String from, String to) {
-        try {
-            DurableFiles.rename(resolve(from), resolve(to));
-        } catch (IOException e) {
-            throw failure(e);
-        }
-    }
-
     long freeBytes() {
         return Math.max(0, DiskRoom.freeBytes(path).orElse(Long.MAX_VALUE) - DiskRoom.ZONE_RESERVE_BYTES);
     }

@@ -111,9 +111,9 @@ class ZoneDiskTest {
     }
 
     @Test
-    void rowsOfFormatThreeGetConcealedNamesAndStayReadable() {
+    void theNamesOfConcealedRowsDoNotShowTheirKeys() {
         FileTables tables = new FileTables(folder, A.toArray(), new SecureRandom());
-        tables.open("t", TEXT).put(A, "old");
+        tables.openConcealed("t", TEXT).put(A, "old");
         tables.openConcealed("t", TEXT).put(B, "new");
 
         assertThat(folder.resolve("t").toFile().list())
@@ -123,14 +123,5 @@ class ZoneDiskTest {
         tables.openConcealed("t", TEXT).remove(A);
         assertThat(tables.openConcealed("t", TEXT).keys()).containsExactly(B);
         assertThat(tables.hasDamage()).isFalse();
-    }
-
-    @Test
-    void theCacheOfFormatThreeIsDeleted() throws IOException {
-        Files.write(folder.resolve(A.hex() + "-0"), new byte[ChunkSlots.BYTES]);
-
-        assertThat(new FileChunkCache(folder, A.toArray(), PackChunk.BYTES).usedBytes())
-                .isZero();
-        assertThat(folder).isEmptyDirectory();
     }
 }
