@@ -2,6 +2,7 @@ package org.nonos.mesh.tests.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.nonos.mesh.gateway.zone.node.VirtualReports.reportsOf;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +23,6 @@ import org.nonos.mesh.gateway.signal.HolderClient;
 import org.nonos.mesh.gateway.signal.SignalInbox;
 import org.nonos.mesh.gateway.signal.SignalSender;
 import org.nonos.mesh.gateway.zone.Intervals;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.gateway.zone.node.VirtualNodeAccess;
 import org.nonos.mesh.gateway.zone.report.ReportedLabel;
@@ -127,11 +127,11 @@ final class Fleet implements HolderClient {
     }
 
     private void outlastAStrangersReport() {
-        List<NodeRoles> readers = Stream.concat(
+        List<ReportService> readers = Stream.concat(
                         Stream.of(home), servers.stream().map(it -> it.machine))
-                .map(it -> it.zone.roles)
+                .map(it -> reportsOf(it.zone))
                 .toList();
-        readers.forEach(it -> it.reportReader().accepted().askWhetherMeshIsOpen(() -> true));
+        readers.forEach(it -> it.reader().accepted().askWhetherMeshIsOpen(() -> true));
         release(false);
         pass(60);
         assertThat(servers).as("before they have a list").noneMatch(it -> it.service.equals(publisher.label()));
@@ -148,7 +148,7 @@ final class Fleet implements HolderClient {
         reports().send("laptop", label(), refusal, OptionalLong.empty());
         List<NodeId> own =
                 servers.stream().map(it -> it.machine.zone.context.self()).toList();
-        readers.forEach(it -> it.reportReader().accepted().change(label(), own, List.of()));
+        readers.forEach(it -> it.reader().accepted().change(label(), own, List.of()));
 
         awaitSuccess();
         assertThat(reports().status(label()).members().ignored()).hasSize(1);
@@ -308,7 +308,7 @@ final class Fleet implements HolderClient {
     }
 
     private ReportService reports() {
-        return new ReportService(home.zone.roles);
+        return reportsOf(home.zone);
     }
 
     private ReportedLabel label() {

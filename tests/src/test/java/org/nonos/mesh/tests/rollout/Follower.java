@@ -1,6 +1,7 @@
 package org.nonos.mesh.tests.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.nonos.mesh.gateway.zone.node.VirtualReports.reportsOf;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -105,14 +106,14 @@ abstract class Follower {
         table = new FollowTable(context, this::readLabel, host, machine.zone.storage.keys(), settings);
         folders = new FolderTable(
                 table,
-                subject -> new FolderSource.Labels(this, new TypedLabel(machine.zone.roles, subject)),
-                subject -> ReportBoard.of(machine.zone.roles, subject));
-        view = new FollowListAccess(context, machine.zone.roles, host, table, folders);
+                subject -> new FolderSource.Labels(this, new TypedLabel(reportsOf(machine.zone), subject)),
+                subject -> ReportBoard.of(reportsOf(machine.zone), subject));
+        view = new FollowListAccess(context, reportsOf(machine.zone), host, table, folders);
     }
 
     /** Reads the label from the real zones, and tells the oracle what the follower has seen. */
     final LabelSource.Lookup readLabel(FollowSpec spec, boolean recheck) {
-        return readLabel(new ZoneLabels(machine.zone.roles), spec, recheck);
+        return readLabel(new ZoneLabels(reportsOf(machine.zone)), spec, recheck);
     }
 
     final LabelSource.Lookup readLabel(LabelSource source, FollowSpec spec, boolean recheck) {

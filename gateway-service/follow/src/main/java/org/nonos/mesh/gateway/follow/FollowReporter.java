@@ -13,7 +13,7 @@ import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.Mailbox;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.gateway.zone.report.ReportedLabel;
 import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.ZoneLink;
@@ -23,14 +23,14 @@ public final class FollowReporter {
     static final String PREFIX = "follow:";
 
     private final ZoneContext context;
-    private final NodeRoles roles;
+    private final ReportService reports;
     private final Supplier<String> hostName;
     private final Consumer<String> log;
     private final Map<String, FollowReports> reporting = new HashMap<>();
 
-    public FollowReporter(ZoneContext context, NodeRoles roles, Supplier<String> hostName, Consumer<String> log) {
+    public FollowReporter(ZoneContext context, ReportService reports, Supplier<String> hostName, Consumer<String> log) {
         this.context = context;
-        this.roles = roles;
+        this.reports = reports;
         this.hostName = hostName;
         this.log = log;
     }
@@ -45,7 +45,7 @@ public final class FollowReporter {
             wanted.forEach((key, follow) -> reporting
                     .computeIfAbsent(key, _ -> new FollowReports(context, this::submit, hostName.get(), log))
                     .update(follow));
-            roles.reportSender().retire(it -> it.startsWith(PREFIX) && !wanted.containsKey(it));
+            reports.sender().retire(it -> it.startsWith(PREFIX) && !wanted.containsKey(it));
         } catch (ZoneFailure _) {
             // The disk refuses writes or the node is stopping. The next tick tries again.
         }
@@ -79,8 +79,9 @@ public final class FollowReporter {
 
     private Optional<String> submit(FollowSpec spec, FollowerReport report, OptionalLong nextInMillis) {
         ZoneLink link = spec.link()
-                .orElseGet(() -> roles.resolver().linkOf(spec.name().zone().text()));
-        return roles.reportSender()
+                .orElseGet(() ->
+                        reports.roles().resolver().linkOf(spec.name().zone().text()));
+        return reports.sender()
                 .submit(
                         PREFIX + spec.name().text(),
                         new ReportedLabel(link, spec.name().label()),

@@ -8,7 +8,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.gateway.zone.report.ReportReader;
@@ -37,20 +36,20 @@ public interface ReportBoard extends FollowReports.Sender {
         return false;
     }
 
-    static ReportBoard of(NodeRoles roles, WriterRequest.Subject subject) {
+    static ReportBoard of(ReportService reports, WriterRequest.Subject subject) {
         String follow = FollowJson.folderName(subject.jobId());
-        Supplier<ReportedLabel> label = () -> new ReportService(roles).labelOf(subject.target());
+        Supplier<ReportedLabel> label = () -> reports.labelOf(subject.target());
         return new ReportBoard() {
             @Override
             public Optional<String> send(FollowSpec spec, FollowerReport report, OptionalLong nextInMillis) {
-                return roles.reportSender().submit(follow, label.get(), report, nextInMillis);
+                return reports.sender().submit(follow, label.get(), report, nextInMillis);
             }
 
             @Override
             public boolean lacksList() {
                 try {
-                    return !new ReportService(roles).countsAnybody(label.get())
-                            && roles.reportReader().accepted().of(label.get()).isEmpty();
+                    return !reports.countsAnybody(label.get())
+                            && reports.reader().accepted().of(label.get()).isEmpty();
                 } catch (ZoneFailure _) {
                     return false;
                 }
@@ -58,15 +57,16 @@ public interface ReportBoard extends FollowReports.Sender {
 
             @Override
             public Optional<Reading> read() {
-                return readCounted(roles, label, follow, target -> ReportReader.isolationOf(target.zone()));
+                return readCounted(reports, label, follow, target -> ReportReader.isolationOf(target.zone()));
             }
         };
     }
 
     /** A hidden follow reads over circuits of its own, so that no store can connect it with the user's questions. */
-    static Optional<String> refuserOf(NodeRoles roles, Supplier<ReportedLabel> label, String follow, Bytes32 capsule) {
+    static Optional<String> refuserOf(
+            ReportService reports, Supplier<ReportedLabel> label, String follow, Bytes32 capsule) {
         return readCounted(
-                        roles,
+                        reports,
                         label,
                         follow,
                         target -> Isolation.of("follow-reports", target.zone().hash())
@@ -80,24 +80,25 @@ public interface ReportBoard extends FollowReports.Sender {
     }
 
     private static Optional<Reading> readCounted(
-            NodeRoles roles,
+            ReportService reports,
             Supplier<ReportedLabel> label,
             String follow,
             Function<ReportedLabel, Isolation> circuits) {
         try {
             ReportedLabel target = label.get();
-            List<NodeId> mirrors = roles.resolver()
+            List<NodeId> mirrors = reports.roles()
+                    .resolver()
                     .stored(target.link().address().id().hash())
                     .map(ZoneHead::mirrors)
                     .orElse(List.of());
-            boolean anybody = new ReportService(roles).countsAnybody(target);
-            Set<NodeId> accepted = Set.copyOf(roles.reportReader().accepted().of(target));
-            return roles.reportReader()
+            boolean anybody = reports.countsAnybody(target);
+            Set<NodeId> accepted = Set.copyOf(reports.reader().accepted().of(target));
+            return reports.reader()
                     .readAll(target, mirrors, circuits.apply(target))
                     .map(all -> all.stream()
                             .filter(it -> anybody || accepted.contains(it.node()))
                             .toList())
-                    .map(it -> new Reading(roles.reportSender().slotOf(follow, target), it));
+                    .map(it -> new Reading(reports.sender().slotOf(follow, target), it));
         } catch (ZoneFailure _) {
             return Optional.empty();
         }

@@ -19,11 +19,13 @@ import org.nonos.mesh.zone.rollout.RolloutFailure;
 /** Reads the label of a folder. Its name may lead through several zones, and its lookups take the route that the command has chosen. */
 public final class TypedLabel implements LabelSource {
     private final NodeRoles roles;
+    private final ReportService reports;
     private final WriterRequest.Subject subject;
     private volatile Optional<ZoneSignals> signals = Optional.empty();
 
-    public TypedLabel(NodeRoles roles, WriterRequest.Subject subject) {
-        this.roles = roles;
+    public TypedLabel(ReportService reports, WriterRequest.Subject subject) {
+        this.roles = reports.roles();
+        this.reports = reports;
         this.subject = subject;
     }
 
@@ -67,7 +69,7 @@ public final class TypedLabel implements LabelSource {
 
     @Override
     public Optional<String> refuserOf(FollowSpec spec, String sender, Bytes32 capsule) {
-        return ReportBoard.refuserOf(roles, () -> new ReportService(roles).labelOf(subject.target()), sender, capsule);
+        return ReportBoard.refuserOf(reports, () -> reports.labelOf(subject.target()), sender, capsule);
     }
 
     private static Resolution.Pending pending(Resolution name) {

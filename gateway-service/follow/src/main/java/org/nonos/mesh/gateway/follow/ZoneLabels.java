@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.gateway.zone.reader.FoundZone;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.gateway.zone.report.ReportedLabel;
@@ -17,7 +18,11 @@ import org.nonos.mesh.zone.ZoneSignals;
 import org.nonos.mesh.zone.rollout.Sighting;
 
 /** Reads labels as a followed folder reads its zone: over circuits with vanguards, and through the resolver that refuses old heads. */
-public record ZoneLabels(NodeRoles roles) implements LabelSource {
+public record ZoneLabels(NodeRoles roles, ReportService reports) implements LabelSource {
+
+    public ZoneLabels(ReportService reports) {
+        this(reports.roles(), reports);
+    }
 
     /** Returns the zone that a follow's link or name stands for, without asking another node. */
     public Optional<Bytes32> zoneOf(FollowSpec spec) {
@@ -56,7 +61,7 @@ public record ZoneLabels(NodeRoles roles) implements LabelSource {
     @Override
     public Optional<String> refuserOf(FollowSpec spec, String sender, Bytes32 capsule) {
         return ReportBoard.refuserOf(
-                roles, () -> new ReportedLabel(linkOf(spec), spec.name().label()), sender, capsule);
+                reports, () -> new ReportedLabel(linkOf(spec), spec.name().label()), sender, capsule);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.nonos.mesh.gateway.zone.node.VirtualReports.reportsOf;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +68,7 @@ class PreviousVersionsTest {
                 _ -> {});
         table = new FollowTable(
                 context,
-                new ZoneLabels(node.roles),
+                new ZoneLabels(reportsOf(node)),
                 host,
                 node.storage.keys(),
                 new FollowTable.Settings(specs, false, false));

@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.nonos.mesh.gateway.zone.node.VirtualReports.reportsOf;
 import static org.nonos.mesh.zone.rollout.RolloutStatus.Phase.CURRENT;
 import static org.nonos.mesh.zone.rollout.RolloutStatus.Phase.FAILED;
 import static org.nonos.mesh.zone.rollout.RolloutStatus.Phase.FETCHING;
@@ -94,7 +95,7 @@ class RolloutTest {
                 _ -> {});
         table = new FollowTable(
                 context,
-                new ZoneLabels(node.roles),
+                new ZoneLabels(reportsOf(node)),
                 host,
                 node.storage.keys(),
                 new FollowTable.Settings(List.of(declared), false, forOneCommand));
@@ -212,8 +213,8 @@ class RolloutTest {
     @Test
     void aSiteIsSilentOnceItsNodeHasEnded() {
         follow("listed report");
-        FollowReporter reporter = new FollowReporter(node.context, node.roles, () -> "web", _ -> {});
-        ReportService reports = new ReportService(owner.roles);
+        FollowReporter reporter = new FollowReporter(node.context, reportsOf(node), () -> "web", _ -> {});
+        ReportService reports = reportsOf(owner);
         reporter.tick(table.statuses());
         assertThat(reports.status(reports.labelOf("stable.shop")).count(RolloutSummary.Standing.CURRENT))
                 .isOne();
@@ -280,7 +281,10 @@ class RolloutTest {
         rollOut(TWO);
 
         node.partition = 1;
-        assertThat(new ZoneLabels(behind.roles).lookUp(spec, false).sighting().capsule())
+        assertThat(new ZoneLabels(reportsOf(behind))
+                        .lookUp(spec, false)
+                        .sighting()
+                        .capsule())
                 .contains(ONE);
         follow("");
         follow.driver().report(new RolloutInput.Sighted(old));

@@ -1,5 +1,7 @@
 package org.nonos.mesh.gateway.follow;
 
+import static org.nonos.mesh.gateway.zone.node.VirtualReports.reportsOf;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -73,7 +75,7 @@ abstract class WithSignals implements HolderClient {
     void follow(String entry) {
         table = new FollowTable(
                 new VirtualNodeAccess(node).context(),
-                new ZoneLabels(node.roles),
+                new ZoneLabels(reportsOf(node)),
                 host,
                 node.storage.keys(),
                 new FollowTable.Settings(FollowSyntax.list(List.of(entry), it -> it), false, false));

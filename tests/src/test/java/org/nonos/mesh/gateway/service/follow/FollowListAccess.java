@@ -7,7 +7,7 @@ import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.follow.ZoneLabels;
 import org.nonos.mesh.gateway.zone.ZoneContext;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.zone.ZoneHead;
@@ -19,16 +19,17 @@ public final class FollowListAccess {
     private final FollowFindings source;
 
     public FollowListAccess(
-            ZoneContext context, NodeRoles roles, CapsuleHost host, FollowTable table, FolderTable writers) {
+            ZoneContext context, ReportService reports, CapsuleHost host, FollowTable table, FolderTable writers) {
         FolderFollows folders = new FolderFollows(
                 context,
                 host,
                 writers,
-                zone -> roles.resolver()
+                zone -> reports.roles()
+                        .resolver()
                         .stored(zone)
                         .map(ZoneHead::signedAtMillis)
                         .orElse(0L));
-        list = new FollowList(table, folders, _ -> Optional.empty(), new ZoneLabels(roles)::zoneOf);
+        list = new FollowList(table, folders, _ -> Optional.empty(), new ZoneLabels(reports)::zoneOf);
         source = new FollowFindings(list::all, context.wallClock());
     }
 

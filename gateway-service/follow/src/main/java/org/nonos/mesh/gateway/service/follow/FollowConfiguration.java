@@ -23,6 +23,7 @@ import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.node.ReleaseService;
+import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.MeteredDefaults;
@@ -56,6 +57,7 @@ public class FollowConfiguration {
     FollowTable gatewayFollows(
             ZoneContext context,
             NodeRoles roles,
+            ReportService reports,
             NodeCapsules capsules,
             ZoneDisk disk,
             FollowProperties properties,
@@ -65,7 +67,7 @@ public class FollowConfiguration {
         try {
             FollowTable table = new FollowTable(
                     context,
-                    new ZoneLabels(roles),
+                    new ZoneLabels(reports),
                     capsules,
                     disk.keys(),
                     new FollowTable.Settings(
@@ -85,9 +87,9 @@ public class FollowConfiguration {
     }
 
     @Bean
-    FolderTable gatewayFolderTable(FollowTable follows, NodeRoles roles) {
+    FolderTable gatewayFolderTable(FollowTable follows, ReportService reports) {
         return new FolderTable(
-                follows, subject -> new TypedLabel(roles, subject), subject -> ReportBoard.of(roles, subject));
+                follows, subject -> new TypedLabel(reports, subject), subject -> ReportBoard.of(reports, subject));
     }
 
     @Bean
@@ -103,8 +105,9 @@ public class FollowConfiguration {
     }
 
     @Bean
-    FollowList gatewayFollowList(FollowTable follows, FolderFollows folders, FollowedSites sites, NodeRoles roles) {
-        return new FollowList(follows, folders, sites::address, new ZoneLabels(roles)::zoneOf);
+    FollowList gatewayFollowList(
+            FollowTable follows, FolderFollows folders, FollowedSites sites, ReportService reports) {
+        return new FollowList(follows, folders, sites::address, new ZoneLabels(reports)::zoneOf);
     }
 
     @Bean

@@ -8,6 +8,8 @@ import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.realm.RealmService;
+import org.nonos.mesh.gateway.service.zone.ZoneConfiguration;
+import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
 import org.nonos.mesh.gateway.signal.FreshReports;
 import org.nonos.mesh.gateway.signal.SignalSender;
 import org.nonos.mesh.gateway.zone.ZoneContext;
@@ -15,10 +17,13 @@ import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.node.ReleaseService;
 import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.gateway.zone.node.RolloutOutcomes;
+import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
+import org.nonos.mesh.kit.boot.MeteredDefaults;
 import org.nonos.mesh.platform.HostName;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /** Wires the reports of followers. */
 @GatewayFeature
@@ -33,9 +38,17 @@ public class ReportConfiguration {
     }
 
     @Bean
-    ReportService gatewayReports(NodeRoles roles, RealmService realm) {
-        roles.reportReader().accepted().askWhetherMeshIsOpen(() -> !realm.isClosed());
-        return new ReportService(roles);
+    ReportService gatewayReports(
+            ZoneContext context,
+            ZoneNetwork network,
+            NodeRoles roles,
+            ZoneDisk disk,
+            RealmService realm,
+            Environment environment) {
+        ReportService reports = ZoneConfiguration.fromDisk(() ->
+                ReportService.open(context, network, roles, disk.storage(), MeteredDefaults.isMetered(environment)));
+        reports.reader().accepted().askWhetherMeshIsOpen(() -> !realm.isClosed());
+        return reports;
     }
 
     @Bean
@@ -55,7 +68,7 @@ public class ReportConfiguration {
 
     @Bean
     ReportLifecycle gatewayReportLifecycle(
-            ZoneContext context, NodeRoles roles, FollowTable follows, FolderTable folders, NodeCapsules host) {
-        return new ReportLifecycle(follows, folders, new FollowReporter(context, roles, HostName::get, host::log));
+            ZoneContext context, ReportService reports, FollowTable follows, FolderTable folders, NodeCapsules host) {
+        return new ReportLifecycle(follows, folders, new FollowReporter(context, reports, HostName::get, host::log));
     }
 }

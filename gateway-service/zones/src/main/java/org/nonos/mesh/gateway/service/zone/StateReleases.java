@@ -45,7 +45,7 @@ import org.nonos.mesh.zone.follow.ArchiveNames;
 import reactor.core.publisher.Mono;
 
 /** Asks the state layer about the capsules that labels have named, and deletes them. */
-final class StateReleases implements ReleaseStore {
+public final class StateReleases implements ReleaseStore {
     private static final int MAX_COUNTED = 64;
     private static final ZipLimits COUNTING =
             new ZipLimits(ZipIndex.MAX_MEMBERS, Long.MAX_VALUE, Long.MAX_VALUE, false);
@@ -56,7 +56,7 @@ final class StateReleases implements ReleaseStore {
     /** The guards run every second while patches are made, and must not read an archive's index each time. */
     private final Map<Bytes32, Integer> counted = Collections.synchronizedMap(new BoundedMap<>(MAX_COUNTED));
 
-    StateReleases(LayerCalls layers, NodeId self) {
+    public StateReleases(LayerCalls layers, NodeId self) {
         this.layers = layers;
         this.self = self;
     }

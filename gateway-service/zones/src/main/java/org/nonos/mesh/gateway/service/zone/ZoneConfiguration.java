@@ -26,8 +26,6 @@ import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.gateway.zone.node.ReaderService;
-import org.nonos.mesh.gateway.zone.node.ReleaseService;
-import org.nonos.mesh.gateway.zone.node.RolloutOutcomes;
 import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.MeteredDefaults;
@@ -154,19 +152,6 @@ public class ZoneConfiguration {
     }
 
     @Bean
-    ReleaseService gatewayZoneReleases(
-            ZoneContext context, NodeRoles roles, OwnerService owner, ZoneDisk disk, LayerCalls layers) {
-        return fromDisk(() ->
-                new ReleaseService(context, roles, owner, disk.keys(), new StateReleases(layers, context.self())));
-    }
-
-    @Bean
-    RolloutOutcomes gatewayRolloutOutcomes(
-            ZoneContext context, NodeRoles roles, ReleaseService releases, Environment environment) {
-        return new RolloutOutcomes(context, roles, releases, MeteredDefaults.isMetered(environment));
-    }
-
-    @Bean
     ReaderService gatewayZoneReader(NodeRoles roles) {
         return new ReaderService(roles);
     }
@@ -184,15 +169,12 @@ public class ZoneConfiguration {
 
     @Bean
     ZoneLifecycle gatewayZoneLifecycle(
-            NodeRoles roles,
-            LabelledCapsules capsules,
-            ReleaseService releases,
-            ZoneThreads threads,
-            LocalChannels channels) {
-        return new ZoneLifecycle(roles, capsules, releases, threads, channels);
+            NodeRoles roles, LabelledCapsules capsules, ZoneThreads threads, LocalChannels channels) {
+        return new ZoneLifecycle(roles, capsules, threads, channels);
     }
 
-    private static <T> T fromDisk(Supplier<T> opening) {
+    /** Turns a failure to open stored data into an error that stops the start and tells the operator why. */
+    public static <T> T fromDisk(Supplier<T> opening) {
         try {
             return opening.get();
         } catch (ZoneFailure e) {

@@ -4,7 +4,6 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
-import org.nonos.mesh.gateway.zone.node.ReleaseService;
 import org.nonos.mesh.gateway.zone.owner.LabelledCapsules;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalServer;
@@ -16,29 +15,21 @@ import org.springframework.context.SmartLifecycle;
 /** Ticks the roles once the other layers answer, and tells discovery whether this node is an open mirror. */
 final class ZoneLifecycle implements SmartLifecycle {
     private static final Duration TICK = Duration.ofSeconds(1);
-    private static final Duration RELEASE_REVIEW = Duration.ofMinutes(1);
 
     /** Discovery forgets it when it restarts. */
     private static final int TICKS_PER_ADVERTISEMENT = 60;
 
     private final NodeRoles roles;
     private final LabelledCapsules capsules;
-    private final ReleaseService releases;
     private final ZoneThreads threads;
     private final LocalChannels channels;
     private volatile boolean running;
     private boolean advertised;
     private int ticksUntilAdvertisement;
 
-    ZoneLifecycle(
-            NodeRoles roles,
-            LabelledCapsules capsules,
-            ReleaseService releases,
-            ZoneThreads threads,
-            LocalChannels channels) {
+    ZoneLifecycle(NodeRoles roles, LabelledCapsules capsules, ZoneThreads threads, LocalChannels channels) {
         this.roles = roles;
         this.capsules = capsules;
-        this.releases = releases;
         this.threads = threads;
         this.channels = channels;
     }
@@ -49,7 +40,6 @@ final class ZoneLifecycle implements SmartLifecycle {
         roles.ownerUpkeep().start();
         threads.repeat(roles::tick, TICK);
         threads.repeat(capsules::tick, TICK);
-        threads.repeat(releases::review, RELEASE_REVIEW);
         threads.repeat(this::advertise, TICK);
     }
 

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs the roles' blocking work on virtual threads, and the timers that must not block. */
-final class ZoneThreads implements ZoneExecutor, AutoCloseable {
+public final class ZoneThreads implements ZoneExecutor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ZoneThreads.class);
 
     final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
@@ -57,7 +57,7 @@ final class ZoneThreads implements ZoneExecutor, AutoCloseable {
     }
 
     /** Until it is closed. */
-    void repeat(Runnable work, Duration pause) {
+    public void repeat(Runnable work, Duration pause) {
         execute(() -> {
             while (!workers.isShutdown()) {
                 runLogged(work);

@@ -724,7 +724,7 @@ class ReleasesTest extends WithMesh {
         Bytes32 hidden = publishPrivately(STABLE, "b");
         releases.promote(STABLE, other, USUAL);
 
-        releases.withdraw("shop");
+        zones.withdraw("shop");
         releases.review();
 
         assertThat(store.withdrawn).containsExactly(own);

@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.zone.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.nonos.mesh.gateway.zone.node.VirtualReports.reportsOf;
 
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +64,7 @@ class ReportsTest extends WithMesh {
     }
 
     private ReportService service() {
-        return new ReportService(owner.roles);
+        return reportsOf(owner);
     }
 
     private RolloutSummary status() {
@@ -87,7 +88,7 @@ class ReportsTest extends WithMesh {
     }
 
     private Optional<String> send(String name, State state, Bytes32 wanted) {
-        return reader.roles.reportSender().submit(name, label, report(name, state, wanted), OptionalLong.empty());
+        return reportsOf(reader).sender().submit(name, label, report(name, state, wanted), OptionalLong.empty());
     }
 
     private Optional<String> current(String name) {
@@ -116,17 +117,17 @@ class ReportsTest extends WithMesh {
         OwnerService zones = new OwnerService(
                 owner.roles, new LabelledCapsules(owner.context, owner.network, owner.roles.owned(), store));
         ReleaseService releases = new ReleaseService(owner.context, owner.roles, zones, owner.storage.keys(), store);
-        RolloutOutcomes outcomes = new RolloutOutcomes(owner.context, owner.roles, releases, false);
+        RolloutOutcomes outcomes = new RolloutOutcomes(owner.context, reportsOf(owner), releases, false);
         for (Bytes32 capsule : List.of(BAD, GOOD)) {
             releases.setLabel(
                     "shop", name.label(), store.add(capsule, capsule.hex(), 1).hex(), MoveOptions.DEFAULT);
         }
         FollowerDetails details =
                 new FollowerDetails(false, false, 0, FollowerDetails.brief(BAD), 0, List.of(), Optional.empty());
-        reader.roles
-                .reportSender()
+        reportsOf(reader)
+                .sender()
                 .submit("a", label, report("a", State.CURRENT, GOOD).with(details), OptionalLong.empty());
-        AcceptedNodes accepted = owner.roles.reportReader().accepted();
+        AcceptedNodes accepted = reportsOf(owner).reader().accepted();
 
         accepted.change(label, List.of(mirror.id), List.of());
         outcomes.refreshForUndo(name);
@@ -163,7 +164,7 @@ class ReportsTest extends WithMesh {
         assertThat(current("a")).isEmpty();
         assertThat(status().outcome(1)).isEqualTo(Outcome.COMPLETE);
         assertThat(status().outcome(2)).isEqualTo(Outcome.PENDING);
-        assertThat(new ReportService(mirror.roles).status(label).servers())
+        assertThat(reportsOf(mirror).status(label).servers())
                 .extracting(RolloutSummary.Server::node)
                 .containsExactly(reader.id);
 
@@ -223,7 +224,7 @@ class ReportsTest extends WithMesh {
     void aFollowThatEndsIsSignedOffEvenAfterARestartAndThenSendsNothing() {
         current("a");
         assertThat(standings()).hasSize(1);
-        reader.roles.reportSender().retire("a"::equals);
+        reportsOf(reader).sender().retire("a"::equals);
         reader.restart();
         mesh.advance(Intervals.SECOND);
         assertThat(standings()).isEmpty();
@@ -349,8 +350,8 @@ class ReportsTest extends WithMesh {
 
     private void sendFrom(
             VirtualNode node, String name, State state, FollowerDetails details, OptionalLong nextInMillis) {
-        assertThat(node.roles
-                        .reportSender()
+        assertThat(reportsOf(node)
+                        .sender()
                         .submit(name, label, report(name, state, GOOD).with(details), nextInMillis))
                 .isEmpty();
     }
@@ -439,7 +440,7 @@ class ReportsTest extends WithMesh {
 
     @Test
     void aPublicLabelInAnOpenMeshCountsOnlyAcceptedNodesAndNamesTheOthers() {
-        owner.roles.reportReader().accepted().askWhetherMeshIsOpen(() -> true);
+        reportsOf(owner).reader().accepted().askWhetherMeshIsOpen(() -> true);
         send("laptop", State.FAILED, GOOD);
         assertThat(status().outcome(1)).isEqualTo(RolloutSummary.Outcome.PENDING);
         assertThat(status().members().ignored())

@@ -119,7 +119,7 @@ public final class VirtualMesh {
     public void advance(long millis) {
         time.passMillis(millis);
         discover();
-        nodes.values().stream().filter(it -> it.online).forEach(it -> it.roles.tick());
+        nodes.values().stream().filter(it -> it.online).forEach(VirtualNode::tick);
     }
 
     void advance(int steps, long millisEach) {

@@ -17,7 +17,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
 import org.nonos.mesh.gateway.zone.ClockCheck;
@@ -34,6 +36,7 @@ import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
 import org.nonos.mesh.gateway.zone.remote.DirectChoice;
+import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.gateway.zone.remote.ZoneNode;
 import org.nonos.mesh.gateway.zone.remote.ZoneServer;
 import org.nonos.mesh.gateway.zone.store.PackStore;
@@ -98,6 +101,7 @@ public final class VirtualNode implements HiddenServices {
     private final IdentityKey key;
     private final ZoneLimits limits;
     private final long bornMillis;
+    private final Map<Class<?>, Application<?>> applications = new ConcurrentHashMap<>();
     private final Map<ZoneEvent, Long> events = new ConcurrentHashMap<>();
 
     VirtualNode(VirtualMesh mesh, IdentityKey key, ZoneLimits limits) {
@@ -130,6 +134,39 @@ public final class VirtualNode implements HiddenServices {
         roles = NodeRoles.open(context, network, this, storage, limits);
         webAddress.ifPresent(roles.webMirror()::offerAt);
         roles.ownerUpkeep().start();
+        applications.values().forEach(Application::open);
+    }
+
+    /** Returns this node's instance of an application that runs above the zones. It is ticked with the node, and opened again at each restart. */
+    public <T> T application(Class<T> type, BiFunction<ZoneNetwork, ZoneLimits, T> opening, Consumer<T> tick) {
+        return type.cast(applications.computeIfAbsent(
+                        type, _ -> new Application<>(() -> opening.apply(network, limits), tick))
+                .instance);
+    }
+
+    void tick() {
+        roles.tick();
+        applications.values().forEach(Application::tick);
+    }
+
+    private static final class Application<T> {
+        private final Supplier<T> opening;
+        private final Consumer<T> ticking;
+        private volatile T instance;
+
+        Application(Supplier<T> opening, Consumer<T> ticking) {
+            this.opening = opening;
+            this.ticking = ticking;
+            this.instance = opening.get();
+        }
+
+        void open() {
+            instance = opening.get();
+        }
+
+        void tick() {
+            ticking.accept(instance);
+        }
     }
 
     private long wallMillis() {

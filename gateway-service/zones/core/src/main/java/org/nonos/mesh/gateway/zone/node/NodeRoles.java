@@ -36,8 +36,6 @@ import org.nonos.mesh.gateway.zone.remote.HeadBudget;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.gateway.zone.remote.ZoneServer;
-import org.nonos.mesh.gateway.zone.report.ReportReader;
-import org.nonos.mesh.gateway.zone.report.ReportSender;
 import org.nonos.mesh.gateway.zone.report.ReportStore;
 import org.nonos.mesh.gateway.zone.store.DenyList;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -65,9 +63,7 @@ public record NodeRoles(
         ZoneResolver resolver,
         DirectLookup lookup,
         ReadTable reads,
-        ReportStore reportStore,
-        ReportSender reportSender,
-        ReportReader reportReader) {
+        ReportStore reportStore) {
 
     public static NodeRoles open(
             ZoneContext context, ZoneNetwork network, HiddenServices services, ZoneStorage storage, ZoneLimits limits) {
@@ -127,10 +123,7 @@ public record NodeRoles(
                         tickets.direct(),
                         new FollowedZones(context, network, resolver, denied)),
                 new ReadTable(context, network, storage.ownPacks(), storage.cache(), denied),
-                reportStore,
-                new ReportSender(
-                        context, network, storage.keys(), resolver::stored, limits.metered(), storage.installation()),
-                new ReportReader(context, network, storage.keys()));
+                reportStore);
         if (directory.size() == 0 && mirror.zones().isEmpty() && owned.zones().isEmpty()) {
             context.clock().assume();
         }
@@ -185,7 +178,6 @@ public record NodeRoles(
         directory.tick();
         webMirror.tick();
         reportStore.tick();
-        reportSender.tick();
     }
 
     /** Deletes what the node stores for others or has read of these zones, and refuses them from now on. */

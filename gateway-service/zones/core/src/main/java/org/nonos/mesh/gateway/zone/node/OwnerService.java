@@ -90,6 +90,7 @@ public final class OwnerService {
     private final ZoneOwner owner;
     private final StatusTable statuses;
     private final LabelledCapsules capsules;
+    private volatile Runnable withdrawalListener = () -> {};
 
     public OwnerService(NodeRoles roles, LabelledCapsules capsules) {
         this.roles = roles;
@@ -226,8 +227,15 @@ public final class OwnerService {
         return require(hash);
     }
 
+    /** Sets what runs after each withdrawal. If the listener throws a {@link ZoneFailure}, the user is told of it. */
+    public void afterWithdrawal(Runnable listener) {
+        withdrawalListener = listener;
+    }
+
     public View withdraw(String zone) {
-        return placed(owner.withdraw(typed.requireOwned(zone)));
+        View view = placed(owner.withdraw(typed.requireOwned(zone)));
+        withdrawalListener.run();
+        return view;
     }
 
     public RootKey rootKey(String zone) {

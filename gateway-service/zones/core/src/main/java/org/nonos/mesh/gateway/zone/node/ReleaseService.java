@@ -107,6 +107,7 @@ public final class ReleaseService {
         this.labels = new OwnLabels(context.self(), roles, table, store);
         this.access = new ZoneAccess(roles, table, store);
         roles.resolver().tellHeadsTo(access::read);
+        owner.afterWithdrawal(this::endWithdrawn);
         this.pruner = new ReleasePruner(context, table, store);
         this.patches = new ReleasePatches(store);
         this.failures = new FailedReleases(table, store);
@@ -209,9 +210,8 @@ public final class ReleaseService {
         return isPrivate;
     }
 
-    /** Withdraws a zone, and ends the serving of its releases. */
-    public OwnerService.View withdraw(String zone) {
-        OwnerService.View view = owner.withdraw(zone);
+    /** Ends the serving of the releases of withdrawn zones. */
+    private void endWithdrawn() {
         try {
             access.endWithdrawn();
         } catch (ZoneFailure e) {
@@ -220,7 +220,6 @@ public final class ReleaseService {
                     "The zone is withdrawn, but its releases are still served; the node keeps trying to end that. "
                             + e.sentence());
         }
-        return view;
     }
 
     /** Copies of a public capsule cannot be recalled, so this refuses a label that cannot be moved before anything is uploaded. */

@@ -8,9 +8,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.approval.Companion;
+import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.reader.FoundZone;
+import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.gateway.zone.report.AcceptedNodes;
 import org.nonos.mesh.gateway.zone.report.ReportReader;
 import org.nonos.mesh.gateway.zone.report.ReportSender;
@@ -29,7 +31,18 @@ import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
 
 /** Sends the reports of commands, and tells users how a rollout stands. The calls block, and fail with a {@link ZoneFailure}. */
-public record ReportService(NodeRoles roles) {
+public record ReportService(NodeRoles roles, ReportSender sender, ReportReader reader) {
+
+    /** One thread must then call the sender's {@code tick} about every second. */
+    public static ReportService open(
+            ZoneContext context, ZoneNetwork network, NodeRoles roles, ZoneStorage storage, boolean metered) {
+        return new ReportService(
+                roles,
+                new ReportSender(
+                        context, network, storage.keys(), roles.resolver()::stored, metered, storage.installation()),
+                new ReportReader(context, network, storage.keys()));
+    }
+
     /** Reads {@code LABEL.ZONE}, where the zone is a name or an address. It asks no other node. */
     public ReportedLabel labelOf(String typed) {
         if (roles.resolver().start(typed) instanceof Resolution.Pending(ZoneLink zone, List<Label> labels)
@@ -44,19 +57,19 @@ public record ReportService(NodeRoles roles) {
 
     /** Returns once another node has the report. {@link ReportSender#submit} explains the parameters. */
     public void send(String follow, ReportedLabel target, FollowerReport report, OptionalLong nextInMillis) {
-        Optional<String> problem = roles.reportSender().submit(follow, target, report, nextInMillis);
+        Optional<String> problem = sender.submit(follow, target, report, nextInMillis);
         if (problem.isPresent()) {
             throw new ZoneFailure(ZoneFailure.Reason.UNREACHABLE, problem.get());
         }
     }
 
     public void signOff(String follow) {
-        roles.reportSender().retire(follow::equals);
+        sender.retire(follow::equals);
     }
 
     /** Waits for up to two seconds until {@link #status} would show a new report. */
     public void awaitNews(ReportedLabel target) {
-        roles.reportReader().awaitNews(target);
+        reader.awaitNews(target);
     }
 
     public RolloutSummary status(ReportedLabel target) {
@@ -67,12 +80,11 @@ public record ReportService(NodeRoles roles) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.UNKNOWN_NAME, RolloutFailure.noCapsule().sentence());
         }
-        return roles.reportReader()
-                .read(
-                        target,
-                        head.mirrors(),
-                        new RolloutSummary.Wanted(capsule, head.version(), Companion.in(content, target.label())),
-                        source.isPresent());
+        return reader.read(
+                target,
+                head.mirrors(),
+                new RolloutSummary.Wanted(capsule, head.version(), Companion.in(content, target.label())),
+                source.isPresent());
     }
 
     /** Returns whether every holder of the link counts, by what this node has last seen of the label. */
@@ -83,8 +95,7 @@ public record ReportService(NodeRoles roles) {
         LabelTarget value = head.flatMap(it -> it.open(target.link().address()).asOptional())
                 .map(it -> it.labels().get(target.label()))
                 .orElse(null);
-        return roles.reportReader()
-                .accepted()
+        return reader.accepted()
                 .countsAnybody(
                         target,
                         !(value instanceof LabelTarget.Capsule capsule)
@@ -93,7 +104,7 @@ public record ReportService(NodeRoles roles) {
 
     /** Returns which nodes' copies count before a label moves. Any passer-by can copy a public capsule, so then only the listed nodes do. */
     public Predicate<NodeId> keepersOf(ReportedLabel target, boolean isPrivate) {
-        AcceptedNodes accepted = roles.reportReader().accepted();
+        AcceptedNodes accepted = reader.accepted();
         return accepted.isExposed(isPrivate) ? accepted.of(target)::contains : _ -> true;
     }
 
@@ -103,7 +114,7 @@ public record ReportService(NodeRoles roles) {
      * @param added holds addresses of nodes, or what {@link RolloutSummary.Server#isCalled} accepts for a server that has reported
      */
     public List<NodeId> accept(ReportedLabel target, List<String> added, List<String> removed) {
-        AcceptedNodes accepted = roles.reportReader().accepted();
+        AcceptedNodes accepted = reader.accepted();
         List<NodeId> before = accepted.of(target);
         if (added.isEmpty() && removed.isEmpty()) {
             return before;
@@ -119,7 +130,7 @@ public record ReportService(NodeRoles roles) {
 
     /** Ends the list of nodes, and returns it empty. */
     public List<NodeId> acceptAnybody(ReportedLabel target) {
-        roles.reportReader().accepted().clear(target);
+        reader.accepted().clear(target);
         return List.of();
     }
 
@@ -162,8 +173,8 @@ public record ReportService(NodeRoles roles) {
                         all.stream().filter(it -> silent && it.standing() == RolloutSummary.Standing.SILENT))
                 .distinct()
                 .toList();
-        roles.reportReader().forget(chosen);
-        ownZone(target).ifPresent(it -> roles.reportReader().removeAtStores(chosen, it.published(), it.key()));
+        reader.forget(chosen);
+        ownZone(target).ifPresent(it -> reader.removeAtStores(chosen, it.published(), it.key()));
         return chosen;
     }
 

@@ -34,9 +34,9 @@ public final class RolloutOutcomes {
     /** Only the thread of {@link #tick} uses this map. */
     private final Map<LabelName, Long> readAtMillis = new HashMap<>();
 
-    public RolloutOutcomes(ZoneContext context, NodeRoles roles, ReleaseService releases, boolean metered) {
+    public RolloutOutcomes(ZoneContext context, ReportService reports, ReleaseService releases, boolean metered) {
         this.context = context;
-        this.reports = new ReportService(roles);
+        this.reports = reports;
         this.releases = releases;
         this.slowdown = metered ? METERED_SLOWDOWN : 1;
     }
