@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.link.CertificateBinding;
 import org.nonos.mesh.protocol.link.Hello;
 import org.nonos.mesh.protocol.onionservice.BlindedKey;
 import org.nonos.mesh.protocol.onionservice.ServicePeriod;
+import org.nonos.mesh.protocol.text.OldEncodings;
 import org.nonos.mesh.protocol.text.SavedBytes;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.text.TypedId;
@@ -54,8 +55,12 @@ final class AddressTargets {
                         .seededWith(
                                 Samples.text("größe = 5\r\n"),
                                 Samples.text("\ufeffgröße"),
-                                "größe = 5".getBytes(StandardCharsets.UTF_16),
-                                "size = 5".getBytes(StandardCharsets.UTF_16LE)),
+                                "größe = 5".getBytes(StandardCharsets.UTF_16)),
+                Target.of("old-encodings", 512, OldEncodings::decode, "OldEncodings.decode")
+                        .holding(Oracle.settles(it -> Samples.text("\ufeff" + it)))
+                        .seededWith(
+                                "größe = 5".getBytes(StandardCharsets.UTF_16LE),
+                                "\ufeffgröße".getBytes(StandardCharsets.UTF_32BE)),
                 Target.of("saved-bytes", 512, SavedBytes::decode, "SavedBytes.decode", "SavedBytes.parse")
                         .holding(
                                 Oracle.settles(it -> Samples.text(HexFormat.of().formatHex(it))))

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import org.nonos.mesh.capsule.CapsuleKind;
-import org.nonos.mesh.protocol.text.SavedText;
+import org.nonos.mesh.protocol.text.OldEncodings;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -42,7 +42,7 @@ public record CapsuleSettings(CapsuleKind kind, String run, String folder, List<
     /** @throws IOException with a clause for people */
     public static CapsuleSettings read(byte[] file) throws IOException {
         Map<String, List<String>> fields =
-                fields(SavedText.decode(file).asOptional().orElseThrow(() -> wrong("must be saved as UTF-8")));
+                fields(OldEncodings.decode(file).asOptional().orElseThrow(() -> wrong("must be saved as UTF-8")));
         BinaryOperator<String> text =
                 (name, otherwise) -> String.join(",", fields.getOrDefault(name, List.of(otherwise)));
         List<String> asks = fields.getOrDefault("ask", List.of());

@@ -80,7 +80,7 @@ class ProofFilesTest {
     @Test
     void editorsMaySaveItInAnyUnicode() {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            for (String mark : List.of("", "\ufeff")) {
+            for (String mark : charset.equals(StandardCharsets.UTF_8) ? List.of("", "\ufeff") : List.of("\ufeff")) {
                 Stream<byte[]> saved = Stream.of(KEY, PROOF, INPUTS)
                         .map(text -> (mark + text.replace("\n", "\r\n")).getBytes(charset));
                 List<byte[]> files = saved.toList();

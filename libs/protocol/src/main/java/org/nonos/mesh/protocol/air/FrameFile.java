@@ -50,7 +50,7 @@ public final class FrameFile {
         }
         List<AirFrame> frames = backToBack(file);
         if (frames.isEmpty()) {
-            CODE.matcher(SavedText.decode(file).asOptional().orElse(""))
+            CODE.matcher(SavedText.forSearch(file))
                     .results()
                     .limit(MAX_FRAMES)
                     .forEach(code -> Base32.decode(

@@ -169,7 +169,16 @@ public final class SecretScanner {
         if (length > KnownSecrets.MAX_FILE_BYTES || from + length > filled) {
             return Optional.empty();
         }
-        byte[] text = KnownSecrets.normalise(Arrays.copyOfRange(window, from, from + (int) length));
+        byte[] file = Arrays.copyOfRange(window, from, from + (int) length);
+        // Zero bytes between its letters must not hide a secret, as in UTF-16 without a byte-order mark.
+        return checkText(fileName, KnownSecrets.normalise(file))
+                .or(() -> Optional.of(new String(file, ISO_8859_1))
+                        .filter(it -> it.indexOf(0) >= 0)
+                        .map(it -> KnownSecrets.normalise(it.replace("\0", "").getBytes(ISO_8859_1)))
+                        .flatMap(it -> checkText(fileName, it)));
+    }
+
+    private Optional<String> checkText(String fileName, byte[] text) {
         return known.kindOf(text)
                 .or(() -> SecretFormat.kindIn(new String(text, ISO_8859_1)))
                 .or(() -> SecretFormat.isTokenFile(fileName, new String(text, ISO_8859_1))

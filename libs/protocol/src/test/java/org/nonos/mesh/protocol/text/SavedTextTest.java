@@ -20,8 +20,6 @@ class SavedTextTest {
         "UTF-8, efbbbf",
         "UTF-16LE, fffe",
         "UTF-16BE, feff",
-        "UTF-32LE, fffe0000",
-        "UTF-32BE, 0000feff",
     })
     void everyTextReadsTheSameInEveryMarkedEncoding(Charset charset, String mark) {
         long seed = 20261219;
@@ -48,10 +46,21 @@ class SavedTextTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-16LE", "UTF-16BE"})
-    void latinTextInUtf16IsReadWithoutAMarkToo(Charset charset) {
-        assertThat(SavedText.decode("mesh.realm=küche\r\n".getBytes(charset)))
-                .isEqualTo(Decoded.ok("mesh.realm=küche\r\n"));
+    @CsvSource({"UTF-16LE, mesh.realm=home", "UTF-16BE, mesh.realm=home", "UTF-16LE, mesh.realm=küche"})
+    void utf16WithoutAMarkIsRefusedByName(Charset charset, String text) {
+        assertThat(SavedText.decode(text.getBytes(charset)))
+                .isEqualTo(Decoded.refused(
+                        "not-text",
+                        "contains control characters (line 1), so it is not text, or is UTF-16 without a byte-order mark:"
+                                + " save it as UTF-8"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-16LE", "UTF-16BE", "X-UTF-32LE-BOM", "X-UTF-32BE-BOM"})
+    void onlyTheReaderOfPublishedFilesKnowsTheOldEncodings(Charset charset) {
+        byte[] saved = "{\"run\": \"küche\"}".getBytes(charset);
+        assertThat(SavedText.decode(saved).isOk()).isFalse();
+        assertThat(OldEncodings.decode(saved)).isEqualTo(Decoded.ok("{\"run\": \"küche\"}"));
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import org.springframework.boot.context.config.ConfigDataLocation;
 import org.springframework.boot.context.config.ConfigDataLocationResolver;
 import org.springframework.boot.context.config.ConfigDataLocationResolverContext;
 import org.springframework.boot.context.config.ConfigDataResource;
+import org.springframework.boot.logging.DeferredLogFactory;
 import org.springframework.core.io.FileSystemResource;
 
 /**
@@ -54,9 +55,16 @@ public final class DataFolderSettings implements ConfigDataLocationResolver<Data
     /** Reads it. */
     static final class Loader implements ConfigDataLoader<File> {
 
+        private final SettingsToUtf8 migration;
+
+        Loader(DeferredLogFactory logs) {
+            this.migration = new SettingsToUtf8(logs.getLog(SettingsToUtf8.class));
+        }
+
         @Override
         public ConfigData load(ConfigDataLoaderContext context, File file) {
             try {
+                migration.applyIfDue(file.path);
                 return new ConfigData(new SettingsFile().load(file.path.toString(), new FileSystemResource(file.path)));
             } catch (IOException e) {
                 throw new OperatorError(

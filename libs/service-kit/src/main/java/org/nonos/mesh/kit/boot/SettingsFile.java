@@ -6,11 +6,9 @@ import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.protocol.text.SavedText;
-import org.nonos.mesh.protocol.wire.Decoded;
 import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.env.PropertySourceLoader;
 import org.springframework.core.Ordered;
@@ -19,10 +17,7 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.AbstractResource;
 import org.springframework.core.io.Resource;
 
-/**
- * Reads .properties files in the encoding that they plainly have, where the framework takes all for Latin-1. A file that is
- * neither marked nor UTF-8 still is Latin-1, as that format has it, unless it holds bytes that no Latin-1 text has.
- */
+/** Reads .properties files as {@link SavedText} and {@link SettingsLines} do. The framework alone would take them for Latin-1. */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 public final class SettingsFile implements PropertySourceLoader {
 
@@ -47,25 +42,8 @@ public final class SettingsFile implements PropertySourceLoader {
     }
 
     private static String text(Resource file) throws IOException {
-        byte[] bytes = file.getContentAsByteArray();
-        return switch (SavedText.decode(bytes)) {
-            case Decoded.Ok<String>(String text) -> text;
-            case Decoded.Refused<String>(String code, String detail) -> {
-                if (code.equals("not-utf-8") && isLatin1(bytes)) {
-                    yield new String(bytes, StandardCharsets.ISO_8859_1);
-                }
-                throw new OperatorError("settings-no-text", nameOf(file) + " " + detail);
-            }
-        };
-    }
-
-    private static boolean isLatin1(byte[] bytes) {
-        for (byte b : bytes) {
-            if (b < (byte) 0xa0 || b >= 0 && b < ' ' && b != '\t' && b != '\n' && b != '\r' && b != '\f') {
-                return false;
-            }
-        }
-        return true;
+        return SavedText.read(
+                file.getContentAsByteArray(), why -> new OperatorError("settings-no-text", nameOf(file) + " " + why));
     }
 
     static String nameOf(Resource file) {
@@ -90,19 +68,6 @@ public final class SettingsFile implements PropertySourceLoader {
         /** Returns the lines, which have the numbers that they have in the file. */
         List<String> lines() {
             return strict.lines().toList();
-        }
-
-        /** What releases up to 0.1.0 read behind this name: the framework's own reader does it; empty where it fails. */
-        String before(String name) {
-            try {
-                String value = "";
-                for (PropertySource<?> part : new PropertiesPropertySourceLoader().load("before", file)) {
-                    value = String.valueOf(Objects.requireNonNullElse(part.getProperty(name), value));
-                }
-                return value;
-            } catch (IOException | RuntimeException e) {
-                return "";
-            }
         }
 
         @Override

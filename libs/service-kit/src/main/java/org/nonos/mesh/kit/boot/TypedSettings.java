@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.commons.logging.Log;
 import org.nonos.mesh.kit.boot.ConfigurationKeys.Setting;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -13,10 +12,8 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
-import org.springframework.boot.logging.DeferredLogFactory;
 import org.springframework.boot.origin.OriginLookup;
 import org.springframework.boot.origin.OriginTrackedValue;
-import org.springframework.boot.origin.TextResourceOrigin;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
@@ -26,15 +23,9 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
  * Reads the values of {@code mesh.*} settings as {@link SettingValue} does, wherever they are given: in files, in the
- * environment, on the command line. Says so in the log where a realm means another one than it did before.
+ * environment, on the command line.
  */
 public final class TypedSettings implements EnvironmentPostProcessor, Ordered {
-
-    private final Log log;
-
-    public TypedSettings(DeferredLogFactory logs) {
-        this.log = logs.getLog(TypedSettings.class);
-    }
 
     /** After all sources are there, before their names are checked. */
     @Override
@@ -62,7 +53,7 @@ public final class TypedSettings implements EnvironmentPostProcessor, Ordered {
     }
 
     /** The source with its values as they are meant; empty when all are written so. */
-    private Optional<PropertySource<?>> read(ConfigurationKeys keys, EnumerablePropertySource<?> source) {
+    private static Optional<PropertySource<?>> read(ConfigurationKeys keys, EnumerablePropertySource<?> source) {
         boolean variables = source instanceof SystemEnvironmentPropertySource;
         Map<String, Object> values = new LinkedHashMap<>();
         boolean changed = false;
@@ -81,30 +72,12 @@ public final class TypedSettings implements EnvironmentPostProcessor, Ordered {
         return changed ? Optional.of(copy(source, values)) : Optional.empty();
     }
 
-    private String meant(Setting setting, PropertySource<?> source, String name, String written) {
+    private static String meant(Setting setting, PropertySource<?> source, String name, String written) {
         return switch (SettingValue.read(setting.key(), setting.kind(), written)) {
-            case Decoded.Ok<String>(String meant) -> {
-                if (setting.kind() == SettingValue.Kind.NAME
-                        && SettingValue.nameWithQuotes(written).isEmpty()) {
-                    tellIfOtherBefore(source, name, written, meant);
-                }
-                yield meant;
-            }
+            case Decoded.Ok<String>(String meant) -> meant;
             case Decoded.Refused<String>(String code, String detail) ->
                 throw new OperatorError(code, name + SettingPlace.of(source, name) + " " + detail);
         };
-    }
-
-    /** A node of release 0.1.0 with the same text may be in another mesh. */
-    private void tellIfOtherBefore(PropertySource<?> source, String name, String written, String meant) {
-        String before = OriginLookup.getOrigin(source, name) instanceof TextResourceOrigin text
-                        && text.getResource() instanceof SettingsFile.Read file
-                ? file.before(name)
-                : written;
-        if (!meant.equals(before)) {
-            log.info(name + SettingPlace.of(source, name) + " is \"" + meant + "\"; nodes of release 0.1.0 "
-                    + (before.isEmpty() ? "ignore it there" : "read \"" + before + "\" there"));
-        }
     }
 
     private static PropertySource<?> copy(EnumerablePropertySource<?> source, Map<String, Object> values) {

@@ -34,7 +34,7 @@ public final class DataFormat {
     private DataFormat() {}
 
     /** @throws OperatorError if a later release has written the folder */
-    static int of(Path folder) throws IOException {
+    public static int of(Path folder) throws IOException {
         try {
             return runner(folder).storedFormat();
         } catch (NewerFormatException e) {

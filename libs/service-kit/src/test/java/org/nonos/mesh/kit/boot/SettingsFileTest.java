@@ -49,13 +49,10 @@ class SettingsFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "ISO-8859-1"})
-    void umlautsAreReadInEveryEncodingThatCanBeTold(Charset encoding) throws IOException {
-        assertThat(read("mesh.realm=küche\r\n".getBytes(encoding))).containsEntry("mesh.realm", "küche");
-        if (!encoding.equals(StandardCharsets.ISO_8859_1)) {
-            assertThat(read("\ufeffmesh.realm=küche\r\n".getBytes(encoding)))
-                    .containsExactly(Map.entry("mesh.realm", "küche"));
-        }
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void umlautsAreReadInTheEncodingThatTheMarkNames(Charset encoding) throws IOException {
+        assertThat(read("\ufeffmesh.realm=küche\r\n".getBytes(encoding)))
+                .containsExactly(Map.entry("mesh.realm", "küche"));
     }
 
     @Test

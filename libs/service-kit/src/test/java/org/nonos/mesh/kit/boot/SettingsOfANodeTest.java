@@ -14,12 +14,16 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.kit.local.LocalProperties;
 import org.nonos.mesh.kit.store.DataFolder;
+import org.nonos.mesh.kit.store.DataFormat;
+import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.springframework.boot.SpringApplication;
@@ -229,10 +233,55 @@ class SettingsOfANodeTest {
         }
     }
 
+    private Path folderOfFormat(int format) throws IOException {
+        makeIdentity();
+        Files.writeString(home.resolve("node/gateway/format"), format + "\n");
+        return home.resolve("node");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ISO-8859-1", "UTF-16LE", "UTF-16BE", "X-UTF-32LE-BOM"})
+    void theSettingsOfAnOldFolderAreConvertedAndKeepTheirRealm(Charset encoding) throws IOException {
+        String text = "# Grüße\r\nmesh.realm=küche\r\n";
+        Path folder = folderOfFormat(4);
+
+        assertThat(start(folder, text.getBytes(encoding), Map.of()).realm()).isEqualTo("küche");
+
+        assertThat(Files.readString(folder.resolve("mesh.properties"))).isEqualTo(text);
+    }
+
     @Test
-    void latin1IsStillReadAsThatFormatHasIt() throws IOException {
-        byte[] file = "mesh.realm=küche".getBytes(Charset.forName("ISO-8859-1"));
-        assertThat(start(home, file, Map.of()).realm()).isEqualTo("küche");
+    @DisabledOnOs(OS.WINDOWS)
+    void theConversionKeepsALinkAndTheModeOfItsTarget() throws IOException {
+        Path edited = Files.writeString(home.resolve("edited"), "mesh.realm=küche", StandardCharsets.ISO_8859_1);
+        UnixModes.set(edited, 0640);
+        Path folder = folderOfFormat(4);
+        Path link = Files.createSymbolicLink(folder.resolve("mesh.properties"), edited);
+
+        assertThat(start(folder, new byte[0], Map.of()).realm()).isEqualTo("küche");
+
+        assertThat(link).isSymbolicLink();
+        assertThat(Files.readString(edited)).isEqualTo("mesh.realm=küche");
+        assertThat(UnixModes.of(edited)).isEqualTo(0640);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ISO-8859-1", "UTF-16LE"})
+    void aNewOrConvertedFolderGuessesNoEncoding(Charset encoding) throws IOException {
+        byte[] file = "mesh.realm=küche".getBytes(encoding);
+        for (Path folder : List.of(home.resolve("new"), folderOfFormat(DataFormat.CURRENT))) {
+            assertThatThrownBy(() -> start(folder, file, Map.of())).hasMessageEndingWith("save it as UTF-8");
+            assertThat(folder.resolve("mesh.properties")).hasBinaryContent(file);
+        }
+    }
+
+    @Test
+    void aWindowsCodePageIsNotConverted() throws IOException {
+        Path folder = folderOfFormat(4);
+        byte[] file = "mesh.realm=€-club".getBytes(Charset.forName("windows-1252"));
+
+        assertThatThrownBy(() -> start(folder, file, Map.of())).hasMessageEndingWith("save it as UTF-8");
+        assertThat(folder.resolve("mesh.properties")).hasBinaryContent(file);
     }
 
     @ParameterizedTest

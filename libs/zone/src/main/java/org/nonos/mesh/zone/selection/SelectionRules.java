@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.nonos.mesh.protocol.text.SavedText;
-import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * What is left out of one folder by name; {@link CredentialFiles} then judges content. Options come first, then the folder's own patterns,
@@ -72,12 +71,9 @@ public final class SelectionRules {
         if (bytes.length > MAX_IGNORE_FILE_BYTES) {
             throw new PatternException(false, fileName + " has more than 1 MiB; shorten it with wildcards");
         }
-        return switch (SavedText.decode(bytes)) {
-            // Files that were joined have byte-order marks in the middle.
-            case Decoded.Ok<String>(String text) -> text.replace("\ufeff", "");
-            case Decoded.Refused<String> refused ->
-                throw new PatternException(false, fileName + " " + refused.detail());
-        };
+        // Files that were joined have byte-order marks in the middle.
+        return SavedText.read(bytes, why -> new PatternException(false, fileName + " " + why))
+                .replace("\ufeff", "");
     }
 
     /**

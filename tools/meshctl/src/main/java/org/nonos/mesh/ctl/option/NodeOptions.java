@@ -177,9 +177,10 @@ public final class NodeOptions {
 
     private static String readToken(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return SavedText.decode(in.readNBytes(4_096))
-                    .asOptional()
-                    .map(TypedText::word)
+            String text = SavedText.read(
+                    in.readNBytes(4_096),
+                    why -> new CtlFailure(ExitCode.DENIED, file + " holds no token, because it " + why));
+            return Optional.of(TypedText.word(text))
                     .filter(it -> it.matches("[!-~]+"))
                     .orElseThrow(() -> new CtlFailure(
                             ExitCode.DENIED,

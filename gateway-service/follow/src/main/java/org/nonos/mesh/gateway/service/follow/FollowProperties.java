@@ -43,7 +43,8 @@ public record FollowProperties(@DefaultValue List<String> follows) implements Fe
 
     private static String readLink(String file) {
         try (InputStream in = Files.newInputStream(Path.of(file))) {
-            return SavedText.decode(in.readNBytes(MAX_FILE_BYTES)).asOptional().orElse("");
+            return SavedText.read(
+                    in.readNBytes(MAX_FILE_BYTES), why -> new IllegalArgumentException("its link-file " + why));
         } catch (IOException | InvalidPathException _) {
             throw new IllegalArgumentException(
                     "its link-file cannot be read; check the path and the file's permissions");

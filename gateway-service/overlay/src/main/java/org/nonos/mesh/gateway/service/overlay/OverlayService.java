@@ -110,9 +110,10 @@ public final class OverlayService implements SmartLifecycle, Detour.Source, Find
             return new byte[0];
         }
         try (InputStream in = Files.newInputStream(file)) {
-            String text = SavedText.decode(in.readNBytes(1_024))
-                    .asOptional()
-                    .orElseThrow(() -> new IOException("it holds no text"));
+            String text = SavedText.read(
+                    in.readNBytes(1_024),
+                    why -> new OperatorError(
+                            "overlay-password", "mesh.gateway.overlay.password-file " + file + " " + why));
             return text.lines().findFirst().orElse("").getBytes(StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new OperatorError(

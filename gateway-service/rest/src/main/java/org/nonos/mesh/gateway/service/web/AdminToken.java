@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
@@ -62,9 +63,9 @@ public final class AdminToken {
     /** The file's permissions are not checked, because Kubernetes mounts a Secret for the pod's group. */
     private static String supplied(Path source) {
         try (InputStream in = Files.newInputStream(source)) {
-            return SavedText.decode(in.readNBytes(MAX_FILE_BYTES))
-                    .asOptional()
-                    .map(String::strip)
+            String text = SavedText.read(
+                    in.readNBytes(MAX_FILE_BYTES), why -> new OperatorError("admin-token-bad", source + " " + why));
+            return Optional.of(text.strip())
                     .filter(AdminToken::isValid)
                     .orElseThrow(() -> new OperatorError(
                             "admin-token-bad",

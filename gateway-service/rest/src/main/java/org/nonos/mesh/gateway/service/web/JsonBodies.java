@@ -14,7 +14,6 @@ import org.nonos.mesh.admin.Echo;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.text.SavedText;
-import org.nonos.mesh.protocol.wire.Decoded;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
@@ -111,11 +110,8 @@ public final class JsonBodies implements HttpMessageReader<Object> {
     }
 
     private static String text(byte[] body) {
-        return switch (SavedText.decode(body)) {
-            case Decoded.Ok<String>(String text) -> text;
-            case Decoded.Refused<String>(String ignored, String why) ->
-                throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "The body of this request " + why + ".");
-        };
+        return SavedText.read(
+                body, why -> CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "The body of this request " + why + "."));
     }
 
     private static <T> T read(String text, Class<T> asked) {

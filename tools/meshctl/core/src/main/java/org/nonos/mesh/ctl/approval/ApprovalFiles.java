@@ -76,11 +76,7 @@ public final class ApprovalFiles {
     public static Loaded load(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES);
-            return new Loaded(
-                    file,
-                    SavedText.decode(bytes)
-                            .asOptional()
-                            .orElseThrow(() -> new CtlFailure(ExitCode.UNPROVEN, file + " is not a text file")));
+            return new Loaded(file, SavedText.read(bytes, why -> new CtlFailure(ExitCode.UNPROVEN, file + " " + why)));
         } catch (IOException e) {
             throw FileTrouble.reading(file, e);
         }

@@ -10,7 +10,6 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.protocol.discovery.InvitationText;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.text.TypedText;
-import org.nonos.mesh.protocol.wire.Decoded;
 
 /** Small files and standard input, in the encodings that editors and shells save. */
 public final class TextInput {
@@ -26,11 +25,7 @@ public final class TextInput {
     }
 
     public static String read(Path file, int maxBytes) {
-        return switch (SavedText.decode(bytes(file, maxBytes))) {
-            case Decoded.Ok<String>(String text) -> text;
-            case Decoded.Refused<String> refused ->
-                throw new CtlFailure(ExitCode.USAGE, name(file) + " " + refused.detail());
-        };
+        return SavedText.read(bytes(file, maxBytes), why -> new CtlFailure(ExitCode.USAGE, name(file) + " " + why));
     }
 
     static byte[] bytes(Path file, int maxBytes) {

@@ -1,7 +1,5 @@
 package org.nonos.mesh.ctl.publish;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -74,7 +72,7 @@ final class OutsideResources {
             try (InputStream in = files.get(i).getValue().version().open()) {
                 byte[] start = in.readNBytes(MAX_FILE_BYTES);
                 leftBytes -= Math.max(start.length, 1_024);
-                hostsOf.apply(SavedText.decode(start).asOptional().orElseGet(() -> new String(start, UTF_8)))
+                hostsOf.apply(SavedText.forSearch(start))
                         .filter(host -> !host.endsWith(".mesh"))
                         .forEach(host -> hosts.putIfAbsent(host, name));
             }

@@ -70,6 +70,10 @@ record ProofFields(
 
     private static @Nullable String text(Map<String, byte[]> form, String name) {
         byte[] bytes = form.get(name);
-        return bytes == null ? null : SavedText.decode(bytes).asOptional().orElse("");
+        return bytes == null
+                ? null
+                : SavedText.read(
+                        bytes,
+                        why -> CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "The field " + name + " " + why + "."));
     }
 }
