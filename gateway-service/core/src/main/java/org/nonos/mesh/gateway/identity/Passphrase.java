@@ -2,39 +2,15 @@ package org.nonos.mesh.gateway.identity;
 
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
-import java.util.stream.Stream;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.wire.Decoded;
 
-/**
- * What a passphrase file says: its text, whatever editor saved it, without the line ends at its end. Beside it the ways in
- * which keys may have been sealed with such a file before, see {@link SealedSeed#unseal}.
- */
+/** What a passphrase file says: its text, whatever editor saved it, without the line ends at its end. */
 public final class Passphrase implements AutoCloseable {
 
     private static final char LOST_LETTER = '\ufffd';
-
-    /** Of Windows, and KOI8-R of older Unix systems; together they cover the scripts that had one. */
-    private static final List<String> CODE_PAGES = List.of(
-            "windows-1252",
-            "windows-1250",
-            "windows-1251",
-            "KOI8-R",
-            "windows-1253",
-            "windows-1254",
-            "windows-1255",
-            "windows-1256",
-            "windows-1257",
-            "windows-1258",
-            "windows-31j",
-            "GBK",
-            "x-windows-949",
-            "x-windows-950");
 
     private final byte[] saved;
     private final Decoded<byte[]> text;
@@ -55,33 +31,8 @@ public final class Passphrase implements AutoCloseable {
     }
 
     /** The file's own bytes. */
-    byte[] bytes() {
+    public byte[] bytes() {
         return withoutLineEnds(saved);
-    }
-
-    /** As nodes took the file before they told encodings apart: every byte that is not UTF-8 is the same character. */
-    byte[] asTakenBefore() {
-        CharBuffer characters = StandardCharsets.UTF_8.decode(ByteBuffer.wrap(saved));
-        return withoutLineEnds(taken(StandardCharsets.UTF_8.encode(characters), characters));
-    }
-
-    /** The text as a file in each code page that has its letters would hold it; none for plain ASCII. */
-    Stream<byte[]> inCodePages() {
-        byte[] utf8 = text.asOptional().orElse(new byte[0]);
-        CharBuffer characters = StandardCharsets.UTF_8.decode(ByteBuffer.wrap(utf8));
-        return characters.length() == utf8.length
-                ? Stream.empty()
-                : CODE_PAGES.stream()
-                        .filter(Charset::isSupported)
-                        .map(name -> Charset.forName(name).newEncoder())
-                        .filter(encoder -> encoder.canEncode(characters.duplicate()))
-                        .map(encoder -> {
-                            try {
-                                return taken(encoder.encode(characters.duplicate()), CharBuffer.allocate(0));
-                            } catch (CharacterCodingException e) {
-                                throw new IllegalStateException("the encoder said that it could", e);
-                            }
-                        });
     }
 
     /** One way of writing lines, and none of what programs put where they could not read a letter. */

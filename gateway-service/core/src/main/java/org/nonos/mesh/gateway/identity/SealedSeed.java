@@ -3,7 +3,6 @@ package org.nonos.mesh.gateway.identity;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
@@ -35,20 +34,6 @@ public record SealedSeed(
         /** @param version of the key file; tells which it is */
         Secret(int version) {
             this.version = version;
-        }
-    }
-
-    /**
-     * A seed that a passphrase opened.
-     *
-     * @param outdated whether it lies sealed in a way that other passphrases may open too, or that the text of this one
-     *     does not: seal it anew
-     */
-    public record Unsealed(byte[] seed, boolean outdated) {
-
-        @Override
-        public String toString() {
-            return "Unsealed[outdated=" + outdated + "]";
         }
     }
 
@@ -92,34 +77,20 @@ public record SealedSeed(
                 secret, memoryKib, ITERATIONS, LANES, salt, nonce, open.cipher(Cipher.ENCRYPT_MODE, password, seed));
     }
 
-    /**
-     * The seed; or why the passphrase file is no text, or "wrong-passphrase". Keys of version 1 may have been sealed when
-     * all bytes that are not UTF-8 counted as the same letter, so that reading is tried last. It opens no key that was
-     * sealed since: no text holds that letter. Those of version 2 also open with the text that their bytes spell in a
-     * code page.
-     */
-    public Decoded<Unsealed> unseal(Passphrase passphrase) {
+    /** Returns the seed, or why the passphrase file is no text, or "wrong-passphrase". */
+    public Decoded<byte[]> unseal(Passphrase passphrase) {
         Decoded<byte[]> text = passphrase.text();
-        Stream<byte[]> current = secret == Secret.TEXT ? text.asOptional().stream() : Stream.of(passphrase.bytes());
-        Stream<byte[]> former =
-                secret == Secret.TEXT ? Stream.of(passphrase.asTakenBefore()) : passphrase.inCodePages();
-        return open(current, false)
-                .or(() -> open(former.filter(bytes -> !isText(text, bytes)), true))
+        return (secret == Secret.TEXT ? text.asOptional() : Optional.of(passphrase.bytes()))
+                .flatMap(this::open)
                 .map(Decoded::ok)
                 .orElseGet(() -> text.then(
                         any -> Decoded.refused("wrong-passphrase", "the passphrase does not open the identity key")));
     }
 
-    private static boolean isText(Decoded<byte[]> text, byte[] bytes) {
-        return text instanceof Decoded.Ok<byte[]>(byte[] known) && Arrays.equals(known, bytes);
-    }
-
-    private Optional<Unsealed> open(Stream<byte[]> passwords, boolean outdated) {
-        return passwords
-                .map(password -> cipher(Cipher.DECRYPT_MODE, password, ciphertext))
-                .filter(seed -> seed.length == IdentityKey.SEED_BYTES)
-                .findFirst()
-                .map(seed -> new Unsealed(seed, outdated));
+    /** Returns the seed if the key was derived from exactly these bytes. */
+    public Optional<byte[]> open(byte[] password) {
+        return Optional.of(cipher(Cipher.DECRYPT_MODE, password, ciphertext))
+                .filter(seed -> seed.length == IdentityKey.SEED_BYTES);
     }
 
     public byte[] encode() {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.identity.Passphrase;
 import org.nonos.mesh.gateway.identity.SealedSeed;
-import org.nonos.mesh.gateway.identity.SealedSeed.Unsealed;
 import org.nonos.mesh.gateway.service.migration.GatewayData;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
@@ -38,7 +38,7 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
     static final String OWN_PASSPHRASE_FILE = "passphrase";
     private static final Logger LOG = LoggerFactory.getLogger(IdentityCustody.class);
 
-    private interface Sealing {
+    interface Sealing {
         SealedSeed seal(byte[] seed, Passphrase passphrase, byte[] salt, byte[] nonce);
     }
 
@@ -57,7 +57,9 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
         DataFolder folder = DataFolder.open(folderPath);
         try {
             Supplier<IdentityKey> key = SingletonSupplier.of(() -> openKey(folderPath, passphraseFile, random))::obtain;
-            folder.migrate(migrations, new GatewayData(folderPath, key));
+            List<Migration<GatewayData>> steps = new ArrayList<>(migrations);
+            steps.addFirst(new OldPassphrases(passphraseFile, random));
+            folder.migrate(steps, new GatewayData(folderPath, key));
             return new IdentityCustody(key.get(), folder, passphraseFile == null);
         } catch (RuntimeException e) {
             folder.close();
@@ -88,15 +90,17 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
     private static IdentityKey reopen(Path file, Path passphraseFile, Passphrase passphrase, SecureRandom random)
             throws IOException {
         DataFolder.refuseOpenPermissions(file);
+        if (closed(file).secret() == SealedSeed.Secret.BYTES
+                && passphrase.text().isOk()) {
+            // The operator has saved the file as UTF-8 at last, so the key's migration can be finished.
+            OldPassphrases.convert(file, passphraseFile, passphrase, random);
+        }
         return switch (closed(file).unseal(passphrase)) {
-            case Decoded.Ok<Unsealed>(Unsealed opened) -> {
-                if (opened.outdated()) {
-                    seal(file, opened.seed(), passphrase, SealedSeed::seal, random);
-                }
-                tell(opened, file, passphraseFile, passphrase);
-                yield keyOf(opened.seed());
+            case Decoded.Ok<byte[]>(byte[] seed) -> {
+                warnIfNoText(passphraseFile, passphrase);
+                yield keyOf(seed);
             }
-            case Decoded.Refused<Unsealed> refused ->
+            case Decoded.Refused<byte[]> refused ->
                 replaceOwnPassphrase(file, passphraseFile, passphrase, random)
                         .orElseThrow(() -> refusal(file, passphraseFile, refused));
         };
@@ -113,17 +117,17 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
         }
         DataFolder.refuseOpenPermissions(own);
         try (Passphrase previous = PassphraseFile.read(own)) {
-            if (!(closed(file).unseal(previous) instanceof Decoded.Ok<Unsealed>(Unsealed opened))) {
+            if (!(closed(file).unseal(previous) instanceof Decoded.Ok<byte[]>(byte[] seed))) {
                 return Optional.empty();
             }
             // In this order, a crash leaves a key that the same settings open.
-            seal(file, opened.seed(), passphrase, SealedSeed::seal, random);
+            seal(file, seed, passphrase, SealedSeed::seal, random);
             Files.delete(own);
             LOG.warn(
                     "{} now opens only with the passphrase in {}, so keep a copy of that; earlier backups still open without it",
                     file,
                     passphraseFile);
-            return Optional.of(keyOf(opened.seed()));
+            return Optional.of(keyOf(seed));
         }
     }
 
@@ -137,7 +141,7 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
         return keyOf(seed);
     }
 
-    private static SealedSeed closed(Path file) throws IOException {
+    static SealedSeed closed(Path file) throws IOException {
         return switch (SealedSeed.decode(Files.readAllBytes(file))) {
             case Decoded.Ok<SealedSeed>(SealedSeed closed) -> closed;
             case Decoded.Refused<SealedSeed> refused ->
@@ -148,14 +152,7 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
         };
     }
 
-    private static void tell(Unsealed opened, Path file, Path passphraseFile, Passphrase passphrase) {
-        if (opened.outdated()) {
-            LOG.warn(
-                    "{} has been encrypted again, so that only the passphrase in {} opens it; delete its"
-                            + " older copies, because other passphrases may open them",
-                    file,
-                    passphraseFile);
-        }
+    private static void warnIfNoText(Path passphraseFile, Passphrase passphrase) {
         if (passphrase.text() instanceof Decoded.Refused<byte[]> refused) {
             LOG.warn(
                     "the passphrase file {} {}; until then only its exact bytes open the identity key",
@@ -164,7 +161,7 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
         }
     }
 
-    private static void seal(Path file, byte[] seed, Passphrase passphrase, Sealing sealing, SecureRandom random) {
+    static void seal(Path file, byte[] seed, Passphrase passphrase, Sealing sealing, SecureRandom random) {
         byte[] salt = bytes(random, SealedSeed.SALT_BYTES);
         byte[] nonce = bytes(random, SealedSeed.NONCE_BYTES);
         DataFolder.replacePrivateFile(

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.gateway.identity.SealedSeed;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
+import org.nonos.mesh.kit.store.DataFormat;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -223,6 +224,27 @@ class IdentityCustodyTest {
     }
 
     @Test
+    @Tag("slow")
+    void aStartWithAWrongPassphraseDoesNotUseUpTheMigration() throws Exception {
+        String text = "\ufeffSchöner langer Satz 7";
+        NodeId node = sealedBefore(text.getBytes(StandardCharsets.UTF_8));
+
+        assertRefused(passphrase("another one"), "does not open");
+        assertRefused(temp.resolve("nowhere"), "is not a readable file");
+
+        assertThat(open(passphrase(text))).isEqualTo(node);
+    }
+
+    @Test
+    void aCurrentFolderTriesNoEarlierReading() throws Exception {
+        String text = "\ufeffSchöner langer Satz 7";
+        sealedBefore(text.getBytes(StandardCharsets.UTF_8));
+        Files.writeString(temp.resolve("gateway").resolve(DataFormat.FILE), DataFormat.CURRENT + "\n");
+
+        assertRefused(passphrase(text), "does not open");
+    }
+
+    @Test
     void aPassphraseFileThatIsNoneIsNamed() throws Exception {
         assertRefused(temp.resolve("nowhere"), "is not a readable file");
         assertRefused(temp, "is not a readable file");
@@ -273,6 +295,7 @@ class IdentityCustodyTest {
         gcm.updateAAD(header);
         Path file = folder.resolve("identity.key");
         Files.deleteIfExists(file);
+        Files.deleteIfExists(folder.resolve(DataFormat.FILE));
         DataFolder.createPrivateFile(
                 file, new ByteWriter().bytes(header).bytes(gcm.doFinal(seed)).toArray());
         return new IdentityKey(seed).nodeId();
