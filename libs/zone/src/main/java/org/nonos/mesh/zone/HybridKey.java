@@ -14,7 +14,7 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** An Ed25519 and an ML-DSA-65 key pair. Both sign the same message, which includes both public keys. */
-final class HybridKey {
+public final class HybridKey {
 
     static final int SUITE = 1;
 
@@ -23,7 +23,7 @@ final class HybridKey {
 
     static final int PUBLIC_BYTES =
             ALGORITHMS.stream().mapToInt(it -> it.keyBytes).sum();
-    static final int SIGNATURE_BYTES =
+    public static final int SIGNATURE_BYTES =
             ALGORITHMS.stream().mapToInt(it -> it.signatureBytes).sum();
 
     private final Map<SignatureAlgorithm, KeyPair> pairs = new LinkedHashMap<>();
@@ -36,7 +36,7 @@ final class HybridKey {
         return ZoneCipher.derive("zone-key/" + algorithm.standardName, seed);
     }
 
-    static Bytes32 ed25519Part(byte[] publicKey) {
+    public static Bytes32 ed25519Part(byte[] publicKey) {
         return Bytes32.of(Arrays.copyOf(publicKey, SignatureAlgorithm.ED25519.keyBytes));
     }
 
@@ -55,7 +55,7 @@ final class HybridKey {
     }
 
     /** True only if both signatures verify. */
-    static boolean verify(byte[] publicKey, String domain, byte[] message, byte[] signature) {
+    public static boolean verify(byte[] publicKey, String domain, byte[] message, byte[] signature) {
         byte[] signed = signedBytes(domain, message);
         ByteReader keys = new ByteReader(publicKey);
         ByteReader signatures = new ByteReader(signature);

@@ -1,7 +1,6 @@
 package org.nonos.mesh.zone;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -9,7 +8,6 @@ import org.nonos.mesh.protocol.identity.SignatureAlgorithm;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.onionservice.BlindedKey;
 import org.nonos.mesh.protocol.wire.ByteWriter;
-import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
@@ -126,18 +124,13 @@ public final class WorkingKey {
     }
 
     /** Returns a one-time key that only those who know the factor can relate to this key. */
-    Signer blinded(byte[] factor) {
+    public Signer blinded(byte[] factor) {
         return BlindedKey.of(HybridKey.seedOf(SignatureAlgorithm.ED25519, seed), factor);
     }
 
-    /** Orders directories and mirrors to delete the reports that were made in these slots up to that time. */
-    public ReportRemoval removeReports(
-            ReportTopic topic, List<Bytes32> slots, long untilMillis, RandomGenerator random) {
-        return new ReportRemoval(
-                topic,
-                slots,
-                untilMillis,
-                key.sign(ReportRemoval.DOMAIN, ReportRemoval.signedPart(topic, slots, untilMillis), random));
+    /** Signs an order of the owner that is no head. Each kind of order has a domain of its own. */
+    public byte[] signOrder(String domain, byte[] order, RandomGenerator random) {
+        return key.sign(domain, order, random);
     }
 
     private Decoded<Long> revisionAfter(ZoneHead latest) {

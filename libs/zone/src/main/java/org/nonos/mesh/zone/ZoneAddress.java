@@ -16,8 +16,8 @@ import org.nonos.mesh.protocol.wire.Hashes;
 public final class ZoneAddress {
 
     static final int CHARS = 63;
-    static final int SECRET_BYTES = 16;
-    static final int BYTES = ZoneId.BYTES + SECRET_BYTES;
+    public static final int SECRET_BYTES = 16;
+    public static final int BYTES = ZoneId.BYTES + SECRET_BYTES;
 
     private static final int VERSION = 1;
     private static final int CHECKSUM_BITS = 22;
@@ -26,11 +26,11 @@ public final class ZoneAddress {
     private final byte[] bytes;
 
     /** Takes the first {@link #BYTES} bytes. */
-    ZoneAddress(byte[] source) {
+    public ZoneAddress(byte[] source) {
         this.bytes = Arrays.copyOf(source, BYTES);
     }
 
-    ZoneAddress(ZoneId id, byte[] readSecret) {
+    public ZoneAddress(ZoneId id, byte[] readSecret) {
         this(new ByteWriter(BYTES).bytes(id.toArray()).bytes(readSecret).toArray());
     }
 
@@ -87,7 +87,7 @@ public final class ZoneAddress {
                 .substring(0, CHARS);
     }
 
-    byte[] toArray() {
+    public byte[] toArray() {
         return bytes.clone();
     }
 

@@ -15,10 +15,10 @@ import javax.crypto.spec.SecretKeySpec;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 
 /** AES-256-GCM with a counter as nonce, and the derivation of keys. Not thread-safe. */
-final class ZoneCipher {
+public final class ZoneCipher {
 
-    static final int KEY_BYTES = 32;
-    static final int TAG_BYTES = 16;
+    public static final int KEY_BYTES = 32;
+    public static final int TAG_BYTES = 16;
 
     /** The JVM switches to the processor's AES after a number of calls, which whole chunks reach only after some 100 MB. */
     private static final int SLICE_BYTES = 2_048;
@@ -26,7 +26,7 @@ final class ZoneCipher {
     private final SecretKeySpec key;
     private final Cipher cipher;
 
-    ZoneCipher(byte[] key) {
+    public ZoneCipher(byte[] key) {
         this.key = new SecretKeySpec(key, "AES");
         try {
             this.cipher = Cipher.getInstance("AES/GCM/NoPadding");
@@ -35,14 +35,14 @@ final class ZoneCipher {
         }
     }
 
-    static byte[] randomKey(RandomGenerator random) {
+    public static byte[] randomKey(RandomGenerator random) {
         byte[] key = new byte[KEY_BYTES];
         random.nextBytes(key);
         return key;
     }
 
     /** HKDF-SHA256 (RFC 5869) of the concatenated inputs, without salt. */
-    static byte[] derive(String purpose, byte[]... inputs) {
+    public static byte[] derive(String purpose, byte[]... inputs) {
         HKDFParameterSpec.Builder extract = HKDFParameterSpec.ofExtract();
         Arrays.stream(inputs).forEach(extract::addIKM);
         try {
@@ -54,7 +54,7 @@ final class ZoneCipher {
     }
 
     /** @param counter must never repeat under one key */
-    byte[] encrypt(int counter, byte[] plain, int length) {
+    public byte[] encrypt(int counter, byte[] plain, int length) {
         try {
             cipher.init(Cipher.ENCRYPT_MODE, key, nonce(counter));
             byte[] out = new byte[length + TAG_BYTES];
@@ -70,7 +70,7 @@ final class ZoneCipher {
     }
 
     /** Empty unless the bytes were encrypted under this key and counter. */
-    Optional<byte[]> decrypt(int counter, byte[] sealed) {
+    public Optional<byte[]> decrypt(int counter, byte[] sealed) {
         try {
             cipher.init(Cipher.DECRYPT_MODE, key, nonce(counter));
             return sealed.length < TAG_BYTES ? Optional.empty() : Optional.of(cipher.doFinal(sealed));

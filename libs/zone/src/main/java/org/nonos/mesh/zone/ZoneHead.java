@@ -161,6 +161,11 @@ public final class ZoneHead implements Comparable<ZoneHead> {
                 : body.content().open(address);
     }
 
+    /** Returns the public part of the key that has signed this head. */
+    public byte[] workingKey() {
+        return certificate.workingKey().clone();
+    }
+
     KeyCertificate certificate() {
         return certificate;
     }

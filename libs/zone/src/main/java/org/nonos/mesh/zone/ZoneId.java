@@ -14,7 +14,7 @@ public final class ZoneId {
     private final Bytes32 hash;
 
     /** Takes the first {@link #BYTES} bytes. */
-    ZoneId(byte[] source) {
+    public ZoneId(byte[] source) {
         this.bytes = Arrays.copyOf(source, BYTES);
         this.hash = Hashes.domain("zone-hash", bytes);
     }

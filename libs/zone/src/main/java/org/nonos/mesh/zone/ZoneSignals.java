@@ -30,7 +30,7 @@ public record ZoneSignals(ZoneAddress address, Bytes32 workingKey) {
 
     /** Returns the reader for the signals of the key that has signed this head. */
     public static ZoneSignals of(ZoneAddress address, ZoneHead head) {
-        return new ZoneSignals(address, HybridKey.ed25519Part(head.certificate().workingKey()));
+        return new ZoneSignals(address, HybridKey.ed25519Part(head.workingKey()));
     }
 
     /** Signals that this version of the zone has changed a label. */

@@ -18,7 +18,7 @@ public record ZoneVersion(long epoch, long revision) implements Comparable<ZoneV
         }
     }
 
-    static boolean isValid(long epoch, long revision) {
+    public static boolean isValid(long epoch, long revision) {
         return Math.min(epoch, revision) >= 1 && Math.max(epoch, revision) <= MAX_NUMBER;
     }
 

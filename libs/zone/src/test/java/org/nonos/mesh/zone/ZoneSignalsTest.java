@@ -2,9 +2,14 @@ package org.nonos.mesh.zone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 
@@ -14,14 +19,24 @@ class ZoneSignalsTest {
     private static final Label STABLE = new Label("stable");
     private static final ZoneVersion VERSION = new ZoneVersion(1, 7);
     private static final Bytes32 CAPSULE = Hashes.sha256();
-    private static final ZoneHead HEAD = TestZone.publish(TestZone.KEY, null, "stable", TestZone.NOW);
-    private static final ZoneSignals READER = ZoneSignals.of(TestZone.ADDRESS, HEAD);
+    private static final Random RANDOM = new Random(1);
+    private static final RootKey ROOT = RootKey.generate(RANDOM);
+    private static final WorkingKey KEY = ROOT.newWorkingKey(1, RANDOM);
+    private static final ZoneHead HEAD = KEY.publish(
+                    Optional.empty(),
+                    new ZoneContent(Optional.empty(), Optional.empty(), Map.of()),
+                    new HeadSettings(new Realm("test"), 86_400_000, 5, List.of()),
+                    1_780_000_000_000L,
+                    RANDOM)
+            .asOptional()
+            .orElseThrow();
+    private static final ZoneSignals READER = ZoneSignals.of(ROOT.address(), HEAD);
 
-    private final Holder moved = received(ZoneSignals.moved(TestZone.KEY, VERSION, UNTIL));
-    private final Holder candidate = received(ZoneSignals.candidate(TestZone.KEY, STABLE, CAPSULE, UNTIL));
+    private final Holder moved = received(ZoneSignals.moved(KEY, VERSION, UNTIL));
+    private final Holder candidate = received(ZoneSignals.candidate(KEY, STABLE, CAPSULE, UNTIL));
 
     private static Holder received(Holder sent) {
-        return TestZone.ok(Holder.decode(sent.encode()));
+        return Holder.decode(sent.encode()).asOptional().orElseThrow();
     }
 
     @Test
@@ -43,7 +58,7 @@ class ZoneSignalsTest {
 
     @Test
     void theLinkIsNotEnoughToMakeASignal() {
-        WorkingKey forged = new WorkingKey(new byte[32], TestZone.ADDRESS, HEAD.certificate());
+        WorkingKey forged = ROOT.newWorkingKey(1, RANDOM);
 
         assertThat(READER.versionIn(ZoneSignals.moved(forged, VERSION, UNTIL))).isEmpty();
         assertThat(READER.candidateIn(ZoneSignals.candidate(forged, STABLE, CAPSULE, UNTIL), STABLE))
@@ -55,8 +70,8 @@ class ZoneSignalsTest {
         assertThat(Stream.of(
                                 moved,
                                 candidate,
-                                ZoneSignals.moved(TestZone.KEY, VERSION, UNTIL + 1),
-                                ZoneSignals.moved(TestZone.KEY, new ZoneVersion(1, 8), UNTIL))
+                                ZoneSignals.moved(KEY, VERSION, UNTIL + 1),
+                                ZoneSignals.moved(KEY, new ZoneVersion(1, 8), UNTIL))
                         .flatMap(it -> Stream.of(it.holder().key(), it.capsuleId())))
                 .doesNotHaveDuplicates()
                 .doesNotContain(CAPSULE, READER.workingKey());

@@ -18,7 +18,7 @@ import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
 
 /** Asks the state layer about this node's capsules, for the labels of owned zones. */
-record StateCopies(LayerCalls layers, NodeId self) implements CapsuleCopies {
+public record StateCopies(LayerCalls layers, NodeId self) implements CapsuleCopies {
     @Override
     public Set<String> owners() {
         return Set.copyOf(await(layers.state(StateGrpc.StateStub::owners, Empty.getDefaultInstance(), LayerCalls.QUICK))
@@ -52,11 +52,11 @@ record StateCopies(LayerCalls layers, NodeId self) implements CapsuleCopies {
         return view.getPublisher().equals(own) ? Offer.NONE : Offer.ONLY_PUBLISHER;
     }
 
-    static ByteString bytes(Bytes32 value) {
+    public static ByteString bytes(Bytes32 value) {
         return ByteString.copyFrom(value.toArray());
     }
 
-    static <T> T await(Mono<T> call) {
+    public static <T> T await(Mono<T> call) {
         try {
             return call.blockOptional().orElseThrow();
         } catch (RuntimeException e) {

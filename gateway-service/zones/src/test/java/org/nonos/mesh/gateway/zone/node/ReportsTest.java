@@ -277,9 +277,12 @@ class ReportsTest extends WithMesh {
         SealedReport report = sealed("a");
         byte[] forged = RequestCodec.encode(new ZoneRequest.PutReport(report));
         forged[forged.length / 2] ^= 1;
-        ReportRemoval removal = RootKey.generate(mesh.random)
-                .newWorkingKey(1, mesh.random)
-                .removeReports(report.header().topic(), List.of(report.header().slot()), Long.MAX_VALUE, mesh.random);
+        ReportRemoval removal = ReportRemoval.sign(
+                RootKey.generate(mesh.random).newWorkingKey(1, mesh.random),
+                report.header().topic(),
+                List.of(report.header().slot()),
+                Long.MAX_VALUE,
+                mesh.random);
 
         assertThat(Stream.of(
                                 RequestCodec.decode(forged).asOptional().orElseThrow(),

@@ -28,9 +28,9 @@ public final class VirtualMesh {
 
     static final ZoneLimits LIMITS = new ZoneLimits(0, 4_096, 32, 64, true);
 
-    final Random random;
-    final VirtualTime time = new VirtualTime();
-    final Map<NodeId, VirtualNode> nodes = new LinkedHashMap<>();
+    public final Random random;
+    public final VirtualTime time = new VirtualTime();
+    public final Map<NodeId, VirtualNode> nodes = new LinkedHashMap<>();
 
     /** By link, which is slow to parse. */
     final Map<String, Bytes32> hashes = new HashMap<>();
@@ -99,7 +99,7 @@ public final class VirtualMesh {
         return bytes;
     }
 
-    ZoneRing ring(int partition) {
+    public ZoneRing ring(int partition) {
         return rings.get(partition);
     }
 
@@ -122,7 +122,7 @@ public final class VirtualMesh {
         nodes.values().stream().filter(it -> it.online).forEach(VirtualNode::tick);
     }
 
-    void advance(int steps, long millisEach) {
+    public void advance(int steps, long millisEach) {
         IntStream.range(0, steps).forEach(_ -> advance(millisEach));
     }
 

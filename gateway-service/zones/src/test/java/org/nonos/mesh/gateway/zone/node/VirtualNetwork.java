@@ -15,8 +15,8 @@ import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.gateway.zone.remote.ZoneRing;
 
 /** What one node of a {@link VirtualMesh} can reach. A reply that is tampered to null breaks the stream. */
-record VirtualNetwork(VirtualMesh mesh, VirtualNode from) implements ZoneNetwork {
-    record Sent(Destination to, Isolation isolation, Class<?> kind) {
+public record VirtualNetwork(VirtualMesh mesh, VirtualNode from) implements ZoneNetwork {
+    public record Sent(Destination to, Isolation isolation, Class<?> kind) {
         boolean isDirect() {
             return to instanceof Destination.Mirror it && isolation.direct().contains(it.node());
         }

@@ -63,10 +63,10 @@ public final class VirtualNode implements HiddenServices {
         private static final long serialVersionUID = 1L;
     }
 
-    final NodeId id;
+    public final NodeId id;
     final Map<ServiceAddress, ZoneServer> services = new ConcurrentHashMap<>();
-    final VirtualNetwork network;
-    final List<VirtualNetwork.Sent> sent = Collections.synchronizedList(new ArrayList<>());
+    public final VirtualNetwork network;
+    public final List<VirtualNetwork.Sent> sent = Collections.synchronizedList(new ArrayList<>());
     DirectChoice choice = DirectChoice.REMEMBERED;
     Optional<Set<NodeId>> mirrors = Optional.empty();
     public NodeRoles roles;
@@ -78,7 +78,7 @@ public final class VirtualNode implements HiddenServices {
     public long installation = 1;
 
     public volatile int partition;
-    volatile UnaryOperator<ZoneReply> tamper = UnaryOperator.identity();
+    public volatile UnaryOperator<ZoneReply> tamper = UnaryOperator.identity();
 
     long lastSeenMillis;
 
@@ -95,7 +95,7 @@ public final class VirtualNode implements HiddenServices {
     public int writesUntilKilled;
 
     /** Whether the node knows that it has no link. It goes with a partition in which the node is alone. */
-    boolean unlinked;
+    public boolean unlinked;
 
     private final VirtualMesh mesh;
     private final IdentityKey key;

@@ -14,29 +14,29 @@ import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.gateway.zone.remote.MirrorClient;
 
 /** An owner, a mirror that has invited nobody yet, and a reader, each with a real folder. */
-abstract class WithMesh {
-    static final int MB = 1_000_000;
-    static final byte[] FIRST = {1};
-    static final byte[] SECOND = {2};
-    static final byte[] THIRD = {3};
+public abstract class WithMesh {
+    public static final int MB = 1_000_000;
+    public static final byte[] FIRST = {1};
+    public static final byte[] SECOND = {2};
+    public static final byte[] THIRD = {3};
 
     @TempDir
-    Path temp;
+    public Path temp;
 
-    VirtualMesh mesh;
-    VirtualNode owner;
-    VirtualNode mirror;
-    VirtualNode reader;
+    public VirtualMesh mesh;
+    public VirtualNode owner;
+    public VirtualNode mirror;
+    public VirtualNode reader;
 
     @BeforeEach
-    void start() {
+    public void start() {
         mesh = new VirtualMesh(temp, 1);
         owner = mesh.add();
         mirror = mesh.add();
         reader = mesh.add();
     }
 
-    static void assertFails(ZoneFailure.Reason reason, Runnable work) {
+    public static void assertFails(ZoneFailure.Reason reason, Runnable work) {
         assertThatThrownBy(work::run)
                 .isInstanceOfSatisfying(
                         ZoneFailure.class,

@@ -142,7 +142,7 @@ public final class OwnerService {
     }
 
     /** Waits until other nodes have been told of a change, and describes the zone. */
-    View placed(Bytes32 zone) {
+    public View placed(Bytes32 zone) {
         roles.ownerUpkeep().awaitLabelsDelivered(zone);
         return require(zone);
     }

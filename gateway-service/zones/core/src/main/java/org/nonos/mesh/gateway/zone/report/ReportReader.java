@@ -22,6 +22,7 @@ import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ReportKey;
+import org.nonos.mesh.zone.ReportRemoval;
 import org.nonos.mesh.zone.ReportTopic;
 import org.nonos.mesh.zone.SealedReport;
 import org.nonos.mesh.zone.WorkingKey;
@@ -165,7 +166,8 @@ public final class ReportReader {
                     .toList();
             ZoneRequest request = new ZoneRequest.RemoveReports(
                     head,
-                    key.removeReports(
+                    ReportRemoval.sign(
+                            key,
                             headers.getFirst().topic(),
                             headers.stream().map(SealedReport.Header::slot).toList(),
                             headers.stream()

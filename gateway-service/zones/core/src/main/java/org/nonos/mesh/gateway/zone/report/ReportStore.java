@@ -32,7 +32,7 @@ import org.nonos.mesh.zone.ZoneId;
  * evicts a follower, because a missing failure would look like a success.
  */
 public final class ReportStore {
-    static final int MAX_PER_TOPIC = 1_024;
+    public static final int MAX_PER_TOPIC = 1_024;
     private static final int WRITES_PER_SECOND = 100;
     private static final long MAX_SKEW_MILLIS = Intervals.DAY;
 

@@ -29,7 +29,7 @@ import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.ZoneVersion;
 
 /** An owned zone as JSON. */
-final class ZoneMapper {
+public final class ZoneMapper {
     private static final String OVERTAKEN =
             "This version was not written here. After a restored backup run mesh zone recover; otherwise its key is stolen, so run mesh zone rotate.";
 
@@ -43,7 +43,7 @@ final class ZoneMapper {
         return of(view, UnaryOperator.identity(), null);
     }
 
-    static ZoneJson of(OwnerService.LabelChange change) {
+    public static ZoneJson of(OwnerService.LabelChange change) {
         return of(change.view(), UnaryOperator.identity(), null, Optional.of(change));
     }
 
