@@ -203,13 +203,11 @@ class RunningIT {
         failure(run);
         byte[] honest = TestMesh.content(
                 first, first.client().send(RunApi.attest(run.runId())).capsuleId());
-        assertThat(honest[0])
-                .as("the profile, which earlier releases can check")
-                .isOne();
+        assertThat(honest[0]).as("the profile").isEqualTo((byte) 2);
         assertThat(check(publish(honest, "run/copy"))).startsWith("same");
         // By docs/spec/runs.md: the argument, the input, the output's hash, the exit code, the steps; then the program.
         for (int at :
-                new int[] {36, honest.length - 109, honest.length - 108, honest.length - 41, honest.length - 33, 1}) {
+                new int[] {36, honest.length - 173, honest.length - 172, honest.length - 105, honest.length - 97, 1}) {
             byte[] changed = honest.clone();
             changed[at] ^= 1;
             assertThat(check(publish(changed, "run/" + at)))

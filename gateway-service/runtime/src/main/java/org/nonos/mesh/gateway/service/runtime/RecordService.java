@@ -12,7 +12,6 @@ import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.RunDigest;
 import org.nonos.mesh.capsule.RunFiles;
-import org.nonos.mesh.capsule.RunProfile;
 import org.nonos.mesh.capsule.RunRecord;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -36,15 +35,13 @@ public final class RecordService implements ReceiptCheck {
     private final CapsuleClient capsules;
     private final RunTable runs;
     private final SecretGuard secrets;
-    private final ProfileFallback fallback;
     private final Set<Bytes32> ranHere =
             Collections.synchronizedSet(Collections.newSetFromMap(new NewestMap<>(MOST_REMEMBERED)));
 
-    RecordService(CapsuleClient capsules, RunTable runs, SecretGuard secrets, ProfileFallback fallback) {
+    RecordService(CapsuleClient capsules, RunTable runs, SecretGuard secrets) {
         this.capsules = capsules;
         this.runs = runs;
         this.secrets = secrets;
-        this.fallback = fallback;
     }
 
     /** Publishes arguments, environment, input and input files, and attests. */
@@ -80,16 +77,15 @@ public final class RecordService implements ReceiptCheck {
     /** Publishes what does not fit into the record, and returns the record. */
     private RunRecord publishInputs(ProgramRun run) {
         SandboxMessage.Run asked = run.asked();
-        Optional<RunDigest> inProfile1 = fallback.inProfile1(run);
         boolean inline = asked.input().length <= RunRecord.MOST_INLINE_BYTES;
         return new RunRecord(
                 run.program(),
-                inProfile1.isPresent() ? asked.invocation().in(RunProfile.V1) : asked.invocation(),
+                asked.invocation(),
                 inline
                         ? Bytes32.ZERO
                         : capsules.publish("input/" + run.program().hex(), asked.input()),
                 inline ? asked.input() : new byte[0],
-                inProfile1.orElseGet(run.ended().orElseThrow()::digest),
+                run.ended().orElseThrow().digest(),
                 asked.files().isEmpty()
                         ? Bytes32.ZERO
                         : capsules.publish(

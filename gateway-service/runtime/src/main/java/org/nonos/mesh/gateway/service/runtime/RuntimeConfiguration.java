@@ -94,8 +94,8 @@ public class RuntimeConfiguration {
     }
 
     @Bean
-    RecordService gatewayRunRecords(CapsuleClient capsules, RunTable runs, SecretGuard secrets, SandboxPool sandboxes) {
-        return new RecordService(capsules, runs, secrets, new ProfileFallback(sandboxes));
+    RecordService gatewayRunRecords(CapsuleClient capsules, RunTable runs, SecretGuard secrets) {
+        return new RecordService(capsules, runs, secrets);
     }
 
     @Bean

@@ -3,14 +3,12 @@ package org.nonos.mesh.gateway.service.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.Engine;
-import org.nonos.mesh.capsule.RunDigest;
 import org.nonos.mesh.capsule.RunFiles;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -95,24 +93,5 @@ class RunTableTest extends WithFakeRunners {
         assertThat(finish("clock,random").asked().invocation()).isEqualTo(PLAIN.at(0, Bytes32.ZERO));
         opened = new SandboxMessage.Opened(CapsuleKind.PROGRAM, true, false, 1, true);
         assertThat(start(1, "clock,random").asked().invocation()).isEqualTo(PLAIN.at(7_000_000_000L, Bytes32.ZERO));
-    }
-
-    @Test
-    void aRepetitionInProfile1MayDifferOnlyInItsFinalMemory() {
-        ProgramRun run = finish("");
-        ProfileFallback fallback = new ProfileFallback(pool);
-        result = Optional.of(ended(1, 10, capsule(9)));
-        assertThat(fallback.inProfile1(run).map(RunDigest::memory)).contains(capsule(9));
-        for (SandboxMessage other :
-                List.of(ended(2, 10, Bytes32.ZERO), ended(1, 9, Bytes32.ZERO), new SandboxMessage.Failed("lost"))) {
-            result = Optional.of(other);
-            assertThat(fallback.inProfile1(run)).isEmpty();
-        }
-    }
-
-    @Test
-    void aLongRunIsNotRepeated() {
-        result = Optional.of(ended(1, 1_000_000_001L, Bytes32.ZERO));
-        assertThat(new ProfileFallback(pool).inProfile1(finish(""))).isEmpty();
     }
 }
