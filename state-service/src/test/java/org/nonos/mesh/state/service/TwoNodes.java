@@ -246,7 +246,7 @@ public final class TwoNodes implements AutoCloseable {
     /** Finds as many circuits as are asked for, all of no hops. */
     private static final class RoutingStandIn extends RoutingGrpc.RoutingImplBase {
         @Override
-        public void acquireCircuits(AcquireSetRequest request, StreamObserver<AcquireSetResponse> answer) {
+        public void streamCircuits(AcquireSetRequest request, StreamObserver<AcquireSetResponse> answer) {
             AcquireSetResponse.Builder set = AcquireSetResponse.newBuilder().setDisjointness("no relay shared");
             for (int leg = 1; leg <= request.getLegs(); leg++) {
                 set.addLegs(AcquireResponse.newBuilder()

@@ -4,12 +4,10 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,7 +17,6 @@ import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.capsule.ShardTree;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
-import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.Limits;
 import org.nonos.mesh.state.api.MissingChunk;
@@ -43,7 +40,7 @@ final class Reuse {
      */
     private static final int BATCH_PAGES_PER_GENERATION = 8;
 
-    /** After this time a page is asked of another leg too, and legs that are still opening are not waited for. */
+    /** After this time a page is asked of another leg too. */
     private static final long LATE_MILLIS = 2_000;
 
     /** Holders close a stream after 30 s of silence, so an idle leg asks for the receipts, which is a short exchange. */
@@ -65,12 +62,10 @@ final class Reuse {
     private final BitSet missingPages = new BitSet();
     private final Map<Integer, Long> askedAtMillis = new HashMap<>();
     private final Map<Integer, IndexPage.Entry> entries = new TreeMap<>();
-    private final Set<NodeId> withoutIndex = new HashSet<>();
     private final int batchPages;
     private Stage stage;
     private int nextPage;
     private long indexedBytes;
-    private long refusedAtMillis;
 
     /** @param whole false for a range, which stores nothing and so reuses nothing */
     Reuse(
@@ -92,16 +87,12 @@ final class Reuse {
     }
 
     /** Called whenever the fetch may make requests. The disk has been searched by then, and room is reserved. */
-    void advance(TransferLegs legs, long nowMillis, Effects<StateEffect> out) {
+    void advance(Effects<StateEffect> out) {
         if (stage == Stage.UNDECIDED) {
             decide();
         }
         if (stage == Stage.INDEX && missingPages.isEmpty()) {
             previousVersion(manifest, catalogue).ifPresentOrElse(previous -> search(previous, out), this::end);
-        } else if (stage == Stage.INDEX
-                && lackIndex(legs.open())
-                && (lackIndex(legs.live()) || nowMillis - refusedAtMillis > LATE_MILLIS)) {
-            end();
         }
     }
 
@@ -156,10 +147,6 @@ final class Reuse {
                         .thenComparing(Manifest::capsuleId));
     }
 
-    private boolean lackIndex(List<Leg> legs) {
-        return !legs.isEmpty() && legs.stream().map(Leg::holder).allMatch(withoutIndex::contains);
-    }
-
     /** A leg gets one page at a time, because its holder may have to read all of the page's content first. */
     Optional<Want> next(Leg leg, long nowMillis) {
         if (leg.waits()) {
@@ -171,7 +158,7 @@ final class Reuse {
         return missingPages.stream()
                 .boxed()
                 .min(Comparator.comparingLong(this::askedAtMillis))
-                .filter(page -> askedAtMillis(page) < nowMillis - LATE_MILLIS && !withoutIndex.contains(leg.holder()))
+                .filter(page -> askedAtMillis(page) < nowMillis - LATE_MILLIS)
                 .map(Want.Index::new);
     }
 
@@ -186,14 +173,6 @@ final class Reuse {
     /** A leg has answered for the page, or will not. */
     void settled(int page) {
         askedAtMillis.remove(page);
-    }
-
-    /** The holder does not know the request, like all of release 0.3.0. */
-    void refusedBy(NodeId holder, long nowMillis) {
-        if (withoutIndex.isEmpty()) {
-            refusedAtMillis = nowMillis;
-        }
-        withoutIndex.add(holder);
     }
 
     /** Returns false if the answer is not the page that the manifest commits to. */

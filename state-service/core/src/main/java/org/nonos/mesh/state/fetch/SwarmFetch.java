@@ -1,7 +1,6 @@
 package org.nonos.mesh.state.fetch;
 
 import java.util.BitSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -168,11 +167,6 @@ final class SwarmFetch {
         }
         noteRole(leg, nowMillis, out);
         return true;
-    }
-
-    /** A node of release 0.3.0 does not know the question. Such a node serves every request. */
-    void notUnderstood(Leg leg, Want.Supply asked) {
-        leg.supply().answered(asked, new Have(0, Role.HOLDER, true, 0, new BitSet(), List.of()), generations);
     }
 
     void declined(Leg leg, Want want, long nowMillis, Effects<StateEffect> out) {

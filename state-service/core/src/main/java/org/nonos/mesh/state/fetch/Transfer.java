@@ -256,7 +256,7 @@ public final class Transfer implements Leg.User {
         }
         proofs.next(legs.open()).ifPresent(leg -> ask(leg, new Want.Proofs(), nowMillis, out));
         if (parts.catalogue().isProven(manifest)) {
-            reuse.advance(legs, nowMillis, out);
+            reuse.advance(out);
             if (reuse.isOver() && postponeBeyondTraffic(nowMillis, out)) {
                 return;
             }
@@ -437,16 +437,12 @@ public final class Transfer implements Leg.User {
         boolean notUnderstood = why == StreamMessage.Refusal.NOT_UNDERSTOOD;
         if (notUnderstood && want instanceof Want.Shard(Place place) && window.isParity(place)) {
             doWithout(place);
-        } else if (notUnderstood && want instanceof Want.Index) {
-            reuse.refusedBy(leg.holder(), nowMillis);
-        } else if (notUnderstood && want instanceof Want.Supply asked) {
-            swarm.notUnderstood(leg, asked);
         } else if (why == StreamMessage.Refusal.BUSY && leg.supply().mayDecline(want)) {
             swarm.declined(leg, want, nowMillis, out);
+        } else if (notUnderstood) {
+            leave(leg, "a holder does not understand a request, so its release may be too old", nowMillis, out);
         } else {
-            if (!notUnderstood) {
-                legs.denied(leg.holder());
-            }
+            legs.denied(leg.holder());
             leave(leg, "a holder does not have it after all", nowMillis, out);
         }
     }

@@ -94,7 +94,7 @@ public final class MissingProofs {
         return retries.computeIfAbsent(manifest.capsuleId(), _ -> new Retry(0, nextRoundMillis));
     }
 
-    /** Holders take turns with linked peers, which may run an earlier release or lack the proof themselves. */
+    /** Holders take turns with linked peers, which may lack the proof themselves. */
     private NodeId sourceFor(Manifest manifest, long cycle) {
         List<NodeId> holders = Stream.concat(
                         catalogue.holders().offering(manifest.capsuleId(), cycle).stream(),

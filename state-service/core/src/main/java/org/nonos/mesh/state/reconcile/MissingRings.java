@@ -43,7 +43,7 @@ final class MissingRings {
                 request, byRing.firstEntry().getKey(), arrived.size() / StreamCodec.RING_PART_BYTES);
     }
 
-    /** The ring, once its last part has come. A refusal, as from an earlier release, skips it. */
+    /** The ring, once its last part has come. A refusal skips it. */
     Optional<Fetched> take(StreamMessage reply) {
         if (reply instanceof StreamMessage.RingPart(int _, byte[] part)) {
             arrived.bytes(part);

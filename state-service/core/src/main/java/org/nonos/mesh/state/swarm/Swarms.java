@@ -24,7 +24,7 @@ import org.nonos.mesh.state.time.TimeOfDay;
 
 /**
  * Answers GET_HAVE for all capsules, and says which requests a busy holder declines. Everything here lies in memory. A
- * stream that never sends GET_HAVE, such as one of release 0.3.0, is unknown here and is declined nothing.
+ * stream that never sends GET_HAVE, such as that of a range, is unknown here and is declined nothing.
  */
 public final class Swarms {
 

@@ -215,16 +215,14 @@ class ReuseTest {
     }
 
     @Test
-    void aHolderOfAnEarlierReleaseSendsEverythingOnTheSameLegs() {
+    void aHolderThatDoesNotKnowTheIndexIsNamedAsTooOld() {
         havePrevious();
         publisher.lastRequestType = GET_INDEX - 1;
 
         fetchAt(fetcher);
+        mesh.run(600_000);
 
-        assertThat(reusedBytes()).isZero();
-        assertThat(fetcher.requests(GET_INDEX)).isEqualTo(1);
-        assertThat(fetcher.transfer().legs()).hasSize(3);
-        assertThat(fetcher.seen).noneMatch(StateEffect.Observe.class::isInstance);
+        assertThat(fetcher.transfer().failure()).contains("too old");
     }
 
     @Test
@@ -233,7 +231,7 @@ class ReuseTest {
         fetchAt(other);
         List<Integer> asked = new ArrayList<>();
         for (Node holder : List.of(publisher, other)) {
-            // Whoever is asked first turns out to be of an earlier release.
+            // Whoever is asked first refuses.
             holder.liar = message -> {
                 if (!(StreamCodec.decode(message).asOptional().orElseThrow() instanceof Index index)) {
                     return message;

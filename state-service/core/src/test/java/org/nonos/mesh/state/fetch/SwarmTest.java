@@ -249,15 +249,6 @@ class SwarmTest {
         assertCompleteWithin(crowd.subList(1, 8), 14_000);
     }
 
-    @Test
-    void aHolderOfTheLastReleaseServesEveryFetchInFull() {
-        publisher.lastRequestType = 12;
-        fetch(crowd.subList(0, 2));
-
-        assertCompleteWithin(crowd.subList(0, 2), 20_000);
-        assertThat(copies()).isBetween(2.0, 2.2);
-    }
-
     enum Lie {
         CLAIMS_EVERYTHING,
         OFFERS_NOTHING,

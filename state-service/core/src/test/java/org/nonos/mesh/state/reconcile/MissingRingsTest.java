@@ -64,7 +64,7 @@ class MissingRingsTest {
     }
 
     @Test
-    void anEarlierReleaseIsNotBlamedForHavingNoArchive() {
+    void aPeerThatRefusesARingIsNotBlamed() {
         veteran.lastRequestType = GET_RING - 1;
         meetAfter(2_000);
         assertThat(newcomer.requests(GET_RING)).isEqualTo(1);

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -102,8 +101,7 @@ public final class FarStreams {
                 .build();
         RoutingGrpc.RoutingStub routing =
                 RoutingGrpc.newStub(channels.to(Layer.ROUTING)).withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
-        Runnable allAtOnce = () -> routing.acquireCircuits(request, new Acquired(waiting, Optional.empty()));
-        routing.streamCircuits(request, new Acquired(waiting, Optional.of(allAtOnce)));
+        routing.streamCircuits(request, new Acquired(waiting));
     }
 
     private static ByteString bytes(NodeId node) {
@@ -115,12 +113,9 @@ public final class FarStreams {
 
         private final List<FarStream> waiting;
 
-        private final Optional<Runnable> fallback;
         private String disjointness = "";
 
-        /** @param fallback for a routing process of an earlier release */
-        Acquired(List<FarStream> waiting, Optional<Runnable> fallback) {
-            this.fallback = fallback;
+        Acquired(List<FarStream> waiting) {
             this.waiting = waiting;
         }
 
@@ -147,10 +142,6 @@ public final class FarStreams {
         @Override
         public void onError(Throwable error) {
             Status status = Status.fromThrowable(error);
-            if (status.getCode() == Status.Code.UNIMPLEMENTED && fallback.isPresent()) {
-                fallback.get().run();
-                return;
-            }
             String why = status.getDescription();
             giveUp("no circuit to a holder: " + (why == null ? status.getCode().name() : why));
         }
