@@ -6,8 +6,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
- * What a relay sends with its half of a handshake: {@code cycle u63 | anchor 32}, its newest anchor. Earlier releases send nothing
- * and ignore it.
+ * What a relay sends with its half of a handshake: {@code cycle u63 | anchor 32}, its newest anchor.
  *
  * @param anchor zeros where the relay has none
  */

@@ -30,9 +30,6 @@ public final class ClientCore implements LayerCore<ClientInput, ClientEffect> {
     /** Of one queue at a time: half of what a service answers at once. */
     static final int MAX_PARALLEL = IntroductionHandler.MAX_JOINING / 2;
 
-    /** The same for a service of an earlier release, which gives no ticket. */
-    private static final int MAX_PARALLEL_WITHOUT_TICKET = 16;
-
     private static final int MAX_REMEMBERED = 256;
 
     private final RequestTable<ClientEffect> requests = new RequestTable<>(effect -> effect);
@@ -125,8 +122,7 @@ public final class ClientCore implements LayerCore<ClientInput, ClientEffect> {
         private void advance(Clocks now, Effects<ClientEffect> out) {
             Optional<Approach> known = Optional.ofNullable(remembered.get(destination))
                     .filter(it -> now.steadyMicros() < it.untilMicros());
-            int limit = known.map(it -> it.ticket().isPresent() ? MAX_PARALLEL : MAX_PARALLEL_WITHOUT_TICKET)
-                    .orElse(1);
+            int limit = known.isPresent() ? MAX_PARALLEL : 1;
             while (active.size() < limit && !waiting.isEmpty()) {
                 Waiting next = waiting.remove();
                 Connector connector = new Connector(next.wanted(), next.untilMicros(), requests, nodes, random, this);

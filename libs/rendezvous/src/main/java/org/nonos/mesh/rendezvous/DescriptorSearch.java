@@ -80,7 +80,8 @@ final class DescriptorSearch {
         }
         List<NodeId> verified = splitOffSubstitutes(nodes.verifiedDirectories(blindedKey, period), blindedKey);
         List<NodeId> others = splitOffSubstitutes(nodes.directories(blindedKey, period), blindedKey);
-        // A host of an earlier release publishes to the others alone, so they take turns with the verified ones.
+        // A host that has verified no networks publishes to the others alone, so they take turns with the verified
+        // ones.
         Set<NodeId> order = new LinkedHashSet<>(verified.subList(0, Math.min(1, verified.size())));
         for (int turn = 0; turn < DescriptorRing.DIRECTORIES; turn++) {
             verified.stream().skip(turn + 1L).findFirst().ifPresent(order::add);

@@ -62,7 +62,7 @@ final class DirectoryView {
         return drawn.isEmpty() ? all() : drawn;
     }
 
-    /** As {@link #directories}, among verified networks; empty without those. Earlier releases do not know these. */
+    /** As {@link #directories}, among verified networks; empty without those.  */
     List<NodeId> verifiedDirectories(NodeId blindedKey, ServicePeriod period) {
         DescriptorRing ring = new DescriptorRing(realmTag, period);
         return networkRings

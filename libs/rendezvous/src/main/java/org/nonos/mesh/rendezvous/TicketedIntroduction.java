@@ -25,7 +25,7 @@ public record TicketedIntroduction(Introduction introduction, Optional<Bytes32> 
                 .then(introduction -> Decoded.ok(new TicketedIntroduction(introduction, ticket)));
     }
 
-    /** A service's reply begins with it. That of an earlier release is empty. */
+    /** A service's reply begins with it.  */
     static Optional<Bytes32> ticketIn(byte[] reply) {
         return reply.length < Bytes32.LENGTH
                 ? Optional.empty()

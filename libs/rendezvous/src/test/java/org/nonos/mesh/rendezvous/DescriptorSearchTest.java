@@ -191,12 +191,12 @@ class DescriptorSearchTest {
         verified = new VerifiedNodes(
                 IntStream.range(0, 6).boxed().collect(Collectors.toMap(_ -> NodeId.of(bytes()), i -> "11." + i)));
         Directory honest = honest(descriptor(ServicePeriod.at(NOW), 7, NOW + 1_000));
-        for (boolean releasedHost : List.of(false, true)) {
-            verified.networks().keySet().forEach(node -> directories.put(node, releasedHost ? silent() : honest));
+        for (boolean unverifiedHost : List.of(false, true)) {
+            verified.networks().keySet().forEach(node -> directories.put(node, unverifiedHost ? silent() : honest));
             directoriesOf(ServicePeriod.at(NOW))
-                    .forEach(node -> directories.put(node, releasedHost ? honest : silent()));
+                    .forEach(node -> directories.put(node, unverifiedHost ? honest : silent()));
             assertThat(find(30_000)).isEqualTo(7);
-            assertThat(elapsedMillis).isEqualTo(releasedHost ? 2_000 : 0);
+            assertThat(elapsedMillis).isEqualTo(unverifiedHost ? 2_000 : 0);
         }
     }
 

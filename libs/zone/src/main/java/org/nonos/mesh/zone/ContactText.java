@@ -11,8 +11,7 @@ import org.nonos.mesh.protocol.identity.Base32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
- * The contacts in a link or ticket: each is a plus sign and base32. No shell treats the sign specially, and release 0.2.0 ignores
- * what follows it.
+ * The contacts in a link or ticket: each is a plus sign and base32. No shell treats the sign specially.
  *
  * @param end the index in the text after the last of them
  */

@@ -39,15 +39,12 @@ final class LinkSyntax {
         this.min = base.min();
     }
 
-    /**
-     * Writes a link that no shell interprets. Readers up to release 0.3.0 skip parameters that follow a colon, and refuse those that
-     * follow two slashes. They must not skip a minimum version, because they would then accept a key that its owner has replaced.
-     */
+    /** Writes a link that no shell interprets. */
     static String format(ZoneLink link) {
         return format(link, link.path().isEmpty() && link.min().equals(ZoneVersion.FIRST) ? ":" : "//");
     }
 
-    /** Writes a link for a mirror's page, which may be of any release and finds parameters only after a question mark. */
+    /** Writes a link for a mirror's page, which finds parameters only after a question mark. */
     static String formatForBrowsers(ZoneLink link) {
         return format(link, "?");
     }
@@ -62,14 +59,13 @@ final class LinkSyntax {
                         parameters.add("at=" + node.onionAddress().text().replace(OnionAddress.SUFFIX, "")));
         link.invitation().ifPresent(uri -> parameters.add("invite=" + uri.substring(Invitation.PREFIX.length())));
         String path = link.path().isEmpty() ? "" : "/" + escape(link.path());
-        String contacts = ContactText.format(link.plus(inviterAsContact(link)).contacts());
+        String contacts = ContactText.format(link.contacts());
         String query = parameters.isEmpty() ? "" : separator + String.join(":", parameters);
-        // Readers of 0.2.0 stop at the contacts, so those come last where the parameters must not be skipped.
         return "mesh:" + link.address().secretText()
                 + (query.isEmpty() || separator.equals(":") ? contacts + path + query : path + query + contacts);
     }
 
-    /** A reader of release 0.3.0 skips the invitation, and reaches the inviting node through this contact instead. */
+    /** Published links may repeat the inviting node as this contact. It lacks the hash of the post-quantum key, so it must not be dialled. */
     private static List<Contact> inviterAsContact(ZoneLink link) {
         return link
                 .inviter()

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.discovery.Invitation;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
@@ -126,15 +127,23 @@ class ZoneLinkTest {
     }
 
     @Test
-    void whatEarlierReleasesReadOfAnInvitingLinkLeadsToTheInviter() {
-        String text = INVITING.secretText();
-        assertThat(ok(ZoneLink.parse(text.substring(0, text.indexOf(":at=")))).endpoints())
-                .isNotEmpty()
-                .isEqualTo(INVITING.endpoints());
+    void aPublishedLinkThatRepeatsItsInviterAsAContactIsReadWithoutIt() {
+        NodeFacts inviter = INVITING.inviter().orElseThrow().record().facts();
+        Contact repeated = Contact.of(
+                        inviter.nodeId(),
+                        inviter.realmTag(),
+                        Optional.empty(),
+                        Contact.forStrangers(INVITING.endpoints()))
+                .orElseThrow();
+        String published = INVITING.plus(List.of(repeated)).secretText();
+
+        assertThat(published).contains("+");
+        assertThat(INVITING.secretText()).doesNotContain("+");
+        assertThat(ok(ZoneLink.parse(published))).isEqualTo(INVITING);
     }
 
     @Test
-    void earlierReleasesCannotOverlookAMinimumVersion() {
+    void aMinimumVersionFollowsTwoSlashesOrInABrowserAQuestionMark() {
         ZoneLink rotated = FULL.withPath("");
         assertThat(rotated.secretText()).startsWith(PLAIN.secretText() + "//min=2.17:");
         String web = new WebAddress("https://example.org/").secretText(rotated);

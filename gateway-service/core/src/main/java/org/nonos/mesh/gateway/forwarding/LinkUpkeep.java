@@ -25,7 +25,7 @@ final class LinkUpkeep {
     /** Padding is asked for no oftener than so. */
     private static final int LEAST_PADDING_MILLIS = 1_000;
 
-    /** Earlier releases take it for a cell a minute. */
+    /** This end wants no padding, but accepts that of its peer. */
     static final ControlBody.LinkPadding NO_NEED = new ControlBody.LinkPadding(65_535, 65_535);
 
     private static final ControlBody.LinkPadding NEVER = new ControlBody.LinkPadding(0, 0);

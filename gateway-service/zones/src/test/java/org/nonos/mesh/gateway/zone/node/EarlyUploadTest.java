@@ -67,7 +67,7 @@ class EarlyUploadTest extends WithMesh {
 
     @Test
     @Tag("slow")
-    void aMirrorOfAnEarlierReleaseCostsOneChunk() {
+    void aMirrorThatRefusesDraftsCostsOneChunk() {
         mirror.invite(owner, 11 * MB);
         mirror.tamper = reply ->
                 owner.sent.getLast().kind() == ZoneRequest.PutDraft.class ? ZoneReply.Refusal.NOT_UNDERSTOOD : reply;

@@ -170,7 +170,7 @@ class WebConsentTest extends WithMesh {
     }
 
     @Test
-    void anEarlierReleaseAndASilentMirrorAreToldApart() {
+    void aRefusingAndASilentMirrorAreToldApart() {
         allowAndAsk();
         mirror.tamper = _ -> ZoneReply.Refusal.NOT_UNDERSTOOD;
         assertFails(ZoneFailure.Reason.CONFLICT, owner.roles.webLinks()::offered);

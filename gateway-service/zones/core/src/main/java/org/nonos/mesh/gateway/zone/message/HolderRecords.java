@@ -21,7 +21,7 @@ public final class HolderRecords {
         return sign(subject(head), nowMillis, signer);
     }
 
-    /** A mirror's word that it stores the zone under a ticket. Directories do not pass it on, and those of 0.2.0 ignore it. */
+    /** A mirror's word that it stores the zone under a ticket. Directories do not pass it on. */
     public static Holder voucher(ZoneHead head, long nowMillis, Signer signer) {
         return sign(ticketed(head), nowMillis, signer);
     }

@@ -53,7 +53,7 @@ public sealed interface ZoneReply {
         OUTDATED,
         BUSY,
         INVALID,
-        /** The node's disk is full, read-only or broken. Release 0.3.0 takes this for a broken stream, and asks again later. */
+        /** The node's disk is full, read-only or broken.  */
         STORAGE_FAILED
     }
 }

@@ -90,7 +90,7 @@ public final class KeyDeposits {
     }
 
     /**
-     * Returns the invited holders that have not stored the key. A mirror of release 0.2.0 stores no keys, and is not among them.
+     * Returns the invited holders that have not stored the key.
      *
      * @param audited holders that have not lost the zone since the last call
      */
@@ -117,8 +117,7 @@ public final class KeyDeposits {
                     isolation,
                     new ZoneRequest.PutKey(
                             tickets.secretFor(mirror), zone.head().zone(), sealed));
-            if (reply.filter(it -> it instanceof ZoneReply.Done || it == ZoneReply.Refusal.NOT_UNDERSTOOD)
-                    .isPresent()) {
+            if (reply.filter(ZoneReply.Done.class::isInstance).isPresent()) {
                 sent.put(new Sent(mirror, zone.hash()), zone.head().version());
             } else {
                 failed.add(mirror);
@@ -145,7 +144,7 @@ public final class KeyDeposits {
                 ZoneReply reply = connection.ask(new ZoneRequest.GetKey(ticket.secret(), after));
                 if (!(reply instanceof ZoneReply.Key(ZoneHead head, byte[] sealed))
                         || head.zone().hash().compareTo(after) <= 0) {
-                    return reply == ZoneReply.Refusal.NOT_HELD || reply == ZoneReply.Refusal.NOT_UNDERSTOOD;
+                    return reply == ZoneReply.Refusal.NOT_HELD;
                 }
                 after = head.zone().hash();
                 if (context.accepts(head)) {

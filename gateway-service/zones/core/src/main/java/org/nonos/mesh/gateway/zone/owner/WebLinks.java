@@ -16,8 +16,7 @@ import org.nonos.mesh.zone.WebAddress;
 
 /** The owner's side of links for browsers. Only a mirror that has invited this node is asked, and a zone has one at a time. */
 public final class WebLinks {
-    private static final Set<ZoneReply> NOT_SERVED =
-            Set.of(new ZoneReply.Done(), ZoneReply.Refusal.NOT_HELD, ZoneReply.Refusal.NOT_UNDERSTOOD);
+    private static final Set<ZoneReply> NOT_SERVED = Set.of(new ZoneReply.Done(), ZoneReply.Refusal.NOT_HELD);
 
     private final OwnerParts owner;
     private final StatusTable statuses;

@@ -120,7 +120,7 @@ public record MirrorClient(
                 if (legs == 1 || !(done || last == ZoneReply.Refusal.INVALID)) {
                     return done ? Result.COMPLETE : resultOf(last);
                 }
-                // Early chunks are confirmed from memory, and earlier releases refuse them, so ask what is stored.
+                // Early chunks are confirmed from memory, or refused if that is full, so ask what is stored.
                 inOrder = true;
                 rounds++;
             } catch (IOException e) {
