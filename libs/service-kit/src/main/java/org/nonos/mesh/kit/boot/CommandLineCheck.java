@@ -8,6 +8,7 @@ import java.util.Set;
 import org.nonos.mesh.kit.boot.ConfigurationKeys.Setting;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.platform.process.Processes;
+import org.nonos.mesh.protocol.settings.SettingValue;
 
 /** Refuses arguments that the framework would pass over, join or that Java has read without their letters. */
 final class CommandLineCheck {

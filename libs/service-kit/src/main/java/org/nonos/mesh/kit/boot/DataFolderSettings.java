@@ -6,6 +6,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.protocol.settings.SettingValue;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.springframework.boot.context.config.ConfigData;
 import org.springframework.boot.context.config.ConfigDataLoader;

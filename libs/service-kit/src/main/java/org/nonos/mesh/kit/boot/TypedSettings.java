@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.nonos.mesh.kit.boot.ConfigurationKeys.Setting;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.protocol.settings.SettingValue;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;

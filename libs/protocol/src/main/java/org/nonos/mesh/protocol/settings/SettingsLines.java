@@ -1,4 +1,4 @@
-package org.nonos.mesh.kit.boot;
+package org.nonos.mesh.protocol.settings;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import org.nonos.mesh.protocol.text.TypedText;
  * {@code mesh.*}: a backslash before a letter belongs to a Windows path, and so do all others of that value; one at the end
  * of a line continues it, unless a setting or nothing follows.
  */
-final class SettingsLines {
+public final class SettingsLines {
 
     private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
     private static final Pattern OURS = Pattern.compile("(?isU)(mesh\\.[^=:\\s]*)\\s*[=:]?(.*)");
@@ -36,7 +36,7 @@ final class SettingsLines {
         this.lines = lines;
     }
 
-    static String strict(String text) {
+    public static String strict(String text) {
         SettingsLines file = new SettingsLines(List.of(LINE_END.split(text, -1)));
         int line = 0;
         while (line < file.lines.size()) {

@@ -1,4 +1,4 @@
-package org.nonos.mesh.kit.boot;
+package org.nonos.mesh.protocol.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nonos.mesh.kit.boot.SettingValue.Kind;
+import org.nonos.mesh.protocol.settings.SettingValue.Kind;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 class SettingValueTest {

@@ -1,4 +1,4 @@
-package org.nonos.mesh.kit.boot;
+package org.nonos.mesh.protocol.settings;
 
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -19,10 +19,10 @@ import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /** What people write behind a setting's name, without what surrounds it there: space, quotes, a comment. */
-final class SettingValue {
+public final class SettingValue {
 
     /** What a setting takes. */
-    enum Kind {
+    public enum Kind {
         /** Free text: the realm. */
         NAME,
         PATH,
@@ -36,12 +36,12 @@ final class SettingValue {
         WORD;
 
         /** Whether no value means the default; a list may be empty, and a name is never guessed. */
-        boolean hasDefault() {
+        public boolean hasDefault() {
             return this != LIST && this != NAME;
         }
 
         /** @param type the setting's Java type, as the metadata names it */
-        static Kind of(String key, String type) {
+        public static Kind of(String key, String type) {
             return switch (type.replaceAll("<.*", "")) {
                 case "java.nio.file.Path" -> PATH;
                 case "java.util.List", "java.util.Set" -> LIST;
@@ -71,7 +71,7 @@ final class SettingValue {
      *
      * @param key ends in the unit of its numbers, as in "cycle-seconds"
      */
-    static Decoded<String> read(String key, Kind kind, String written) {
+    public static Decoded<String> read(String key, Kind kind, String written) {
         String bare = TypedText.strip(written);
         if (kind == Kind.PATH && isPathWithQuotes(bare)) {
             return Decoded.ok(bare);
@@ -94,7 +94,7 @@ final class SettingValue {
     }
 
     /** The name as release 0.1.0 read it, if it stands in typographic quotes: with them. */
-    static Optional<String> nameWithQuotes(String written) {
+    public static Optional<String> nameWithQuotes(String written) {
         String bare = TypedText.strip(written);
         return hasTypographicQuotes(bare) && !COMMENT.matcher(bare).find()
                 ? Optional.of(Normalizer.normalize(bare, Normalizer.Form.NFC))
@@ -102,7 +102,7 @@ final class SettingValue {
     }
 
     /** Release 0.1.0 made folders with typographic quotes in their names, and a node's identity may lie in one. */
-    static boolean isPathWithQuotes(String bare) {
+    public static boolean isPathWithQuotes(String bare) {
         return hasTypographicQuotes(bare) && exists(bare);
     }
 
