@@ -1,6 +1,5 @@
 package org.nonos.mesh.protocol.settings;
 
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -9,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -70,27 +70,28 @@ public final class SettingValue {
      * Refusals are sentences without their subject, the setting.
      *
      * @param key ends in the unit of its numbers, as in "cycle-seconds"
+     * @param disk says whether a path exists, because such a path may have quotes or a # in its name
      */
-    public static Decoded<String> read(String key, Kind kind, String written) {
+    public static Decoded<String> read(String key, Kind kind, String written, Predicate<Path> disk) {
         String bare = TypedText.strip(written);
-        if (kind == Kind.PATH && isPathWithQuotes(bare)) {
+        if (kind == Kind.PATH && isPathWithQuotes(bare, disk)) {
             return Decoded.ok(bare);
         }
         int closing = Quotes.closing(bare);
         if (closing > 0 && AFTER_QUOTES.matcher(bare.substring(closing + 1)).matches()) {
-            return typed(key, kind, TypedText.strip(bare.substring(1, closing)));
+            return typed(key, kind, TypedText.strip(bare.substring(1, closing)), disk);
         }
         Matcher comment = COMMENT.matcher(bare);
         if (!comment.find()) {
-            return typed(key, kind, TypedText.line(bare));
+            return typed(key, kind, TypedText.line(bare), disk);
         }
-        boolean mayBelong = kind == Kind.NAME || kind == Kind.PATH && !exists(bare);
+        boolean mayBelong = kind == Kind.NAME || kind == Kind.PATH && !exists(bare, disk);
         return mayBelong
                 ? Decoded.refused(
                         "comment-after-value",
                         "has a # after its value: put a comment on a line of its own, or quotes around a value"
                                 + " that contains a #")
-                : typed(key, kind, kind == Kind.PATH ? bare : TypedText.line(bare.substring(0, comment.start())));
+                : typed(key, kind, kind == Kind.PATH ? bare : TypedText.line(bare.substring(0, comment.start())), disk);
     }
 
     /** The name as release 0.1.0 read it, if it stands in typographic quotes: with them. */
@@ -102,8 +103,8 @@ public final class SettingValue {
     }
 
     /** Release 0.1.0 made folders with typographic quotes in their names, and a node's identity may lie in one. */
-    public static boolean isPathWithQuotes(String bare) {
-        return hasTypographicQuotes(bare) && exists(bare);
+    public static boolean isPathWithQuotes(String bare, Predicate<Path> disk) {
+        return hasTypographicQuotes(bare) && exists(bare, disk);
     }
 
     private static boolean hasTypographicQuotes(String bare) {
@@ -111,15 +112,15 @@ public final class SettingValue {
         return closing > 0 && !(Quotes.isStraight(bare.charAt(0)) && Quotes.isStraight(bare.charAt(closing)));
     }
 
-    private static boolean exists(String path) {
+    private static boolean exists(String path, Predicate<Path> disk) {
         try {
-            return Files.exists(Path.of(path));
+            return disk.test(Path.of(path));
         } catch (InvalidPathException e) {
             return false;
         }
     }
 
-    private static Decoded<String> typed(String key, Kind kind, String value) {
+    private static Decoded<String> typed(String key, Kind kind, String value, Predicate<Path> disk) {
         if (value.contains("${")) {
             return Decoded.ok(value);
         }
@@ -130,7 +131,7 @@ public final class SettingValue {
             case NUMBER -> Decoded.ok(DECIMAL_COMMA.matcher(value).replaceFirst("$1.$2"));
             case FLAG -> flag(value);
             case DURATION -> Decoded.ok(duration(value));
-            case PATH -> Decoded.ok(path(value));
+            case PATH -> Decoded.ok(path(value, disk));
             case WORD -> Decoded.ok(value);
         };
     }
@@ -149,8 +150,10 @@ public final class SettingValue {
     }
 
     /** A shell puts the home folder for its sign at the beginning of a word only. */
-    private static String path(String value) {
-        return value.startsWith("~/") && !exists(value) ? System.getProperty("user.home") + value.substring(1) : value;
+    private static String path(String value, Predicate<Path> disk) {
+        return value.startsWith("~/") && !exists(value, disk)
+                ? System.getProperty("user.home") + value.substring(1)
+                : value;
     }
 
     /** As JSON and YAML write lists, too. */

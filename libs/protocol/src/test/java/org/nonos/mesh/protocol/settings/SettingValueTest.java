@@ -66,7 +66,7 @@ class SettingValueTest {
                 "WHOLE_NUMBER,${SECONDS:60},${SECONDS:60}",
             })
     void whatSurroundsAValueIsNotPartOfIt(Kind kind, String written, String meant) {
-        assertThat(SettingValue.read("mesh.cycle-seconds", kind, written == null ? "" : written))
+        assertThat(SettingValue.read("mesh.cycle-seconds", kind, written == null ? "" : written, _ -> false))
                 .isEqualTo(Decoded.ok(meant));
     }
 
@@ -84,7 +84,7 @@ class SettingValueTest {
                 "WHOLE_NUMBER, `60.000`, must be a whole number of seconds",
             })
     void whatIsNotUnderstoodIsRefusedWithWhatWouldBe(Kind kind, String written, String why) {
-        Decoded<String> read = SettingValue.read("mesh.cycle-seconds", kind, written);
+        Decoded<String> read = SettingValue.read("mesh.cycle-seconds", kind, written, _ -> false);
         assertThat(read)
                 .isInstanceOfSatisfying(
                         Decoded.Refused.class,
@@ -106,7 +106,7 @@ class SettingValueTest {
                     + plain
                     + quote
                     + around.get(random.nextInt(around.size()));
-            assertThat(SettingValue.read("mesh.realm", Kind.NAME, written))
+            assertThat(SettingValue.read("mesh.realm", Kind.NAME, written, _ -> false))
                     .as("seed %d, run %d: %s", seed, run, written)
                     .isEqualTo(Decoded.ok(plain));
         }

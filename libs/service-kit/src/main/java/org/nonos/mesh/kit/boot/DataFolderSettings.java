@@ -87,7 +87,7 @@ public final class DataFolderSettings implements ConfigDataLocationResolver<Data
         String named = TypedText.strip(
                 context.getBinder().bind("mesh.data-dir", String.class).orElse(""));
         try {
-            String folder = SettingValue.isPathWithQuotes(named) ? named : TypedText.line(named);
+            String folder = SettingValue.isPathWithQuotes(named, Files::exists) ? named : TypedText.line(named);
             Path file = MeshProperties.home(folder).resolve(NAME).toAbsolutePath();
             return Files.exists(file) ? List.of(new File(file)) : List.of();
         } catch (InvalidPathException e) {

@@ -1,5 +1,6 @@
 package org.nonos.mesh.kit.boot;
 
+import java.nio.file.Files;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ public final class TypedSettings implements EnvironmentPostProcessor, Ordered {
     }
 
     private static String meant(Setting setting, PropertySource<?> source, String name, String written) {
-        return switch (SettingValue.read(setting.key(), setting.kind(), written)) {
+        return switch (SettingValue.read(setting.key(), setting.kind(), written, Files::exists)) {
             case Decoded.Ok<String>(String meant) -> meant;
             case Decoded.Refused<String>(String code, String detail) ->
                 throw new OperatorError(code, name + SettingPlace.of(source, name) + " " + detail);

@@ -59,9 +59,8 @@ final class BackupSelection {
     private static Set<String> namedFiles(Path data) {
         FolderSettings settings = FolderSettings.of(data);
         String folder = data.toAbsolutePath().normalize() + File.separator;
-        return Stream.concat(settings.lines().stream(), settings.arguments().stream())
-                .filter(it -> !it.strip().startsWith("#"))
-                .map(it -> it.replace("\\\\", "\\").replace(folder, ""))
+        return Stream.concat(settings.file().values().stream(), settings.arguments().stream())
+                .map(it -> it.replace(folder, ""))
                 .flatMap(it -> Stream.of(it.split("[\\s=,;\"']+")))
                 .filter(it -> it.matches("[\\w@+-][\\w./@+-]*")
                         && !it.contains("..")

@@ -5,27 +5,24 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.run.FolderSettings;
 import org.nonos.mesh.ctl.run.RealmKeySetting;
 import org.nonos.mesh.protocol.realm.RealmKeys;
 import org.nonos.mesh.protocol.secret.FoundSecret;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.nonos.mesh.protocol.secret.SecretScanner;
-import org.nonos.mesh.protocol.text.SavedText;
 
 /** The secrets of the user's node, as far as this process can read them. The node itself knows the rest, and checks again. */
 public final class NodeSecrets {
-
-    private static final Pattern PASSPHRASE_SETTING =
-            Pattern.compile("(?m)^\\h*mesh\\.gateway\\.passphrase-file\\h*[=:]\\h*\"?(.+?)\"?\\h*$");
-    private static final int MAX_SETTINGS_BYTES = 1 << 20;
 
     private NodeSecrets() {}
 
@@ -34,18 +31,23 @@ public final class NodeSecrets {
         List<KnownSecrets.SecretFile> files = new ArrayList<>();
         KnownSecrets.DATA_FOLDER_FILES.forEach((name, kind) -> files.add(secretFile(kind, data.resolve(name))));
         token.ifPresent(it -> files.add(new KnownSecrets.SecretFile("this node's token", it.getBytes(UTF_8))));
-        String settings = SavedText.decode(head(data.resolve("mesh.properties"), MAX_SETTINGS_BYTES))
-                .asOptional()
-                .orElse("");
-        PASSPHRASE_SETTING
-                .matcher(settings)
-                .results()
-                .forEach(it -> files.add(secretFile("this node's passphrase", data.resolve(it.group(1)))));
+        passphraseFile(data).ifPresent(it -> files.add(secretFile("this node's passphrase", it)));
         RealmKeySetting.find(data)
                 .flatMap(file ->
                         RealmKeys.parse(head(file, RealmKeys.MAX_FILE_BYTES)).asOptional())
                 .ifPresent(keys -> files.addAll(keys.asSecrets()));
         return new KnownSecrets(files, new SecureRandom().nextLong());
+    }
+
+    /** Returns nothing if this user may not read the settings. */
+    private static Optional<Path> passphraseFile(Path data) {
+        try {
+            return FolderSettings.of(data)
+                    .pathOf("mesh.gateway.passphrase-file", System.getenv())
+                    .map(data::resolve);
+        } catch (CtlFailure | InvalidPathException _) {
+            return Optional.empty();
+        }
     }
 
     static boolean isDataFolder(Path folder) {

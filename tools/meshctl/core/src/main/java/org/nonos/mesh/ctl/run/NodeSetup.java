@@ -142,7 +142,8 @@ public record NodeSetup(Path data) {
         String kept = (existed ? TextInput.read(file, FolderSettings.MAX_FILE_BYTES) : "")
                 .lines()
                 .filter(line -> values.keySet().stream()
-                        .noneMatch(key -> FolderSettings.isNameOf(key, line.split("[=:]", 2)[0])))
+                        .noneMatch(key -> line.matches("(?s)\\h*\\w.*")
+                                && FolderSettings.isNameOf(key, line.strip().split("[=:\\h]", 2)[0])))
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
         String added = new TreeMap<>(values)

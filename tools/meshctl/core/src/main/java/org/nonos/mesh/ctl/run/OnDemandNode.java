@@ -178,11 +178,11 @@ public final class OnDemandNode implements AutoCloseable {
         usual.lastRealm().ifPresent(realm -> defaults.put("mesh.realm", '"' + realm.name() + '"'));
         List<String> arguments = new ArrayList<>(usual.arguments());
         defaults.forEach((key, value) -> {
-            if (usual.valueOf(key).isEmpty()) {
+            if (!usual.isGiven(key)) {
                 arguments.add("--" + key + "=" + value);
             }
         });
-        if (usual.textOf(RealmKeys.SETTING, System.getenv()).isEmpty()) {
+        if (usual.pathOf(RealmKeys.SETTING, System.getenv()).isEmpty()) {
             usual.lastKeyFile().ifPresent(file -> arguments.add("--" + RealmKeys.SETTING + "=" + file));
         }
         return arguments;

@@ -12,6 +12,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.realm.RealmKeys;
+import org.nonos.mesh.protocol.settings.SettingValue;
 
 /** Finds the key file of a closed mesh for commands, which may run in another folder and environment than the node did. */
 public record RealmKeySetting(FolderSettings own, Map<String, String> environment) {
@@ -28,11 +29,13 @@ public record RealmKeySetting(FolderSettings own, Map<String, String> environmen
     /** Returns the names, without their folders, that a key file of this folder's node may have. */
     public static Set<String> fileNames(Path data) {
         FolderSettings own = FolderSettings.of(data);
-        return Stream.of(
-                        Optional.of("realm-key"),
-                        own.lastKeyFile().map(Path::toString),
-                        own.textOf(RealmKeys.SETTING, Map.of()))
-                .flatMap(Optional::stream)
+        // A path that the node refuses here may be valid on the machine that the folder came from.
+        Stream<String> named = own.written(RealmKeys.SETTING, Map.of()).stream()
+                .map(it -> SettingValue.read(RealmKeys.SETTING, SettingValue.Kind.PATH, it, Files::exists)
+                        .asOptional()
+                        .orElse(it));
+        return Stream.of(Stream.of("realm-key"), own.lastKeyFile().map(Path::toString).stream(), named)
+                .flatMap(names -> names)
                 .map(it -> it.replaceFirst(".*[/\\\\]", ""))
                 .collect(Collectors.toSet());
     }
@@ -56,13 +59,13 @@ public record RealmKeySetting(FolderSettings own, Map<String, String> environmen
         Optional<Long> ownTag =
                 own.lastRealm().or(() -> own.namedRealm(environment)).map(NodeFacts::tagOf);
         boolean atHome = realmTag.isEmpty() || ownTag.isEmpty() || realmTag.equals(ownTag);
-        return namedBy(new FolderSettings(own.data(), List.of(), List.of()))
+        return namedBy(new FolderSettings(own.data(), Map.of(), List.of()))
                 .filter(it -> !own.lastKeyFile().equals(Optional.of(it)))
                 .or(() -> file().filter(_ -> atHome));
     }
 
     private Optional<Path> namedBy(FolderSettings settings) {
-        return settings.textOf(RealmKeys.SETTING, environment).map(RealmKeySetting::toPath);
+        return settings.pathOf(RealmKeys.SETTING, environment).map(RealmKeySetting::toPath);
     }
 
     /** Returns the absolute path, and refuses a key that was given in its place without printing it. */

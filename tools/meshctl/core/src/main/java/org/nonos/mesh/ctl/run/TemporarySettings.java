@@ -64,7 +64,7 @@ record TemporarySettings(List<String> lines, List<String> arguments, boolean loo
         }
         if (!endpoints.isEmpty()
                 && endpoints.stream().map(Endpoint::host).allMatch(LOOPBACK.asMatchPredicate())
-                && inherited.valueOf("mesh.gateway.loopback").isEmpty()) {
+                && !inherited.isGiven("mesh.gateway.loopback")) {
             arguments.add("--mesh.gateway.loopback=true");
         }
         arguments.addAll(dialScope(own, endpoints, nearby));
@@ -77,10 +77,7 @@ record TemporarySettings(List<String> lines, List<String> arguments, boolean loo
      * private addresses are exceptions, because the user has been shown them, and so they open nothing else.
      */
     private static List<String> dialScope(FolderSettings own, List<Endpoint> endpoints, boolean nearby) {
-        boolean looksOnLoopback = nearby
-                && own.valueOf("mesh.gateway.loopback")
-                        .filter(it -> it.matches("true|on|yes|1"))
-                        .isPresent();
+        boolean looksOnLoopback = nearby && own.isOn("mesh.gateway.loopback");
         DialScope scope = looksOnLoopback
                 ? DialScope.ANY
                 : endpoints.stream()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -30,9 +31,7 @@ class DialConsentTest {
             String setting, boolean member, DialConsent.Given given, boolean dials) {
         DialConsent consent = new DialConsent(given);
         FolderSettings settings = new FolderSettings(
-                Path.of("data"),
-                setting.isEmpty() ? List.of() : List.of(DialPolicy.SETTING + " = " + setting),
-                List.of());
+                Path.of("data"), setting.isEmpty() ? Map.of() : Map.of(DialPolicy.SETTING, setting), List.of());
 
         if (dials) {
             consent.require(settings, member, "a server");

@@ -46,7 +46,7 @@ class TemporarySettingsTest {
 
         assertThat(TemporarySettings.of(FolderSettings.of(data), Optional.empty(), false)
                         .lines())
-                .containsExactly("mesh.realm=home", "mesh.gateway.beaconPort = 4");
+                .containsExactly("mesh.realm=home", "mesh.gateway.beaconPort=4");
     }
 
     @Test
