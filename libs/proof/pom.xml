@@ -21,6 +21,10 @@
       <groupId>tech.pegasys</groupId>
       <artifactId>jblst</artifactId>
     </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -46,7 +46,7 @@ public final class UserFile {
         return bytes.length > MAX_BYTES;
     }
 
-    /** Parses the file if it is JSON. A short binary file can look like broken JSON, so only a text is refused as such. */
+    /** Parses the file if it is JSON. */
     Optional<JsonTree> json() {
         if (isTooLong()) {
             return Optional.empty();
@@ -55,7 +55,7 @@ public final class UserFile {
         return parsed.flatMap(Decoded::asOptional)
                 .or(this::paddedJson)
                 .or(this::argumentList)
-                .or(() -> parsed.filter(_ -> SavedText.decode(bytes).isOk()).map(Refusal::unwrap));
+                .or(() -> parsed.map(Refusal::unwrap));
     }
 
     /** Some releases of rapidsnark fill their buffer with zero bytes. A single little-endian number can look like that too. */

@@ -9,7 +9,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nonos.mesh.proof.bls.Scalar;
 import org.nonos.mesh.protocol.text.SavedBytes;
-import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
@@ -77,9 +76,18 @@ public final class ProofFiles {
 
     /** Parses a file whose length the caller has limited. The result is empty if the file does not look like JSON. */
     public static Optional<Decoded<JsonTree>> json(byte[] file) {
-        String text =
-                SavedText.decode(file).asOptional().orElseGet(() -> new String(file, StandardCharsets.ISO_8859_1));
-        return isJson(text) ? Optional.of(JsonReader.parse(bare(text))) : Optional.empty();
+        return switch (JsonReader.decode(file)) {
+            case Decoded.Ok<String>(String text) ->
+                isJson(text) ? Optional.of(JsonReader.parse(bare(text))) : Optional.empty();
+            case Decoded.Refused<String>(String code, String detail) ->
+                isJsonInACodePage(file) ? Optional.of(Decoded.refused(code, detail)) : Optional.empty();
+        };
+    }
+
+    /** Tells whether a file that is no text should be refused for its encoding, and not as broken binary data. */
+    private static boolean isJsonInACodePage(byte[] file) {
+        String ascii = new String(file, StandardCharsets.US_ASCII);
+        return isJson(ascii) && JsonReader.parse(bare(ascii)).isOk();
     }
 
     private static <T> Function<byte[], Decoded<T>> notEmpty(Function<byte[], Decoded<T>> form) {
@@ -96,15 +104,16 @@ public final class ProofFiles {
         if (file.length > MAX_BYTES) {
             return Decoded.refused("too-long", "it has more than " + MAX_BYTES + " bytes");
         }
-        Decoded<String> saved = SavedText.decode(file);
-        // In a code page, only fields of one's own differ; and one file in many thousands is bytes that look like that.
-        String text = saved.asOptional().orElseGet(() -> new String(file, StandardCharsets.ISO_8859_1));
-        if (!isJson(text)) {
-            return SavedBytes.decode(file).then(serialized);
-        }
-        Decoded<T> read = json.apply(bare(text).getBytes(StandardCharsets.UTF_8));
-        Decoded<T> plain = read.isOk() || saved.isOk() ? read : serialized.apply(file);
-        return plain.isOk() ? plain : read;
+        return switch (JsonReader.decode(file)) {
+            case Decoded.Ok<String>(String text) ->
+                isJson(text)
+                        ? json.apply(bare(text).getBytes(StandardCharsets.UTF_8))
+                        : SavedBytes.parse(text).then(serialized);
+            case Decoded.Refused<String>(String code, String detail) -> {
+                Decoded<T> binary = serialized.apply(file);
+                yield binary.isOk() || !isJsonInACodePage(file) ? binary : Decoded.refused(code, detail);
+            }
+        };
     }
 
     /** It has a brace or bracket, and none of the control characters that a serialized file is full of. */

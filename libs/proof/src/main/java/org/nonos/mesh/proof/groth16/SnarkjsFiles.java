@@ -15,7 +15,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 /**
  * The three files that snarkjs verifies with, read and written: {@code verification_key.json}, {@code proof.json} and
  * {@code public.json}, for protocol {@code groth16} and curve {@code bls12381}. Files have at most 65,536 characters, in
- * whatever encoding an editor gave them; their points have to be in their groups and not the identity, public inputs below
+ * UTF-8, or in UTF-16 with a byte-order mark; their points have to be in their groups and not the identity, public inputs below
  * r and at most {@value GeneralKey#MAX_PUBLIC_INPUTS}. A key's {@code vk_alphabeta_12} follows from other fields and is
  * passed over, like any field of one's own. What {@code fullProve} returns, saved as one file, is read as both of its parts.
  *

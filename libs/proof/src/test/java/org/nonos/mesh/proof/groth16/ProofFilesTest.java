@@ -78,27 +78,26 @@ class ProofFilesTest {
     }
 
     @Test
-    void editorsMaySaveItInAnyUnicode() {
+    void editorsMaySaveItInAnyUnicodeWithAMark() {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            for (String mark : charset.equals(StandardCharsets.UTF_8) ? List.of("", "\ufeff") : List.of("\ufeff")) {
-                Stream<byte[]> saved = Stream.of(KEY, PROOF, INPUTS)
-                        .map(text -> (mark + text.replace("\n", "\r\n")).getBytes(charset));
-                List<byte[]> files = saved.toList();
-                assertThat(holds(files.get(0), files.get(1), files.get(2)))
-                        .as("%s, mark of %d", charset, mark.length())
-                        .isTrue();
-            }
+            List<byte[]> files = Stream.of(KEY, PROOF, INPUTS)
+                    .map(text -> ("\ufeff" + text.replace("\n", "\r\n")).getBytes(charset))
+                    .toList();
+            assertThat(holds(files.get(0), files.get(1), files.get(2)))
+                    .as(charset.name())
+                    .isTrue();
         }
     }
 
     @Test
-    void aFieldOfOnesOwnIsPassedOverInAnyCodePage() {
+    void aFieldOfOnesOwnIsPassedOverAndACodePageIsNamed() {
         String key = "{\"für\": \"Bürgschaft\"," + KEY.strip().substring(1);
-        for (Charset charset : List.of(StandardCharsets.UTF_8, Charset.forName("windows-1252"))) {
-            assertThat(holds(key.getBytes(charset), bytes(PROOF), bytes(INPUTS)))
-                    .as(charset.name())
-                    .isTrue();
-        }
+        assertThat(holds(key.getBytes(StandardCharsets.UTF_8), bytes(PROOF), bytes(INPUTS)))
+                .isTrue();
+
+        byte[] inCodePage = key.getBytes(Charset.forName("windows-1252"));
+        assertThat(refusal(ProofFiles.readKey(inCodePage))).startsWith("not-utf-8: it is not UTF-8");
+        assertThat(ProofFiles.json(inCodePage).map(Decoded::refusalCode)).contains("not-utf-8");
     }
 
     @Test
@@ -112,7 +111,8 @@ class ProofFilesTest {
                     .isTrue();
         }
         assertThat(refusal(ProofFiles.readInputs(bytes("// mine\n[1,\n2,]"))))
-                .isEqualTo("bad-json: it is not valid JSON, line 3, character 3: nothing follows the last comma");
+                .isEqualTo(
+                        "bad-json: it is not valid JSON, line 3, character 3: check the commas, brackets and straight double quotes there");
         assertThat(refusal(ProofFiles.readInputs(bytes("[1]\n[2]")))).startsWith("bad-json");
     }
 

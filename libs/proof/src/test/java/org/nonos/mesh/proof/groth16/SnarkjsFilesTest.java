@@ -253,7 +253,7 @@ class SnarkjsFilesTest {
                  "deep": [[[[[[[[{"a": {}}]]]]]]]],
                 """;
         String key = own + SnarkjsFiles.write(KEY).substring(1);
-        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16, StandardCharsets.ISO_8859_1)) {
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16)) {
             assertThat(SnarkjsFiles.readKey(key.getBytes(charset)).asOptional())
                     .as(charset.name())
                     .contains(KEY);
@@ -262,15 +262,18 @@ class SnarkjsFilesTest {
     }
 
     @Test
-    void aMistakeIsFoundByItsLine() {
+    void aMistakeIsFoundByItsLineAndNotQuoted() {
+        String advice = ": check the commas, brackets and straight double quotes there";
         assertThat(JsonReader.read(bytes("[\n \"104\",\n \"11\",\n]\n")))
-                .isEqualTo(Decoded.refused(
-                        "bad-json", "it is not valid JSON, line 4, character 1: nothing follows the last comma"));
+                .isEqualTo(Decoded.refused("bad-json", "it is not valid JSON, line 4, character 1" + advice));
         assertThat(JsonReader.read(bytes("[“104”]")))
-                .isEqualTo(
-                        Decoded.refused(
-                                "bad-json",
-                                "it is not valid JSON, line 1, character 2: strings and names must be in straight double quotes"));
+                .isEqualTo(Decoded.refused("bad-json", "it is not valid JSON, line 1, character 2" + advice));
+        assertThat(JsonReader.read(bytes("{\"a\":1,\n\"a\":2}")))
+                .isEqualTo(Decoded.refused(
+                        "bad-json", "it is not valid JSON, line 2, character 1: a field appears twice in one object"));
+        assertThat(JsonReader.read(bytes("[hunter2]")).toString())
+                .contains("bad-json")
+                .doesNotContain("hunter2");
     }
 
     @Test
