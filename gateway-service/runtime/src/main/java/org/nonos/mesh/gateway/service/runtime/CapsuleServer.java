@@ -42,8 +42,8 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
     /** The capsule that answers a request, and the time that visitors are told as {@code Last-Modified}. */
     record Served(Bytes32 id, Optional<Instant> started) {
         /** A hidden site tells no time, because whoever watches a node could match the time with what the node did then. */
-        static Served at(boolean atNode, Bytes32 id, Optional<Instant> started) {
-            return new Served(id, started.filter(_ -> atNode));
+        static Served at(boolean atNode, Bytes32 id, Instant started) {
+            return new Served(id, Optional.of(started).filter(_ -> atNode));
         }
     }
 

@@ -65,8 +65,7 @@ public final class FollowedSites implements AutoCloseable {
 
         CapsuleServer.Served served() {
             Deployment now = current;
-            return CapsuleServer.Served.at(
-                    now.atNode(), now.capsule(), Optional.of(Instant.ofEpochMilli(now.sinceMillis())));
+            return CapsuleServer.Served.at(now.atNode(), now.capsule(), Instant.ofEpochMilli(now.sinceMillis()));
         }
 
         RunningTree.Activity activity() {

@@ -11,7 +11,6 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -37,7 +36,7 @@ public final class HostedCapsules implements AutoCloseable {
 
     /**
      * @param pinnedBefore by the operator; otherwise the pin goes with the service
-     * @param startedAtMillis when the capsule took the address; null in files of release 0.1.0
+     * @param startedAtMillis when the capsule took the address
      */
     record Stored(
             String serviceId,
@@ -45,7 +44,7 @@ public final class HostedCapsules implements AutoCloseable {
             String kind,
             boolean atNode,
             boolean pinnedBefore,
-            @Nullable Long startedAtMillis) {
+            long startedAtMillis) {
         Bytes32 capsule() {
             return Bytes32.parseHex(capsuleId).asOptional().orElseThrow();
         }
@@ -91,9 +90,7 @@ public final class HostedCapsules implements AutoCloseable {
     private void serve(Stored stored) {
         CapsuleLog log = new CapsuleLog();
         CapsuleServer.Served served = CapsuleServer.Served.at(
-                stored.atNode(),
-                stored.capsule(),
-                Optional.ofNullable(stored.startedAtMillis()).map(Instant::ofEpochMilli));
+                stored.atNode(), stored.capsule(), Instant.ofEpochMilli(stored.startedAtMillis()));
         DisposableServer listener = server.host(() -> served, log);
         ExposedService service =
                 new ExposedService(stored.serviceId(), stored.atNode(), PORT, listener.port(), List.of());

@@ -69,7 +69,7 @@ final class ExposedServiceStore {
         services.put(good.id(), good.onHost(host));
     }
 
-    /** Release 0.3.0 ignores the host. It must not find the port either, or it would expose that port of its own machine. */
+    /** A port of another host has a field of its own, so that it is never taken for a port of this machine. */
     private static String portField(String host) {
         return host.isEmpty() ? "targetPort" : "targetHostPort";
     }
