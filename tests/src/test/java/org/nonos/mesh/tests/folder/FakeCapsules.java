@@ -60,11 +60,6 @@ final class FakeCapsules implements CapsuleHost {
     }
 
     @Override
-    public void unpin(Bytes32 capsule) {
-        throw unexpected();
-    }
-
-    @Override
     public Optional<Release.Details> describeCopy(Bytes32 capsule) {
         throw unexpected();
     }

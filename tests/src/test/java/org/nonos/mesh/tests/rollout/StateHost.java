@@ -72,11 +72,6 @@ final class StateHost implements CapsuleHost {
     }
 
     @Override
-    public void unpin(Bytes32 capsule) {
-        throw new AssertionError("no follow of the model has pins of release 0.4.0");
-    }
-
-    @Override
     public Optional<Release.Details> describeCopy(Bytes32 capsule) {
         if (!node.holds(capsule)) {
             return Optional.empty();

@@ -28,9 +28,6 @@ public interface CapsuleHost {
     /** Returns the names of all owners that have claimed copies. */
     Set<String> owners();
 
-    /** Removes a pin that a follow of release 0.4.0 has made, and deletes nothing. */
-    void unpin(Bytes32 capsule);
-
     /** Fails unless the capsule has a proof under one of the names that the follow requires. It fetches no content. */
     void requireProof(FollowSpec spec, Bytes32 capsule);
 

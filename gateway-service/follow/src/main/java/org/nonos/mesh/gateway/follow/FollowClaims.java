@@ -1,26 +1,17 @@
 package org.nonos.mesh.gateway.follow;
 
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.follow.FollowJson;
-import org.nonos.mesh.gateway.zone.store.RowFormat;
-import org.nonos.mesh.gateway.zone.store.RowTable;
-import org.nonos.mesh.protocol.wire.ByteReader;
-import org.nonos.mesh.protocol.wire.Bytes32;
 
-/** Names the follows as owners in the state layer, and removes what ended follows and release 0.4.0 have left there. */
+/** Names the follows as owners in the state layer, and removes what ended follows have left there. */
 public final class FollowClaims {
     private static final String PREFIX = "follow:";
 
     private final CapsuleHost host;
-    /** Release 0.4.0 kept a follow's copies with the operator's pin, and listed those pins in this table. */
-    private final RowTable<Boolean> oldPins;
 
-    FollowClaims(CapsuleHost host, RowTable.Source tables) {
+    FollowClaims(CapsuleHost host) {
         this.host = host;
-        this.oldPins = tables.openConcealed(
-                "follow-pins", new RowFormat<Boolean>((flag, out) -> out.u8(flag ? 1 : 0), ByteReader::flag));
     }
 
     static String owner(String followName) {
@@ -48,18 +39,5 @@ public final class FollowClaims {
     /** The name of a site or seed always has a dot. */
     public static boolean isFolder(String owner) {
         return owner.startsWith(PREFIX) && !owner.contains(".");
-    }
-
-    /** While there are such pins, a pin that the operator sets on the same capsule would be removed with them. */
-    boolean hasOldPins() {
-        return !oldPins.keys().isEmpty();
-    }
-
-    /** Call this only when all follows have claimed their copies. */
-    void removeOldPins() {
-        for (Bytes32 capsule : List.copyOf(oldPins.keys())) {
-            host.unpin(capsule);
-            oldPins.remove(capsule);
-        }
     }
 }

@@ -72,7 +72,7 @@ public final class FollowTable {
                 new SignalInbox(context.wallClock()),
                 new AtomicReference<>(() -> {}),
                 settings.metered());
-        this.claims = new FollowClaims(host, tables);
+        this.claims = new FollowClaims(host);
         this.dormant = settings.forOneCommand();
         if (settings.restored()) {
             rows.keys().forEach(key -> parts.restored().put(key, true));
@@ -87,22 +87,6 @@ public final class FollowTable {
                 rows.remove(FollowRow.key(stored.spec().name()));
             } else {
                 open(stored);
-            }
-        }
-        if (!dormant) {
-            storeBorrowedLinks();
-        }
-    }
-
-    /** A row of release 0.6.0 may rely on the link of another follow, which can be stopped. */
-    private void storeBorrowedLinks() {
-        for (FollowRow row :
-                follows.values().stream().map(it -> it.follow().row()).toList()) {
-            FollowSpec spec = withKnownLink(row.spec());
-            if (!row.declared() && !spec.equals(row.spec())) {
-                FollowRow linked = new FollowRow(spec, false, row.state());
-                parts.rows().put(FollowRow.key(spec.name()), linked);
-                open(linked);
             }
         }
     }
@@ -161,9 +145,6 @@ public final class FollowTable {
                     .skip(MAX_ENDED_LEDGERS)
                     .toList()
                     .forEach(parts.ledgers()::remove);
-            if (follows.values().stream().allMatch(it -> it.follow().hasClaimed())) {
-                claims.removeOldPins();
-            }
         } catch (RolloutFailure | ZoneFailure _) {
             // The next sweep tries again.
         }
@@ -173,9 +154,7 @@ public final class FollowTable {
         if (running) {
             parts.context().executor().execute(() -> {
                 sweep();
-                parts.context()
-                        .executor()
-                        .afterMillis(claims.hasOldPins() ? Intervals.SECOND : Intervals.MINUTE, this::sweepRegularly);
+                parts.context().executor().afterMillis(Intervals.MINUTE, this::sweepRegularly);
             });
         }
     }
@@ -187,6 +166,11 @@ public final class FollowTable {
 
     public boolean isRunning() {
         return running;
+    }
+
+    /** Returns whether the follows run, and each has named its copies to the state layer. */
+    public boolean haveClaimed() {
+        return running && follows.values().stream().allMatch(it -> it.follow().hasClaimed());
     }
 
     /** Returns whether the follows are only listed, because the node runs for one command. */

@@ -56,11 +56,6 @@ final class FakeHost implements CapsuleHost {
     }
 
     @Override
-    public void unpin(Bytes32 capsule) {
-        pinned.remove(capsule);
-    }
-
-    @Override
     public Optional<Release.Details> describeCopy(Bytes32 capsule) {
         if (!copies.contains(capsule)) {
             return Optional.empty();

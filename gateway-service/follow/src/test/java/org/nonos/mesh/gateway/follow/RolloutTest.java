@@ -586,21 +586,6 @@ class RolloutTest {
     }
 
     @Test
-    void aStoredFollowThatReliesOnAnothersLinkGetsItAtTheStart() {
-        owner.setLabel("shop", "canary", TWO.hex());
-        FollowSpec canary = withoutLink("seed canary.shop");
-        restart();
-        put("start stable.shop", false);
-        table.parts().rows().put(FollowRow.key(canary.name()), new FollowRow(canary, false, RolloutState.EMPTY));
-
-        restart();
-        table.remove(spec.name());
-        restart();
-
-        assertThat(wantedAfterCheck(canary)).contains(TWO);
-    }
-
-    @Test
     void aFollowByPetnameTakesNoLinkFromAnotherFollow() {
         owner.setLabel("other", "canary", TWO.hex());
         FollowSpec canary = withoutLink("seed canary.shop");

@@ -87,12 +87,8 @@ public final class RolloutCodec {
     private static Release readRelease(ByteReader in) {
         Bytes32 zone = in.bytes32();
         Bytes32 capsule = in.bytes32();
-        return new Release(zone, readVersion(in), capsule, readDetails(in));
-    }
-
-    /** Reads the three texts of a release, whose form has not changed since release 0.4.0. */
-    public static Release.Details readDetails(ByteReader in) {
-        return new Release.Details(readText(in), readText(in), readText(in));
+        return new Release(
+                zone, readVersion(in), capsule, new Release.Details(readText(in), readText(in), readText(in)));
     }
 
     private static void writeVersion(ZoneVersion version, ByteWriter out) {

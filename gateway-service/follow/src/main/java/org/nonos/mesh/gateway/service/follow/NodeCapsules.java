@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.Exceptions;
 
 /** Carries out the work of follows with the state layer and the runtime. */
-final class NodeCapsules implements CapsuleHost {
+public final class NodeCapsules implements CapsuleHost {
     private static final Logger LOG = LoggerFactory.getLogger(FollowTable.class);
     private static final int MAX_CHECKED = 256;
     private static final Set<String> REFUSALS =
@@ -86,7 +86,7 @@ final class NodeCapsules implements CapsuleHost {
         return call(capsules::owners);
     }
 
-    @Override
+    /** Removes the operator's pin, and deletes nothing. */
     public void unpin(Bytes32 capsule) {
         // A site that the operator has started by hand shares the pin, and still needs it.
         if (!running.activities().containsKey(capsule) || sites.nameOf(capsule).isPresent()) {

@@ -234,26 +234,12 @@ public record LabelHistory(
                 Fields.readList(in, MAX_REVISIONS, () -> Revision.read(in)),
                 ReleaseCopies.read(in),
                 Bytes32.ZERO);
-        // Rows that were written before there were patches end here.
-        LabelHistory priced = in.remaining() == 0 ? history : history.withCosts(in);
-        // Release 0.5.0 recorded only the last release that had completed.
-        return in.remaining() == 0
-                ? priced.with(
-                        Bytes32.ZERO,
-                        it -> it.with(
-                                "",
-                                it.capsule().equals(history.copies.lastComplete())
-                                        ? Revision.Outcome.COMPLETE
-                                        : Revision.Outcome.UNKNOWN))
-                : priced.with(
+        return history.with(Bytes32.ZERO, it -> it.with(ReleaseCost.read(in)))
+                .with(
                         in.bytes32(),
                         it -> it.with(
                                 in.text(RowFormat.MAX_LENGTH),
                                 Revision.Outcome.valueOf(in.text(RowFormat.MAX_LENGTH))));
-    }
-
-    private LabelHistory withCosts(ByteReader in) {
-        return with(policy, it -> it.with(ReleaseCost.read(in)));
     }
 
     private LabelHistory with(Bytes32 policyId, UnaryOperator<Revision> change) {

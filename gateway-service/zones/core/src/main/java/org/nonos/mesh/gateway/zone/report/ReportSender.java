@@ -50,7 +50,7 @@ public final class ReportSender {
      * The node remembers where each follow has reported, so that it can sign the follow off after a restart too.
      *
      * @param leftAtMillis is 0 until the follow has ended
-     * @param installation is the copy of the data folder that has reported, and is 0 in a row of release 0.5.0
+     * @param installation is the copy of the data folder that has reported, or 0 if that is unknown
      */
     private record Row(String follow, ReportedLabel target, long leftAtMillis, long installation) {
         static final RowFormat<Row> FORMAT = new RowFormat<>(
@@ -65,7 +65,7 @@ public final class ReportSender {
                                 RowFormat.stored(ZoneLink.parse(in.text(RowFormat.MAX_LENGTH))),
                                 new Label(in.text(RowFormat.MAX_LENGTH))),
                         in.u63(),
-                        in.remaining() == 0 ? 0 : in.u32()));
+                        in.u32()));
 
         /** Each copy of a data folder has slots of its own. */
         String slotName() {
@@ -146,7 +146,7 @@ public final class ReportSender {
         if (known != null && known.row.leftAtMillis() == 0 && known.row.target().isSame(row.target())) {
             return known;
         }
-        // The follow may have reported on another label before, or in the slot of release 0.5.0.
+        // The follow may have reported on another label before, or in the slot of an unknown copy.
         retire(row.follow()::equals);
         if (known == null && channels.size() >= MAX_FOLLOWS) {
             // The evicted follow can still report, but can no longer be signed off.
