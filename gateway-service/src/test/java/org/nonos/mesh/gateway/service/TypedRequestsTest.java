@@ -226,17 +226,18 @@ class TypedRequestsTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "{\"capsuleId\": \"00\", \"kind\": \"executed\",}; line 1, column 40; comma before } must be removed",
-                "{\"capsuleId\": \"00\"~ \"kind\": \"executed\"}; line 2, column 2; comma is missing",
-                "{'kind': 'executed'}; line 1, column 2; double quotes",
-                "{\"kind\": executed}; line 1, column; double quotes",
-                "{\"kind\": \"executed\"; line 1, column; ends before",
-                "{\"kind\": \"a\", \"kind\": \"b\"}; line 1, column; twice",
-                "{\"kind\": \"C:\\dir\"}; line 1, column; backslash",
+                "{\"capsuleId\": \"00\", \"kind\": \"executed\",}; line 1, column 40; Unexpected character ('}'",
+                "{\"capsuleId\": \"00\"~ \"kind\": \"executed\"}; line 2, column 2; expecting comma",
+                "{'kind': 'executed'}; line 1, column 2; double-quote",
+                "{\"kind\": executed}; line 1, column; Unrecognized token 'exec...'",
+                "{\"kind\": \"executed\"; line 1, column; end-of-input",
+                "{\"kind\": \"a\", \"kind\": \"b\"}; line 1, column; Duplicate",
+                "{\"kind\": \"C:\\dir\"}; line 1, column; escape",
             })
     void brokenJsonIsToldWithItsPlace(String body, String place, String what) throws Exception {
         assertThat(refused(post("receipts", body.replace('~', '\n')), "bad-request"))
-                .contains(place, what);
+                .contains(place, what)
+                .doesNotContain("`", "Source");
     }
 
     @Test

@@ -22,14 +22,17 @@ import org.springframework.http.ReactiveHttpInputMessage;
 import org.springframework.http.codec.HttpMessageReader;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import tools.jackson.core.ErrorReportConfiguration;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads the JSON of every request, in the encoding that it plainly has. A field that the request does not have is refused
+ * Reads the JSON of every request, as {@link SavedText} decodes it. A field that the request does not have is refused
  * by name: passed over, a slip in {@code clients} would open a service to everyone.
  */
 public final class JsonBodies implements HttpMessageReader<Object> {
@@ -38,7 +41,13 @@ public final class JsonBodies implements HttpMessageReader<Object> {
 
     private static final List<MediaType> TYPES =
             List.of(MediaType.APPLICATION_JSON, new MediaType("application", "*+json"));
-    private static final JsonMapper JSON = JsonMapper.builder()
+
+    /** A message quotes only the start of a word that lacks its quotes, because the word may be a token. */
+    private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
+                    .errorReportConfiguration(ErrorReportConfiguration.builder()
+                            .maxErrorTokenLength(4)
+                            .build())
+                    .build())
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
 
@@ -151,8 +160,19 @@ public final class JsonBodies implements HttpMessageReader<Object> {
         try {
             return JSON.readTree(text);
         } catch (JacksonException e) {
-            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, BrokenJson.sentence(text, e));
+            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, broken(e));
         }
+    }
+
+    /** Leaves out what Jackson says about its own classes and options. */
+    private static String broken(JacksonException failure) {
+        TokenStreamLocation at = failure.getLocation();
+        String cause = String.valueOf(failure.getOriginalMessage())
+                .replaceFirst("(?s)( \\([^()']*|: enable )(`|\\[Source|Feature).*", "");
+        return at == null
+                ? "The JSON of this request is nested too deeply, or has a number or name that is too long."
+                : "The JSON of this request is broken at line " + at.getLineNr() + ", column " + at.getColumnNr() + ": "
+                        + cause + ".";
     }
 
     private static Stream<String> names(Class<?> record) {
