@@ -16,10 +16,8 @@ import org.nonos.mesh.protocol.discovery.Invitation;
 class GuestsIT {
     private static final int MEMBERS = 3;
     private static final int GUESTS = Integer.getInteger("mesh.guests", 2);
-    private static final List<String> OF_GUEST = List.of(
-            "--mesh.discovery.capabilities=gossip,guest",
-            "--mesh.gateway.beacon-enabled=false",
-            "--mesh.gateway.pinnable=false");
+    private static final List<String> OF_GUEST =
+            List.of("--mesh.discovery.capabilities=gossip,guest", "--mesh.gateway.beacon-enabled=false");
 
     @Test
     void theMeshIsAsItWasOnceTheyHaveLeft() throws IOException {

@@ -10,7 +10,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 /**
  * This node's two signing keys, and the post-quantum keys that it expects of others.
  *
- * @param pinnable whether others are to pin this node's key
+ * @param pinnable is false for a guest, whose key its peers need not remember
  */
 public record HybridIdentity(Signer classical, PostQuantumSigner postQuantum, PinTable pins, boolean pinnable) {
     /** The key hash that a node's signatures must match, this node's included. */

@@ -40,6 +40,7 @@ import org.nonos.mesh.gateway.service.migration.GatewayMigrations;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.gateway.service.network.NetworkWatch;
+import org.nonos.mesh.gateway.service.realm.RealmConfiguration;
 import org.nonos.mesh.gateway.service.realm.RealmKeyFile;
 import org.nonos.mesh.gateway.service.traffic.MonthlyTraffic;
 import org.nonos.mesh.gateway.traffic.TrafficStage;
@@ -158,15 +159,12 @@ public class GatewayAutoConfiguration {
 
     @Bean
     HybridIdentity gatewayHybridIdentity(
-            GatewayProperties properties,
-            IdentityCustody gatewayIdentity,
-            PinStore gatewayPins,
-            SecureRandom gatewayRandom) {
+            Environment settings, IdentityCustody gatewayIdentity, PinStore gatewayPins, SecureRandom gatewayRandom) {
         return new HybridIdentity(
                 gatewayIdentity.key(),
                 new PostQuantumSigner(gatewayIdentity.key(), gatewayRandom),
                 gatewayPins.table(),
-                properties.pinnable());
+                !RealmConfiguration.isGuest(settings));
     }
 
     @Bean

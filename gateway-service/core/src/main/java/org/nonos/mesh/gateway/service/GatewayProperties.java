@@ -35,7 +35,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     interfaces
  * @param loopback a mesh of nodes on this machine only: links and beacons stay on the loopback interface
  * @param requirePostQuantum false also allows links whose key exchange a quantum computer could open
- * @param pinnable false asks peers to forget this node's post-quantum key, before a return to a release without one
  * @param dialHostNames whether endpoints that peers advertise may be names, which asks name servers
  * @param dialScope limits the addresses that are dialled, whoever names them
  * @param dialExceptions lists the "host:port" that are dialled although they lie outside that scope
@@ -65,7 +64,6 @@ public record GatewayProperties(
         @DefaultValue List<String> advertisedEndpoints,
         @DefaultValue("false") boolean loopback,
         @DefaultValue("true") boolean requirePostQuantum,
-        @DefaultValue("true") boolean pinnable,
         @DefaultValue("false") boolean dialHostNames,
         @DefaultValue("any") DialScope dialScope,
         @DefaultValue List<String> dialExceptions,

@@ -11,7 +11,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 /**
  * The second frame of a link: {@code pinnable u8 | signature 3309 | key 1952, unless the receiver has it}.
  *
- * @param pinnable false if the sender may go back to a release without this proof
+ * @param pinnable is false for a guest, whose key the receiver need not remember
  * @param signature ML-DSA-65 over {@link #signedPart}
  */
 public record IdentityProof(boolean pinnable, byte[] signature, Optional<PostQuantumKey> key) {

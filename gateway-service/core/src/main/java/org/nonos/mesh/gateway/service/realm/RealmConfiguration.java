@@ -55,8 +55,8 @@ public class RealmConfiguration {
         }
     }
 
-    /** The temporary node of a command leaves no report, which would outlast it by a month. */
-    private static boolean isGuest(Environment settings) {
+    /** Returns whether this is the temporary node of a command. It leaves neither a key report nor a pin, since both would outlast it. */
+    public static boolean isGuest(Environment settings) {
         return settings.getProperty("mesh.discovery.capabilities", "").contains("guest");
     }
 }

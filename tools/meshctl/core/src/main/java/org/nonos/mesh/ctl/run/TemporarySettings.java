@@ -49,7 +49,6 @@ record TemporarySettings(List<String> lines, List<String> arguments, boolean loo
                 "--mesh.gateway.admin-port=0",
                 "--mesh.gateway.socks-port=0",
                 "--mesh.gateway.port-mapping=false",
-                "--mesh.gateway.pinnable=false",
                 // The environment may declare follows, which a stranger's mesh must not see.
                 "--mesh.gateway.follows=",
                 "--mesh.discovery.capabilities=gossip,guest",

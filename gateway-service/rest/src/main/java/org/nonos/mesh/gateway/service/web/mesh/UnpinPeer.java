@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "Forgets the post-quantum key of a node, which may then connect without one.")
+@ApiEndpoint(summary = "Forgets the post-quantum key of a node, which may then connect with another one.")
 record UnpinPeer(PinStore store) {
     @DeleteMapping("/pins/{node}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
