@@ -293,18 +293,6 @@ class ReportsTest extends WithMesh {
     }
 
     @Test
-    void directoriesOfAnEarlierReleaseAreReplacedByTheNextOnTheRing() {
-        IntStream.range(0, 6).forEach(_ -> mesh.add());
-        mesh.ring(0)
-                .directories(label.link().address().id())
-                .forEach(it -> mesh.nodes.get(it).tamper = _ -> ZoneReply.Refusal.NOT_UNDERSTOOD);
-
-        assertThat(current("a")).isEmpty();
-        assertThat(status().outcome(1)).isEqualTo(Outcome.COMPLETE);
-        assertThat(status().coverage().storesRead()).isEqualTo(3);
-    }
-
-    @Test
     void aThousandServersFitAndAnOverflowIsNoSuccess() {
         ReportStore store = mirror.roles.reportStore();
         IntStream.range(0, 1_024).forEach(it -> store.put(sealed("web-" + it)));

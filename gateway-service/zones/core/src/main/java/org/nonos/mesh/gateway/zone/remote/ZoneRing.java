@@ -49,12 +49,7 @@ public final class ZoneRing {
     }
 
     public List<NodeId> directories(ZoneId zone) {
-        return nearestDirectories(zone, DescriptorRing.DIRECTORIES);
-    }
-
-    /** Returns the zone's directories, and after them the nodes that would take their places. */
-    public List<NodeId> nearestDirectories(ZoneId zone, int count) {
-        return directories.nearest(place(zone), count);
+        return directories.nearest(place(zone), DescriptorRing.DIRECTORIES);
     }
 
     /** Allows for nodes that see the mesh differently. */

@@ -101,7 +101,7 @@ public final class ReportReader {
                         answers.put(true);
                     }
                 }));
-        // A store may be too old to wait, or may be silent, and the reader then looks by herself.
+        // A store may be silent, and the reader then looks by herself.
         if (answers.take(MAX_WAIT_MILLIS).isPresent() && !reports.takeChanged()) {
             // The last announcement has brought nothing, so this store must not keep the reader busy.
             context.executor().newMailbox().take(Math.max(0, pauseEndMillis - context.steadyMillis()));

@@ -16,11 +16,9 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.zone.ZoneId;
 
 /**
- * Asks all nodes that store a zone's reports at once. These are its mirrors and its directories. A directory of an earlier release is
- * replaced by the next one on the ring, so that followers and readers arrive at the same nodes.
+ * Asks all nodes that store a zone's reports at once. These are its mirrors and its directories.
  */
 final class ReportRound {
-    private static final int MAX_DIRECTORIES = 32;
     private static final long TIMEOUT_MILLIS = 20 * Intervals.SECOND;
     private static final long STRAGGLER_MILLIS = 2 * Intervals.SECOND;
 
@@ -45,34 +43,26 @@ final class ReportRound {
     }
 
     /**
-     * Returns the reply of each node that was asked, except for those that do not know reports.
+     * Returns the reply of each node that was asked.
      *
      * @param enough is given the nodes that have yet to answer, and says whether they get only two more seconds
      */
     Map<NodeId, Optional<ZoneReply>> run(
             ZoneRing ring, ZoneId zone, List<NodeId> mirrors, Predicate<Set<NodeId>> enough) {
-        List<NodeId> candidates = ring.nearestDirectories(zone, MAX_DIRECTORIES);
-        int wanted = ring.directories(zone).size();
-        Set<NodeId> tooOld = new HashSet<>();
         long endMillis = context.steadyMillis() + TIMEOUT_MILLIS;
         mirrors.forEach(this::ask);
+        ring.directories(zone).forEach(this::ask);
         while (true) {
-            candidates.stream().filter(it -> !tooOld.contains(it)).limit(wanted).forEach(this::ask);
             if (enough.test(awaited)) {
                 endMillis = Math.min(endMillis, context.steadyMillis() + STRAGGLER_MILLIS);
             }
             Optional<Outcome> next =
                     awaited.isEmpty() ? Optional.empty() : outcomes.take(endMillis - context.steadyMillis());
             if (next.isEmpty()) {
-                replies.keySet().removeAll(tooOld);
                 return replies;
             }
             awaited.remove(next.get().node());
             replies.put(next.get().node(), next.get().reply());
-            if (next.get().reply().orElse(null) == ZoneReply.Refusal.NOT_UNDERSTOOD) {
-                tooOld.add(next.get().node());
-                endMillis = Math.max(endMillis, context.steadyMillis() + STRAGGLER_MILLIS);
-            }
         }
     }
 
