@@ -103,6 +103,7 @@
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
+    <record-builder.version>52</record-builder.version>
     <jserialcomm.version>2.11.4</jserialcomm.version>
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
     <springdoc.version>3.2.1</springdoc.version>

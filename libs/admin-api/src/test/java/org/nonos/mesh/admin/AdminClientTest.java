@@ -91,7 +91,10 @@ class AdminClientTest {
                         0,
                         List.of(new LayerJson("", "", Map.of(), List.of())),
                         null,
-                        ""));
+                        "",
+                        List.of(),
+                        List.of(),
+                        false));
     }
 
     @Test

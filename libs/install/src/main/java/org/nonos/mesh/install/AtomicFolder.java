@@ -434,7 +434,13 @@ public final class AtomicFolder implements ReleaseFiles {
             throws IOException, InterruptedException {
         String id = release.contentId();
         return download(
-                new ReadJsonBuilder().contentId(id).entries(1).build(),
+                new ReadJsonBuilder()
+                        .contentId(id)
+                        .entries(1)
+                        .readId("")
+                        .kind("")
+                        .path("")
+                        .build(),
                 sources.apply(id),
                 new ReleaseWriter(staging.content(), Optional.empty(), new KnownFiles(), false, () -> new byte[0]));
     }

@@ -59,6 +59,9 @@ public final class DeclaredFolder implements AutoCloseable {
                 .version("0")
                 .contentId(capsule.hex())
                 .entries(1)
+                .readId("")
+                .kind("")
+                .path("")
                 .build();
         if (!it.files().stagePrevious(read)) {
             CapsuleContent files = content.get();

@@ -201,6 +201,9 @@ public final class ReleaseFolder implements ReleaseFiles {
                             .version(failed.version())
                             .contentId(id)
                             .entries(1)
+                            .readId("")
+                            .kind("")
+                            .path("")
                             .build(),
                     sources.apply(id));
         } catch (IOException | RuntimeException e) {

@@ -144,6 +144,9 @@ class UnchangedFilesTest {
                             .zoneId("declared")
                             .version("0")
                             .contentId("ab".repeat(32))
+                            .readId("")
+                            .kind("")
+                            .path("")
                             .build(),
                     content);
             return inodeOf(files.candidate().orElseThrow().resolve("lib/same.js"));

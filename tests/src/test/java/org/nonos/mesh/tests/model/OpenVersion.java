@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import org.nonos.mesh.gateway.zone.EntrySink;
 import org.nonos.mesh.gateway.zone.node.VirtualNode;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
@@ -28,21 +29,17 @@ import org.nonos.mesh.zone.ZoneHead;
 record OpenVersion(VirtualNode node, ReadTable.Read read) implements VersionSource {
     ReadJson json() {
         ZoneHead head = read.zone().head();
-        return new ReadJson(
-                read.id(),
-                "folder",
-                null,
-                "",
-                head.zone().hash().hex(),
-                head.version().toString(),
-                0,
-                true,
-                read.contentId().hex(),
-                selection().entries(),
-                selection().bytes(),
-                0,
-                Map.of(),
-                null);
+        return new ReadJsonBuilder()
+                .readId(read.id())
+                .kind("folder")
+                .zoneId(head.zone().hash().hex())
+                .version(head.version().toString())
+                .confirmed(true)
+                .contentId(read.contentId().hex())
+                .entries(selection().entries())
+                .bytes(selection().bytes())
+                .path("")
+                .build();
     }
 
     private Selection selection() {

@@ -33,6 +33,7 @@ import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.expose.ExposeApi;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import org.nonos.mesh.capsule.TestModules;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.get.CapsuleVersion;
@@ -162,23 +163,17 @@ class ZipReadersIT {
 
     private void follow(CapsuleJson capsule, int version, Path folder) throws Exception {
         CapsuleVersion source = version(capsule, true);
-        ReadJson label = new ReadJson(
-                "read",
-                "capsule",
-                capsule.capsuleId(),
-                "",
-                "zone",
-                String.valueOf(version),
-                0,
-                true,
-                capsule.capsuleId(),
-                1,
-                0,
-                0,
-                Map.of(),
-                null,
-                null,
-                0);
+        ReadJson label = new ReadJsonBuilder()
+                .readId("read")
+                .kind("capsule")
+                .target(capsule.capsuleId())
+                .zoneId("zone")
+                .version(String.valueOf(version))
+                .confirmed(true)
+                .contentId(capsule.capsuleId())
+                .entries(1)
+                .path("")
+                .build();
         try (FollowedFolder followed = new FollowedFolder(folder, InstantSource.system(), _ -> {})) {
             ReleaseFolder release = new ReleaseFolder(followed, Optional.empty());
             release.stage(label, source);

@@ -9,13 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A fake node that has one zone under {@link #LINK}, and a folder to write into. */
@@ -62,21 +62,18 @@ abstract class WithFakeZone extends WithFakeNode {
 
     void serve(String kind, String path, int revision, String... entries) throws IOException {
         long bytes = Stream.of(entries).mapToLong(it -> content(it).length).sum();
-        ReadJson read = new ReadJson(
-                "r",
-                kind,
-                null,
-                path,
-                "zone:0a",
-                "1." + revision,
-                0,
-                confirmed,
-                "c" + revision,
-                entries.length,
-                bytes,
-                0,
-                Map.of(),
-                "the mirror has gone");
+        ReadJson read = new ReadJsonBuilder()
+                .readId("r")
+                .kind(kind)
+                .path(path)
+                .zoneId("zone:0a")
+                .version("1." + revision)
+                .confirmed(confirmed)
+                .contentId("c" + revision)
+                .entries(entries.length)
+                .bytes(bytes)
+                .failure("the mirror has gone")
+                .build();
         String json = JsonMapper.shared().writeValueAsString(read);
         node.on("POST reads", 201, json)
                 .on(FOLLOW, 201, json)

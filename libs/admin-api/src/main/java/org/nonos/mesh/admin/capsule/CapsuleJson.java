@@ -1,5 +1,6 @@
 package org.nonos.mesh.admin.capsule;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param visibility is {@code private} or {@code public}, as {@link Visibility} explains
  * @param withdrawn whether its publisher has withdrawn it, so that no honest node serves it
  */
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, publicBuilderConstructors = true, useUnmodifiableCollections = true)
 public record CapsuleJson(
         String capsuleId,
         String name,
@@ -42,57 +45,11 @@ public record CapsuleJson(
         String visibility,
         boolean withdrawn) {
 
-    /** A node of release 0.4.0 or earlier sends no owners. */
+    /** A capsule without a visibility is public. */
     public CapsuleJson {
-        owners = Objects.requireNonNullElse(owners, List.of());
         visibility = Objects.requireNonNullElse(visibility, Visibility.PUBLIC);
     }
 
-    /** Describes a capsule without owners, as release 0.4.0 did. */
-    public CapsuleJson(
-            String capsuleId,
-            String name,
-            String version,
-            String publisher,
-            long length,
-            int chunks,
-            int chunkBytes,
-            int dataShards,
-            int parityShards,
-            String shardRoot,
-            boolean held,
-            long readableBytes,
-            long publishedCycle,
-            List<String> holders,
-            long storedAtMillis,
-            boolean pinned,
-            @Nullable AttachedProofJson proof) {
-        this(
-                capsuleId,
-                name,
-                version,
-                publisher,
-                length,
-                chunks,
-                chunkBytes,
-                dataShards,
-                parityShards,
-                shardRoot,
-                held,
-                readableBytes,
-                publishedCycle,
-                holders,
-                storedAtMillis,
-                pinned,
-                proof,
-                List.of(),
-                false,
-                pinned,
-                Visibility.PUBLIC,
-                false);
-    }
-
-    /** Describes a capsule without a proof. */
     public CapsuleJson(
             String capsuleId,
             String name,
@@ -127,6 +84,11 @@ public record CapsuleJson(
                 holders,
                 storedAtMillis,
                 pinned,
-                null);
+                null,
+                List.of(),
+                false,
+                false,
+                Visibility.PUBLIC,
+                false);
     }
 }

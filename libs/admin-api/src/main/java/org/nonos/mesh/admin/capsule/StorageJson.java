@@ -20,15 +20,4 @@ public record StorageJson(
         List<DiskJson> disks,
         long cacheBytes,
         long cacheLimitBytes,
-        boolean seedingOff) {
-
-    /** Creates an answer without the cache, as release 0.4.0 did. */
-    public StorageJson(long usedBytes, long quotaBytes, long freeBytes, long freeFloorBytes, List<DiskJson> disks) {
-        this(usedBytes, quotaBytes, freeBytes, freeFloorBytes, disks, 0, 0, false);
-    }
-
-    /** Creates an answer without disks, as release 0.3.0 did. */
-    public StorageJson(long usedBytes, long quotaBytes, long freeBytes, long freeFloorBytes) {
-        this(usedBytes, quotaBytes, freeBytes, freeFloorBytes, List.of());
-    }
-}
+        boolean seedingOff) {}

@@ -1,5 +1,6 @@
 package org.nonos.mesh.admin.capsule;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +24,8 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param direct whether the fetch skips the relays where it can
  * @param checkedBytes grows while the fetch checks or searches stored content, and is otherwise 0
  */
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, publicBuilderConstructors = true, useUnmodifiableCollections = true)
 public record TransferJson(
         String transferId,
         String capsuleId,
@@ -51,105 +54,6 @@ public record TransferJson(
         long checkedBytes) {
 
     private static final Pattern PAID = Pattern.compile("fare (\\d)\\b");
-
-    /** Describes a fetch through relays that is checking nothing, as release 0.4.0 does. */
-    public TransferJson(
-            String transferId,
-            String capsuleId,
-            String state,
-            long doneBytes,
-            long totalBytes,
-            long readableBytes,
-            int verifiedChunks,
-            int rebuiltChunks,
-            int refusedShards,
-            @Nullable String failure,
-            List<String> holders,
-            long startedAtMillis,
-            @Nullable Long endedAtMillis,
-            String anonymity,
-            String profile,
-            int legsWanted,
-            List<LegJson> legs,
-            List<String> path,
-            String fare,
-            @Nullable String waitingFor,
-            long reusedBytes,
-            long servedBytes) {
-        this(
-                transferId,
-                capsuleId,
-                state,
-                doneBytes,
-                totalBytes,
-                readableBytes,
-                verifiedChunks,
-                rebuiltChunks,
-                refusedShards,
-                failure,
-                holders,
-                startedAtMillis,
-                endedAtMillis,
-                anonymity,
-                profile,
-                legsWanted,
-                legs,
-                path,
-                fare,
-                waitingFor,
-                reusedBytes,
-                servedBytes,
-                0,
-                false,
-                0);
-    }
-
-    /** As of release 0.3.0, which reuses nothing. */
-    public TransferJson(
-            String transferId,
-            String capsuleId,
-            String state,
-            long doneBytes,
-            long totalBytes,
-            long readableBytes,
-            int verifiedChunks,
-            int rebuiltChunks,
-            int refusedShards,
-            @Nullable String failure,
-            List<String> holders,
-            long startedAtMillis,
-            @Nullable Long endedAtMillis,
-            String anonymity,
-            String profile,
-            int legsWanted,
-            List<LegJson> legs,
-            List<String> path,
-            String fare,
-            @Nullable String waitingFor) {
-        this(
-                transferId,
-                capsuleId,
-                state,
-                doneBytes,
-                totalBytes,
-                readableBytes,
-                verifiedChunks,
-                rebuiltChunks,
-                refusedShards,
-                failure,
-                holders,
-                startedAtMillis,
-                endedAtMillis,
-                anonymity,
-                profile,
-                legsWanted,
-                legs,
-                path,
-                fare,
-                waitingFor,
-                0,
-                0);
-    }
 
     /** The priority class in {@link #fare}; 0 for free traffic, and while it is unknown. */
     public int paidFare() {

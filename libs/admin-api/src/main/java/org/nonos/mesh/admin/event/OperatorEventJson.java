@@ -20,17 +20,4 @@ public record OperatorEventJson(
         String type,
         String text,
         Map<String, String> attributes,
-        @Nullable Boolean postQuantum) {
-    /** As earlier releases report it. */
-    public OperatorEventJson(
-            String eventId,
-            String issuer,
-            boolean own,
-            long atMillis,
-            long heardAtMillis,
-            String type,
-            String text,
-            Map<String, String> attributes) {
-        this(eventId, issuer, own, atMillis, heardAtMillis, type, text, attributes, null);
-    }
-}
+        @Nullable Boolean postQuantum) {}

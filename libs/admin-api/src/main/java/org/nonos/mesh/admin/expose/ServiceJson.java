@@ -21,20 +21,4 @@ public record ServiceJson(
         int introductionPoints,
         int directories,
         int keepers,
-        String targetHost) {
-
-    /** Creates a service that listens on the node's own machine. */
-    public ServiceJson(
-            String id,
-            String address,
-            boolean atNode,
-            int port,
-            int targetPort,
-            List<String> clients,
-            String state,
-            int introductionPoints,
-            int directories,
-            int keepers) {
-        this(id, address, atNode, port, targetPort, clients, state, introductionPoints, directories, keepers, "");
-    }
-}
+        String targetHost) {}

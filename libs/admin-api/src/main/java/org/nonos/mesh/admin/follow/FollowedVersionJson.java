@@ -7,9 +7,4 @@ package org.nonos.mesh.admin.follow;
  * @param revision the newest revision of the zone in which the node saw the label name this capsule
  * @param approvalExpiresAtMillis is when the approvals of a running version expire, or 0 if none are required
  */
-public record FollowedVersionJson(String capsuleId, String version, long revision, long approvalExpiresAtMillis) {
-    /** Describes a version that needs no approvals. */
-    public FollowedVersionJson(String capsuleId, String version, long revision) {
-        this(capsuleId, version, revision, 0);
-    }
-}
+public record FollowedVersionJson(String capsuleId, String version, long revision, long approvalExpiresAtMillis) {}

@@ -32,21 +32,6 @@ public record RolloutServerJson(
         @Nullable String policy,
         long approvalExpiresAtMillis) {
 
-    /** Describes a server as release 0.5.0 did. */
-    public RolloutServerJson(
-            String id,
-            String name,
-            String node,
-            String action,
-            String state,
-            @Nullable String wanted,
-            @Nullable String running,
-            String version,
-            @Nullable String reason,
-            long reportedAtMillis) {
-        this(id, name, node, action, state, wanted, running, version, reason, reportedAtMillis, false, null, 0);
-    }
-
     /** These are the values of {@code state}; {@code UNKNOWN} stands for any other. */
     public enum State {
         FAILED,

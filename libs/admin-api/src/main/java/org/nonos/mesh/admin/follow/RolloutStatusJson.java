@@ -42,34 +42,6 @@ public record RolloutStatusJson(
         unaccepted = Objects.requireNonNullElse(unaccepted, List.of());
     }
 
-    /** Describes a rollout as release 0.5.0 did. */
-    public RolloutStatusJson(
-            String name,
-            String capsuleId,
-            String state,
-            String summary,
-            int current,
-            boolean overflow,
-            int storesAsked,
-            int storesRead,
-            List<RolloutServerJson> servers) {
-        this(
-                name,
-                capsuleId,
-                state,
-                summary,
-                current,
-                overflow,
-                storesAsked,
-                storesRead,
-                servers,
-                0,
-                List.of(),
-                List.of(),
-                0,
-                List.of());
-    }
-
     /** These are the values of {@code state}; {@code UNKNOWN} stands for any other. Only {@code COMPLETE} is a success. */
     public enum State {
         COMPLETE,

@@ -5,9 +5,4 @@ package org.nonos.mesh.admin.node;
  *
  * @param difference says why that root is not this node's, and is empty if the two are equal
  */
-public record PeerRootJson(String onionAddress, String root, boolean agrees, long heardAtMillis, String difference) {
-    /** Describes a root as release 0.5.0 did. */
-    public PeerRootJson(String onionAddress, String root, boolean agrees, long heardAtMillis) {
-        this(onionAddress, root, agrees, heardAtMillis, "");
-    }
-}
+public record PeerRootJson(String onionAddress, String root, boolean agrees, long heardAtMillis, String difference) {}

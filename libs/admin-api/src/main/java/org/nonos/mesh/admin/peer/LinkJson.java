@@ -10,11 +10,6 @@ import org.nonos.mesh.admin.JsonEnums;
  */
 public record LinkJson(String state, String sentence, String remedy, String reason) {
 
-    /** Creates an answer without a reason. */
-    public LinkJson(String state, String sentence, String remedy) {
-        this(state, sentence, remedy, "");
-    }
-
     /** The values of {@code state}; {@code UNKNOWN} stands for any other. */
     public enum State {
         LINKED,

@@ -26,45 +26,4 @@ public record LabelMoveJson(
         boolean incomplete,
         long lastsUntilMillis,
         @Nullable String patchProblem,
-        @Nullable String failedUnder) {
-
-    /** Describes a move to a release that is not known to have failed. */
-    public LabelMoveJson(
-            String name,
-            RevisionJson revision,
-            boolean changed,
-            int retain,
-            int pruned,
-            boolean zoneCreated,
-            boolean undelivered,
-            boolean incomplete,
-            long lastsUntilMillis,
-            @Nullable String patchProblem) {
-        this(
-                name,
-                revision,
-                changed,
-                retain,
-                pruned,
-                zoneCreated,
-                undelivered,
-                incomplete,
-                lastsUntilMillis,
-                patchProblem,
-                null);
-    }
-
-    /** Describes a move without a problem. */
-    public LabelMoveJson(
-            String name,
-            RevisionJson revision,
-            boolean changed,
-            int retain,
-            int pruned,
-            boolean zoneCreated,
-            boolean undelivered,
-            boolean incomplete,
-            long lastsUntilMillis) {
-        this(name, revision, changed, retain, pruned, zoneCreated, undelivered, incomplete, lastsUntilMillis, null);
-    }
-}
+        @Nullable String failedUnder) {}

@@ -18,15 +18,4 @@ public record PublishTicketJson(
         boolean closed,
         boolean needsApprovals,
         @Nullable String failedCapsuleId,
-        long nextCycleInMillis) {
-
-    /** Creates the answer for a label whose release has not failed. */
-    public PublishTicketJson(long ticket, @Nullable String capsuleName, boolean closed, boolean needsApprovals) {
-        this(ticket, capsuleName, closed, needsApprovals, null, 0);
-    }
-
-    /** Creates the answer of a node in an open mesh. */
-    public PublishTicketJson(long ticket, @Nullable String capsuleName) {
-        this(ticket, capsuleName, false, false);
-    }
-}
+        long nextCycleInMillis) {}

@@ -14,9 +14,4 @@ public record ReleaseHistoryJson(
         String name,
         int retain,
         List<RevisionJson> revisions,
-        @Nullable ApprovalJson approval) {
-    /** Describes a label without approvals. */
-    public ReleaseHistoryJson(String name, int retain, List<RevisionJson> revisions) {
-        this(name, retain, revisions, null);
-    }
-}
+        @Nullable ApprovalJson approval) {}

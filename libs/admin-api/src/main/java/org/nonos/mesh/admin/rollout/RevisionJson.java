@@ -29,34 +29,4 @@ public record RevisionJson(
         boolean held,
         @Nullable ReleaseCostJson cost,
         @Nullable String outcome,
-        @Nullable String visibility) {
-
-    /** Describes a move whose outcome is unknown. */
-    public RevisionJson(
-            long revision,
-            long atMillis,
-            String capsuleId,
-            String version,
-            long bytes,
-            String cause,
-            String source,
-            boolean current,
-            boolean held,
-            @Nullable ReleaseCostJson cost) {
-        this(revision, atMillis, capsuleId, version, bytes, cause, source, current, held, cost, null, null);
-    }
-
-    /** Describes a move whose cost is unknown. */
-    public RevisionJson(
-            long revision,
-            long atMillis,
-            String capsuleId,
-            String version,
-            long bytes,
-            String cause,
-            String source,
-            boolean current,
-            boolean held) {
-        this(revision, atMillis, capsuleId, version, bytes, cause, source, current, held, null);
-    }
-}
+        @Nullable String visibility) {}

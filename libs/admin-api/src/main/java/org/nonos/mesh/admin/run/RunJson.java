@@ -21,18 +21,6 @@ public record RunJson(
         @Nullable String failure,
         long startedAtMillis,
         @Nullable Integer outputFiles) {
-    /** As an older node answers. */
-    public RunJson(
-            String runId,
-            String capsuleId,
-            String state,
-            @Nullable Integer exitCode,
-            long steps,
-            long mostSteps,
-            @Nullable String failure,
-            long startedAtMillis) {
-        this(runId, capsuleId, state, exitCode, steps, mostSteps, failure, startedAtMillis, null);
-    }
 
     /** The values of {@code state}; {@code UNKNOWN} stands for any other. */
     public enum State {

@@ -18,17 +18,4 @@ public record RunningJson(
         String kind,
         String address,
         int localPort,
-        @Nullable String replacedCapsuleId) {
-
-    /** One that replaced none. */
-    public RunningJson(
-            String capsuleId,
-            String digest,
-            long sinceMillis,
-            boolean reported,
-            String kind,
-            String address,
-            int localPort) {
-        this(capsuleId, digest, sinceMillis, reported, kind, address, localPort, null);
-    }
-}
+        @Nullable String replacedCapsuleId) {}

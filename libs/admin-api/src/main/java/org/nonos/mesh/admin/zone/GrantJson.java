@@ -16,9 +16,4 @@ public record GrantJson(
         long usedBytes,
         int zones,
         long webBytes,
-        long webSentBytes) {
-    /** Without browsers. */
-    public GrantJson(String grantId, String kind, String note, long quotaBytes, long usedBytes, int zones) {
-        this(grantId, kind, note, quotaBytes, usedBytes, zones, 0, 0);
-    }
-}
+        long webSentBytes) {}

@@ -14,10 +14,4 @@ public record MirrorJson(
         boolean reached,
         long quotaBytes,
         long usedBytes,
-        @Nullable String address) {
-
-    /** Without an address. */
-    public MirrorJson(String node, boolean reached, long quotaBytes, long usedBytes) {
-        this(node, reached, quotaBytes, usedBytes, null);
-    }
-}
+        @Nullable String address) {}

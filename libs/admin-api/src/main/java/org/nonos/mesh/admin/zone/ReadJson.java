@@ -1,5 +1,6 @@
 package org.nonos.mesh.admin.zone;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.JsonEnums;
@@ -18,6 +19,8 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param directMirror the mirror that is read without relays, and so sees this node
  * @param confirmedTimeMillis the node's time of day if its peers agree with it, else 0
  */
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, publicBuilderConstructors = true, useUnmodifiableCollections = true)
 public record ReadJson(
         String readId,
         String kind,
@@ -36,43 +39,26 @@ public record ReadJson(
         @Nullable String directMirror,
         long confirmedTimeMillis) {
 
-    /** The node's clock counts as unconfirmed. */
-    public ReadJson(
-            String readId,
-            String kind,
-            @Nullable String target,
-            String path,
-            @Nullable String zoneId,
-            @Nullable String version,
-            long expiresAtMillis,
-            boolean confirmed,
-            String contentId,
-            int entries,
-            long bytes,
-            long fetchedBytes,
-            Map<String, String> labels,
-            @Nullable String failure,
-            @Nullable String directMirror) {
-        this(
-                readId,
-                kind,
-                target,
-                path,
-                zoneId,
-                version,
-                expiresAtMillis,
-                confirmed,
-                contentId,
-                entries,
-                bytes,
-                fetchedBytes,
-                labels,
-                failure,
-                directMirror,
-                0);
+    @Override
+    public String toString() {
+        return "ReadJson[" + kind + "]";
     }
 
-    /** Over circuits. */
+    /** The values of {@code kind}; {@code UNKNOWN} stands for any other. */
+    public enum Kind {
+        FOLDER,
+        FILE,
+        LABELS,
+        CAPSULE,
+        SERVICE,
+        NODE,
+        UNKNOWN
+    }
+
+    public Kind knownKind() {
+        return JsonEnums.parse(kind, Kind.UNKNOWN);
+    }
+
     public ReadJson(
             String readId,
             String kind,
@@ -103,26 +89,7 @@ public record ReadJson(
                 fetchedBytes,
                 labels,
                 failure,
-                null);
-    }
-
-    @Override
-    public String toString() {
-        return "ReadJson[" + kind + "]";
-    }
-
-    /** The values of {@code kind}; {@code UNKNOWN} stands for any other. */
-    public enum Kind {
-        FOLDER,
-        FILE,
-        LABELS,
-        CAPSULE,
-        SERVICE,
-        NODE,
-        UNKNOWN
-    }
-
-    public Kind knownKind() {
-        return JsonEnums.parse(kind, Kind.UNKNOWN);
+                null,
+                0);
     }
 }

@@ -1,8 +1,8 @@
 package org.nonos.mesh.admin.zone;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.JsonEnums;
 
@@ -40,6 +40,8 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param created whether {@link ZoneApi#setLabel} has just created the zone, so that no follower knows it; false in other answers
  * @param patchProblem says why {@link ZoneApi#setLabel} could not make a patch, and is otherwise null
  */
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, publicBuilderConstructors = true, useUnmodifiableCollections = true)
 public record ZoneJson(
         String zoneId,
         @Nullable String name,
@@ -72,171 +74,6 @@ public record ZoneJson(
         boolean created,
         @Nullable String patchProblem) {
 
-    /** A node of release 0.4.0 or earlier sends no {@code labelHolders}. */
-    public ZoneJson {
-        labelHolders = Objects.requireNonNullElse(labelHolders, Map.of());
-    }
-
-    /** This constructor has the fields of release 0.4.0. */
-    public ZoneJson(
-            String zoneId,
-            @Nullable String name,
-            String link,
-            String version,
-            String state,
-            long expiresAtMillis,
-            int entries,
-            long bytes,
-            long addedBytes,
-            long retainedBytes,
-            int wantedCopies,
-            List<String> mirrors,
-            int directories,
-            long sentBytes,
-            long totalBytes,
-            boolean hasRootKey,
-            Map<String, String> labels,
-            List<String> warnings,
-            String bareLink,
-            String reach,
-            String anonymity,
-            String title,
-            long checkedAtMillis,
-            @Nullable ChangesJson changes,
-            boolean incomplete) {
-        this(
-                zoneId,
-                name,
-                link,
-                version,
-                state,
-                expiresAtMillis,
-                entries,
-                bytes,
-                addedBytes,
-                retainedBytes,
-                wantedCopies,
-                mirrors,
-                directories,
-                sentBytes,
-                totalBytes,
-                hasRootKey,
-                labels,
-                warnings,
-                bareLink,
-                reach,
-                anonymity,
-                title,
-                checkedAtMillis,
-                changes,
-                incomplete,
-                false,
-                0,
-                Map.of(),
-                false);
-    }
-
-    /** This constructor has the fields of release 0.3.0. */
-    public ZoneJson(
-            String zoneId,
-            @Nullable String name,
-            String link,
-            String version,
-            String state,
-            long expiresAtMillis,
-            int entries,
-            long bytes,
-            long addedBytes,
-            long retainedBytes,
-            int wantedCopies,
-            List<String> mirrors,
-            int directories,
-            long sentBytes,
-            long totalBytes,
-            boolean hasRootKey,
-            Map<String, String> labels,
-            List<String> warnings,
-            String bareLink,
-            String reach,
-            String anonymity,
-            String title,
-            long checkedAtMillis,
-            @Nullable ChangesJson changes) {
-        this(
-                zoneId,
-                name,
-                link,
-                version,
-                state,
-                expiresAtMillis,
-                entries,
-                bytes,
-                addedBytes,
-                retainedBytes,
-                wantedCopies,
-                mirrors,
-                directories,
-                sentBytes,
-                totalBytes,
-                hasRootKey,
-                labels,
-                warnings,
-                bareLink,
-                reach,
-                anonymity,
-                title,
-                checkedAtMillis,
-                changes,
-                false);
-    }
-
-    /** With the fields of release 0.2.0. */
-    public ZoneJson(
-            String zoneId,
-            @Nullable String name,
-            String link,
-            String version,
-            String state,
-            long expiresAtMillis,
-            int entries,
-            long bytes,
-            long addedBytes,
-            long retainedBytes,
-            int wantedCopies,
-            List<String> mirrors,
-            int directories,
-            long sentBytes,
-            long totalBytes,
-            boolean hasRootKey,
-            Map<String, String> labels,
-            List<String> warnings) {
-        this(
-                zoneId,
-                name,
-                link,
-                version,
-                state,
-                expiresAtMillis,
-                entries,
-                bytes,
-                addedBytes,
-                retainedBytes,
-                wantedCopies,
-                mirrors,
-                directories,
-                sentBytes,
-                totalBytes,
-                hasRootKey,
-                labels,
-                warnings,
-                link,
-                "",
-                "",
-                "",
-                0,
-                null);
-    }
-
     @Override
     public String toString() {
         return "ZoneJson[" + state + "]";
@@ -262,69 +99,5 @@ public record ZoneJson(
 
     public State knownState() {
         return JsonEnums.parse(state, State.UNKNOWN);
-    }
-
-    /** This constructor leaves out {@code patchProblem}. */
-    public ZoneJson(
-            String zoneId,
-            @Nullable String name,
-            String link,
-            String version,
-            String state,
-            long expiresAtMillis,
-            int entries,
-            long bytes,
-            long addedBytes,
-            long retainedBytes,
-            int wantedCopies,
-            List<String> mirrors,
-            int directories,
-            long sentBytes,
-            long totalBytes,
-            boolean hasRootKey,
-            Map<String, String> labels,
-            List<String> warnings,
-            String bareLink,
-            String reach,
-            String anonymity,
-            String title,
-            long checkedAtMillis,
-            @Nullable ChangesJson changes,
-            boolean incomplete,
-            boolean undelivered,
-            long lastsUntilMillis,
-            Map<String, String> labelHolders,
-            boolean created) {
-        this(
-                zoneId,
-                name,
-                link,
-                version,
-                state,
-                expiresAtMillis,
-                entries,
-                bytes,
-                addedBytes,
-                retainedBytes,
-                wantedCopies,
-                mirrors,
-                directories,
-                sentBytes,
-                totalBytes,
-                hasRootKey,
-                labels,
-                warnings,
-                bareLink,
-                reach,
-                anonymity,
-                title,
-                checkedAtMillis,
-                changes,
-                incomplete,
-                undelivered,
-                lastsUntilMillis,
-                labelHolders,
-                created,
-                null);
     }
 }

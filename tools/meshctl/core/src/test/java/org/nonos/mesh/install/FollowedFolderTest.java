@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.zone.EntryJson;
-import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.zone.ZoneEntry;
 
@@ -72,21 +72,16 @@ class FollowedFolderTest {
             folder.recover();
             revision++;
             folder.update(
-                    new ReadJson(
-                            "r",
-                            "folder",
-                            null,
-                            "",
-                            zone,
-                            "1." + revision,
-                            0,
-                            true,
-                            "c" + revision,
-                            listed.size(),
-                            0,
-                            0,
-                            Map.of(),
-                            null),
+                    new ReadJsonBuilder()
+                            .readId("r")
+                            .kind("folder")
+                            .zoneId(zone)
+                            .version("1." + revision)
+                            .confirmed(true)
+                            .contentId("c" + revision)
+                            .entries(listed.size())
+                            .path("")
+                            .build(),
                     source);
         }
         return downloaded;

@@ -22,6 +22,7 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import org.nonos.mesh.ctl.file.Archive;
 import org.nonos.mesh.ctl.get.Extraction;
 import org.nonos.mesh.zone.ZoneEntry;
@@ -109,21 +110,17 @@ final class OddTree implements VersionSource {
     }
 
     ReadJson read() {
-        return new ReadJson(
-                "r",
-                "folder",
-                null,
-                "",
-                "z",
-                "1." + serial,
-                0,
-                true,
-                texts.toString().hashCode() + "c",
-                texts.size(),
-                texts.values().stream().mapToLong(String::length).sum(),
-                0,
-                Map.of(),
-                null);
+        return new ReadJsonBuilder()
+                .readId("r")
+                .kind("folder")
+                .zoneId("z")
+                .version("1." + serial)
+                .confirmed(true)
+                .contentId(texts.toString().hashCode() + "c")
+                .entries(texts.size())
+                .bytes(texts.values().stream().mapToLong(String::length).sum())
+                .path("")
+                .build();
     }
 
     @Override

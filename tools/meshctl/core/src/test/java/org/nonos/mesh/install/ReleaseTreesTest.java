@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.admin.zone.EntryJson;
-import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.UnixGroups;
 import org.nonos.mesh.platform.file.UnixModes;
@@ -80,7 +79,17 @@ class ReleaseTreesTest {
     private void stage(String tree) throws Exception {
         String id = String.valueOf(++version);
         release.stage(
-                new ReadJson("read", "capsule", id, "", "zone", id, 0, true, id, 1, 0, 0, Map.of(), null, null, 0),
+                new ReadJsonBuilder()
+                        .readId("read")
+                        .kind("capsule")
+                        .target(id)
+                        .zoneId("zone")
+                        .version(id)
+                        .confirmed(true)
+                        .contentId(id)
+                        .entries(1)
+                        .path("")
+                        .build(),
                 new Zipped(tree));
     }
 

@@ -27,7 +27,7 @@ public final class RolloutStatusText {
                         it.state(),
                         it.running() == null
                                 ? "-"
-                                : FollowText.version(new FollowedVersionJson(it.running(), it.version(), 0)),
+                                : FollowText.version(new FollowedVersionJson(it.running(), it.version(), 0, 0)),
                         Durations.formatRounded(Math.max(0, System.currentTimeMillis() - it.reportedAtMillis()))
                                 + " ago"));
         if (!table.isEmpty()) {

@@ -27,13 +27,14 @@ final class ShowLink {
         return links.find(peer)
                 .map(ShowLink::linked)
                 .orElseGet(() -> links.isDialling(peer)
-                        ? new LinkJson("dialling", "This node is connecting to it.", "")
+                        ? new LinkJson("dialling", "This node is connecting to it.", "", "")
                         : links.lastFailure(peer)
                                 .map(ShowLink::explain)
                                 .orElse(new LinkJson(
                                         "none",
                                         "This node has not tried to connect to it. A node keeps only a few connections, and"
                                                 + " reaches all other nodes through relays.",
+                                        "",
                                         "")));
     }
 
@@ -44,6 +45,7 @@ final class ShowLink {
         return new LinkJson(
                 "linked",
                 "Linked " + how + (link.carrier().isPresent() ? ", " : ", with ") + link.remoteAddress() + ".",
+                "",
                 "");
     }
 
@@ -116,6 +118,6 @@ final class ShowLink {
     }
 
     private static LinkJson failed(String sentence, String remedy) {
-        return new LinkJson("failed", sentence, remedy);
+        return new LinkJson("failed", sentence, remedy, "");
     }
 }

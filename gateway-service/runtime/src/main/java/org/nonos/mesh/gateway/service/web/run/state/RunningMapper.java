@@ -29,7 +29,8 @@ final class RunningMapper {
                 true,
                 "",
                 "",
-                0);
+                0,
+                null);
     }
 
     static RunningJson of(RunningTree.Activity it, RunningTree tree, Optional<String> replaced) {
