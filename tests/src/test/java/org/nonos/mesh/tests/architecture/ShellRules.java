@@ -71,7 +71,6 @@ final class ShellRules {
             "AcceptedKey.acceptedAtNanos",
             // The cores of onion services: whom to ask.
             "DescriptorRing.directories",
-            "DescriptorRing.keepers",
             "DescriptorRing.nearest",
             "DescriptorContent.points");
 

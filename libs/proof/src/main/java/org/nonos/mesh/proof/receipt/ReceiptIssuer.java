@@ -67,19 +67,6 @@ public final class ReceiptIssuer {
         this.limits = limits;
     }
 
-    /** For programs that were compiled against {@link SlotBook}. Not deprecated itself, since a lambda resolves to it. */
-    @SuppressWarnings("deprecation")
-    public ReceiptIssuer(
-            byte[] secret,
-            RealmTag realm,
-            Signer signer,
-            Systems systems,
-            SlotBook slots,
-            RandomGenerator random,
-            ReceiptLimits limits) {
-        this(secret, realm, signer, systems, (SlotStore) slots, random, limits);
-    }
-
     /** This node's public proof key, as discovery advertises it. */
     public PublicBytes commitment() {
         return key.commitment();

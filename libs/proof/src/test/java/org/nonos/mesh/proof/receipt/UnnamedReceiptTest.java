@@ -95,20 +95,6 @@ class UnnamedReceiptTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void aSlotBookStillServesAndItsExceptionIsCaughtUnderBothNames() {
-        SlotBook book = (cycle, what, from, count) -> {
-            throw new SlotBook.SlotBookUnavailableException("full", new IllegalStateException());
-        };
-        assertThatThrownBy(() -> book.take(1, Bytes32.ZERO, 0, 1))
-                .isInstanceOf(SlotStore.SlotStoreUnavailableException.class);
-        assertThat(ReceiptIssuer.class.getConstructors())
-                .as("what compiled programs link against")
-                .anyMatch(
-                        constructor -> List.of(constructor.getParameterTypes()).contains(SlotBook.class));
-    }
-
-    @Test
     void aReceiptServesNoOtherRingSystemOrName() {
         Receipt receipt = Ringed.receipt(3, 1);
         UnnamedProver said =

@@ -20,10 +20,6 @@ public final class DescriptorRing {
     /** How many nodes keep a descriptor. */
     public static final int DIRECTORIES = 6;
 
-    /** @deprecated use {@link #DIRECTORIES} */
-    @Deprecated
-    public static final int KEEPERS = DIRECTORIES;
-
     private final byte[] salt;
     private final byte[] period;
 
@@ -36,13 +32,6 @@ public final class DescriptorRing {
     /** In order; fewer when there are fewer nodes. */
     public List<NodeId> directories(NodeId blindedKey, Collection<NodeId> nodes) {
         return nearest(blindedKey, nodes, DIRECTORIES);
-    }
-
-    /** @deprecated use {@link #directories} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public List<NodeId> keepers(NodeId blindedKey, Collection<NodeId> nodes) {
-        return directories(blindedKey, nodes);
     }
 
     public List<NodeId> nearest(NodeId blindedKey, Collection<NodeId> nodes, int count) {

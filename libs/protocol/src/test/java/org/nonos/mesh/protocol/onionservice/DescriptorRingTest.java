@@ -8,10 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.wire.Hashes;
 
 class DescriptorRingTest {
 
@@ -88,17 +86,5 @@ class DescriptorRingTest {
         assertThat(ServicePeriod.around(10 * day + 12 * hour)).containsExactly(new ServicePeriod(10));
         assertThat(ServicePeriod.around(10 * day + hour)).containsExactly(new ServicePeriod(10), new ServicePeriod(9));
         assertThat(ServicePeriod.around(11 * day - hour)).containsExactly(new ServicePeriod(10), new ServicePeriod(11));
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void theReleasedNamesGiveTheSame() {
-        List<NodeId> all = IntStream.range(0, 20)
-                .mapToObj(i -> new NodeId(Hashes.domain("node", new byte[] {(byte) i})))
-                .toList();
-        DescriptorRing released = new DescriptorRing(new byte[4], new ServicePeriod(1));
-        assertThat(released.keepers(all.getFirst(), all))
-                .hasSize(DescriptorRing.KEEPERS)
-                .isEqualTo(released.directories(all.getFirst(), all));
     }
 }

@@ -135,16 +135,10 @@ public final class GatewayAttachment implements SmartLifecycle {
     }
 
     public void closeLink(NodeId peer, LinkEnd reason) {
-        closeLink(peer, reason.code());
-    }
-
-    /** @deprecated use {@link #closeLink(NodeId, LinkEnd)}; a word that is none of its codes is told as "other" */
-    @Deprecated
-    public void closeLink(NodeId peer, String reason) {
         enqueue(LayerUp.newBuilder()
                 .setClose(CloseLink.newBuilder()
                         .setNodeId(ByteString.copyFrom(peer.toArray()))
-                        .setReason(reason))
+                        .setReason(reason.code()))
                 .build());
     }
 

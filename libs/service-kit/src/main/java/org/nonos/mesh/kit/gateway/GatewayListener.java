@@ -23,13 +23,7 @@ public interface GatewayListener {
 
     default void onLinkUp(NodeId peer, LinkUp link) {}
 
-    default void onLinkDown(NodeId peer, LinkEnd reason) {
-        onLinkDown(peer, reason.code());
-    }
-
-    /** @deprecated override {@link #onLinkDown(NodeId, LinkEnd)} */
-    @Deprecated
-    default void onLinkDown(NodeId peer, String reason) {}
+    default void onLinkDown(NodeId peer, LinkEnd reason) {}
 
     default void onFrame(NodeId peer, int message, byte[] payload) {}
 
@@ -47,13 +41,7 @@ public interface GatewayListener {
 
     default void onQuality(NodeId peer, LinkQuality quality) {}
 
-    default void onDialFailed(NodeId peer, LinkEnd reason) {
-        onDialFailed(peer, reason.code());
-    }
-
-    /** @deprecated override {@link #onDialFailed(NodeId, LinkEnd)} */
-    @Deprecated
-    default void onDialFailed(NodeId peer, String reason) {}
+    default void onDialFailed(NodeId peer, LinkEnd reason) {}
 
     /** Says whether the node is near its monthly traffic limit. It is also called just before {@link #onAttached}. */
     default void onSavingTraffic(boolean saving) {}
