@@ -176,7 +176,7 @@ declare namespace Api {
   interface RunningReport { digest?: string | null; sinceMillis?: number | null }
   interface Score { onionAddress: string; verdict: string; score: number; tier: number }
   interface Selection { leftOut: Record<string, string> }
-  interface Service { id: string; address: string; atNode: boolean; port: number; targetPort: number; clients: string[]; state: string; introductionPoints: number; directories: number; keepers: number; targetHost: string }
+  interface Service { id: string; address: string; atNode: boolean; port: number; targetPort: number; clients: string[]; state: string; introductionPoints: number; directories: number; targetHost: string }
   interface Services { socks: string; items: Service[] }
   interface Setting { key: string; value: string }
   interface Signal { moved: boolean; cursor: number }

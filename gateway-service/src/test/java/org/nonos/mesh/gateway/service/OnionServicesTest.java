@@ -441,15 +441,12 @@ class OnionServicesTest {
     }
 
     @Test
-    void deprecatedNamesSayWhatTheNewOnesSay() throws Exception {
+    void directoriesAndRendezvousAreCounted() throws Exception {
         ExposeHandler.View service = expose(1, List.of());
-        assertThat(node[1].call("GET", "services", "").body()).contains("\"directories\":5", "\"keepers\":5");
+        assertThat(node[1].call("GET", "services", "").body()).contains("\"directories\":5");
         try (Socket socket = socks(0)) {
             assertThat(connect(socket, service.address(), 80)).isZero();
-            TestGateway.await(
-                    "both gauges",
-                    () -> sum("mesh.gateway.rendezvous") > 0
-                            && sum("mesh.gateway.meetings") == sum("mesh.gateway.rendezvous"));
+            TestGateway.await("the gauge", () -> sum("mesh.gateway.rendezvous") > 0);
         }
         assertThat(services(1).remove(service.service().id())).isTrue();
     }

@@ -99,7 +99,7 @@ class ServicesIT {
                 .until(() -> mesh.node(3).client().send(ExposeApi.list()).items().stream()
                         .anyMatch(service -> service.address().equals(address)
                                 && service.introductionPoints() == 3
-                                && service.keepers() == SharedMesh.NODES));
+                                && service.directories() == SharedMesh.NODES));
         // Each of the five is a directory, so the host has just uploaded to itself.
         String host = TestMesh.address(mesh.node(3));
         assertThat(mesh.node(3).client().send(PeerApi.circuits(200)).items())

@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -153,13 +152,6 @@ class SitesIT {
             assertThatThrownBy(() -> browser.open("http://alice.mesh/"))
                     .hasMessageContaining("ERR_PROXY_CONNECTION_FAILED");
         }
-    }
-
-    @Test
-    void theScriptIsStillServedAtItsOwnPath() throws IOException {
-        assertThat(URI.create("http://" + reader.socks() + "/proxy.pac").toURL().openStream())
-                .hasBinaryContent(
-                        Base64.getDecoder().decode(pacUrl(reader.socks()).split(",", 2)[1]));
     }
 
     @Test

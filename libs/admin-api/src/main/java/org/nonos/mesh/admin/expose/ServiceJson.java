@@ -7,7 +7,6 @@ import java.util.List;
  *
  * @param state public, starting or reachable
  * @param directories nodes that hold its descriptor
- * @param keepers deprecated name of directories
  * @param targetHost the container or host on which it listens; empty for the node's own machine
  */
 public record ServiceJson(
@@ -20,5 +19,4 @@ public record ServiceJson(
         String state,
         int introductionPoints,
         int directories,
-        int keepers,
         String targetHost) {}

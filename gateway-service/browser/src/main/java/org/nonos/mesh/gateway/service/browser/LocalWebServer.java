@@ -98,19 +98,15 @@ public final class LocalWebServer implements LocalNames, AutoCloseable {
                     return /\\.mesh\\.?$/i.test(host) ? "SOCKS5 127.0.0.1:%s" : "DIRECT";
                 }
                 """.formatted(exchange.port());
-        if (exchange.target().split("\\?", 2)[0].equals("/proxy.pac")) {
-            exchange.sendText(HttpStatus.OK, PAC_TYPE, script);
-        } else {
-            // A browser that cannot fetch its script connects directly, and so asks DNS for secret names.
-            exchange.sendText(HttpStatus.NOT_IMPLEMENTED, "text/plain", """
-                    Sites open at http://NAME.localhost:%1$s/, or with: mesh open NAME
-                    This is a SOCKS5 proxy; use socks5h://127.0.0.1:%1$s
+        // A browser that cannot fetch its script connects directly, and so asks DNS for secret names.
+        exchange.sendText(HttpStatus.NOT_IMPLEMENTED, "text/plain", """
+                Sites open at http://NAME.localhost:%1$s/, or with: mesh open NAME
+                This is a SOCKS5 proxy; use socks5h://127.0.0.1:%1$s
 
-                    For http://NAME.mesh/, give your browser this automatic proxy configuration URL:
-                    data:%2$s;base64,%3$s
-                    """.formatted(
-                            exchange.port(), PAC_TYPE, Base64.getEncoder().encodeToString(script.getBytes(UTF_8))));
-        }
+                For http://NAME.mesh/, give your browser this automatic proxy configuration URL:
+                data:%2$s;base64,%3$s
+                """.formatted(
+                        exchange.port(), PAC_TYPE, Base64.getEncoder().encodeToString(script.getBytes(UTF_8))));
     }
 
     @Override

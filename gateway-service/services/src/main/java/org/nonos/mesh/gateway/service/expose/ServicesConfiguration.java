@@ -162,9 +162,6 @@ public class ServicesConfiguration {
         Gauge.builder("mesh.gateway.rendezvous", gatewayOnionServices, OnionServices::rendezvous)
                 .description("Clients that wait for their service at this node, or are joined with it")
                 .register(registry);
-        Gauge.builder("mesh.gateway.meetings", gatewayOnionServices, OnionServices::rendezvous)
-                .description("Deprecated name of mesh_gateway_rendezvous")
-                .register(registry);
         return new ServicesLifecycle(properties, gatewayOnionServices, gatewaySocks, gatewayFindings);
     }
 }

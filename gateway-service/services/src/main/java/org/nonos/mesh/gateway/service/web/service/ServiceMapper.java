@@ -23,7 +23,6 @@ final class ServiceMapper {
                 state(view),
                 view.introductionPoints(),
                 view.directories(),
-                view.directories(),
                 view.service().targetHost());
     }
 
