@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -49,13 +48,6 @@ record FileListing(
 
     private static final String LINK = "link:";
     private static final int BUFFER_BYTES = 64 * 1024;
-
-    /** Release 0.2.0 wrote neither origins nor stamps, and release 0.3.0 did not list what it adopted. */
-    FileListing {
-        origins = Objects.requireNonNullElse(origins, Map.of());
-        stamps = Objects.requireNonNullElse(stamps, Map.of());
-        adopted = Objects.requireNonNullElse(adopted, Set.of());
-    }
 
     /** Returns a link's target, or a file's {@link Fingerprint}. */
     static String fingerprint(Path path) throws IOException {

@@ -16,9 +16,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.install.migration.FolderMigrations;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileSync;
 import org.nonos.mesh.platform.file.MountPoints;
+import org.nonos.mesh.platform.migration.NewerFormatException;
 
 /**
  * A folder that is kept at a zone's newest version. What it lacks is downloaded, the new listing is written as a journal, and only
@@ -84,6 +86,7 @@ public final class FollowedFolder implements AutoCloseable {
             throw new InstallFailure(output + " is not a folder; name another one with -o");
         }
         this.staging = Staging.open(root, VERB);
+        migrate(staging);
         this.link = new ReleaseLink(root, staging);
         link.recover();
         this.atomic = atomic || link.target().isPresent();
@@ -91,6 +94,20 @@ public final class FollowedFolder implements AutoCloseable {
         this.marker = staging.marker();
         this.replaced = new ReplacedFiles(staging.resolve("replaced"), clock, ReplacedFiles.MAX_BYTES);
         this.kept = kept;
+    }
+
+    /** After a failure, the lock is released and the state stays. */
+    private static void migrate(Staging staging) throws IOException {
+        try {
+            FolderMigrations.run(staging.resolve(""));
+        } catch (IOException e) {
+            staging.keep();
+            staging.close();
+            if (e instanceof NewerFormatException) {
+                throw new InstallFailure(String.valueOf(e.getMessage()));
+            }
+            throw e;
+        }
     }
 
     /** Returns whether a follow has the folder open. */
