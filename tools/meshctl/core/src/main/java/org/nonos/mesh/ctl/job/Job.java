@@ -14,14 +14,13 @@ import org.nonos.mesh.protocol.wire.Hashes;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A watch or a follow, and the command that runs it.
  *
  * @param subject the zone's name or the followed folder; each has at most one job
  * @param input for standard input, where other users cannot see a link
- * @param source what a {@link Watch} shares; it has no paths for a follow, and in a file of release 0.3.0
+ * @param source what a {@link Watch} shares; it has no paths for a follow, or before {@link Watch#upgraded} has given it some
  * @param ended why the job has ended for good; empty while the node is to run it
  */
 public record Job(String kind, String subject, List<String> arguments, String input, SourceJson source, String ended) {
@@ -32,16 +31,10 @@ public record Job(String kind, String subject, List<String> arguments, String in
     /** Reads the content of a job's file. The result is empty if that is damaged. */
     public static Optional<Job> parse(byte[] stored) {
         try {
-            if (!(JsonMapper.shared().readTree(stored) instanceof ObjectNode fields)) {
-                return Optional.empty();
-            }
-            // Release 0.3.0 wrote neither of these fields.
-            fields.putIfAbsent("source", JsonMapper.shared().valueToTree(SourceJson.NONE));
-            fields.putIfAbsent("ended", fields.stringNode(""));
-            return Optional.of(JsonMapper.shared()
+            return Optional.ofNullable(JsonMapper.shared()
                     .readerFor(Job.class)
                     .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                    .readValue(fields));
+                    .readValue(stored));
         } catch (JacksonException e) {
             return Optional.empty();
         }

@@ -16,6 +16,7 @@ import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.get.ReadTarget;
+import org.nonos.mesh.ctl.migration.JobMigrations;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileLocks;
@@ -107,6 +108,7 @@ public record JobFolder(Path data) {
     }
 
     private boolean write(Job job, BooleanSupplier condition) throws IOException {
+        migrate();
         return locked(() -> {
             boolean holds = condition.getAsBoolean();
             if (holds) {
@@ -114,6 +116,16 @@ public record JobFolder(Path data) {
             }
             return holds;
         });
+    }
+
+    private void migrate() throws IOException {
+        JobMigrations migrations = new JobMigrations(folder());
+        if (migrations.isDue()) {
+            locked(() -> {
+                migrations.run();
+                return true;
+            });
+        }
     }
 
     @FunctionalInterface
@@ -148,6 +160,9 @@ public record JobFolder(Path data) {
     /** Empty if its file is gone or damaged. */
     public Optional<Job> read(String id) {
         try {
+            if (!isRemoved(id)) {
+                migrate();
+            }
             return Job.parse(Files.readAllBytes(folder().resolve(id + ".json")));
         } catch (IOException e) {
             return Optional.empty();

@@ -13,7 +13,7 @@ final class DialOption {
                     + " asking. Whoever made the link can then see your IP address.")
     boolean dial;
 
-    /** In a kept job, {@code --dial} alone does not show that it was typed: release 0.3.0 stored it after any dial. */
+    /** In a kept job, {@code --dial} alone says that the user has agreed when she was asked. */
     @Option(names = "--dial-typed", hidden = true)
     boolean typed;
 
