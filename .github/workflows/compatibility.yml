@@ -16,7 +16,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # Earlier releases are built from the history.
+          # The last release is built from the history.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
@@ -24,4 +24,4 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: tests/release-check peers libraries openapi client
+      - run: tests/release-check open libraries openapi client

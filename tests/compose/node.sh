@@ -29,14 +29,11 @@ check_out() {
   mkdir -p /run/node
   cd /run/node || return
   cp -r "$1"/{docker-compose.yml,observability} .
-  [ ! -d "$1/settings" ] || cp -r "$1/settings" .
-  # Release 0.4.0 lacks this folder, and cannot read such files.
-  if [ -d "$1/secrets" ]; then
-    mkdir -p secrets docker/files
-    chown -R 1234:1234 settings secrets observability
-    chmod -R o= settings secrets observability
-    umask 027
-  fi
+  cp -r "$1/settings" .
+  mkdir -p secrets docker/files
+  chown -R 1234:1234 settings secrets observability
+  chmod -R o= settings secrets observability
+  umask 027
   export MESH_VERSION=$2
 }
 
