@@ -18,15 +18,5 @@
       <artifactId>mesh-admin-api</artifactId>
       <version>${mesh.version}</version>
     </dependency>
-    <dependency>
-      <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-onion</artifactId>
-      <version>${mesh.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-proof</artifactId>
-      <version>${mesh.version}</version>
-    </dependency>
   </dependencies>
 </project>

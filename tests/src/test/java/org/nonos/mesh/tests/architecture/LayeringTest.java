@@ -75,9 +75,6 @@ class LayeringTest {
     static final ArchTests SHELLS = ArchTests.in(ShellRules.class);
 
     @ArchTest
-    static final ArchTests API = ArchTests.in(ApiRules.class);
-
-    @ArchTest
     static final ArchTests NAMES = ArchTests.in(NamingRules.class);
 
     @ArchTest

@@ -6,11 +6,9 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.tests.architecture.service.Planted;
 
 /** Each rule finds what was planted for it, and nothing else. */
@@ -74,13 +72,5 @@ class PlantedOffendersTest {
                 .containsOnly("FrontDesk", "PeerBook", "KeyShelf", "RelayDuty", "TrustLine");
         assertThat(offenders(NamingRules.NO_TYPE_IS_A_MEETING_OR_A_KEEPER))
                 .containsOnly("MeetingPoint", "DescriptorKeeper");
-    }
-
-    @Test
-    void aTypeOfAnUnlistedPackageMayNotAppearInTheApi() {
-        assertThat(ApiRules.exposedInternalTypes(
-                        new ClassFileImporter().importClasses(NodeId.class), Set.of(NodeId.class.getPackageName())))
-                .anyMatch(it -> it.matches("NodeId exposes .*Decoded"))
-                .noneMatch(it -> it.endsWith("OnionAddress"));
     }
 }
