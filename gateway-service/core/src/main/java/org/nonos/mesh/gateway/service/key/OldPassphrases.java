@@ -73,7 +73,7 @@ record OldPassphrases(@Nullable Path passphraseFile, SecureRandom random) implem
             }
         }
         // A wrong passphrase must fail this step, because the step would not run again for the right one.
-        data.key().get();
+        var _ = data.key().get();
     }
 
     /** Changes nothing unless an earlier reading opens the key. The key's authentication tag shows which reading is right. */
