@@ -20,8 +20,8 @@ class ZoneSignalsTest {
     private static final ZoneVersion VERSION = new ZoneVersion(1, 7);
     private static final Bytes32 CAPSULE = Hashes.sha256();
     private static final Random RANDOM = new Random(1);
-    private static final RootKey ROOT = RootKey.generate(RANDOM);
-    private static final WorkingKey KEY = ROOT.newWorkingKey(1, RANDOM);
+    private static final RootKey ROOT = RootKey.generate(counting(0));
+    private static final WorkingKey KEY = ROOT.newWorkingKey(1, counting(32));
     private static final ZoneHead HEAD = KEY.publish(
                     Optional.empty(),
                     new ZoneContent(Optional.empty(), Optional.empty(), Map.of()),
@@ -75,6 +75,20 @@ class ZoneSignalsTest {
                         .flatMap(it -> Stream.of(it.holder().key(), it.capsuleId())))
                 .doesNotHaveDuplicates()
                 .doesNotContain(CAPSULE, READER.workingKey());
+    }
+
+    /** The keys of the specification's examples are made from bytes that count upwards. */
+    private static Random counting(int first) {
+        return new Random() {
+            private int next = first;
+
+            @Override
+            public void nextBytes(byte[] bytes) {
+                for (int i = 0; i < bytes.length; i++) {
+                    bytes[i] = (byte) next++;
+                }
+            }
+        };
     }
 
     @Test
