@@ -60,6 +60,10 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-simulation</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -21,6 +21,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.link.Carrier;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** What discovery makes of records from the air, and of links that show no address. */
 class AirAndOverlayTest {
@@ -41,8 +42,13 @@ class AirAndOverlayTest {
 
     private byte[] record(String realm, long issuedAtMillis, List<Endpoint> endpoints) {
         IdentityKey key = SimulatedDomain.key(random);
-        NodeFacts facts =
-                new NodeFacts(key.nodeId(), NodeFacts.tagOf(new Realm(realm)), 15, endpoints, 1, 1, null, null, null);
+        NodeFacts facts = SampleRecords.nodeFacts(key.nodeId())
+                .realmTag(NodeFacts.tagOf(new Realm(realm)))
+                .capabilities(15)
+                .endpoints(endpoints)
+                .storageClass(1)
+                .bandwidthClass(1)
+                .build();
         return NodeRecord.sign(facts, new Stamp(1, issuedAtMillis, 7_200), null, key)
                 .encode();
     }

@@ -9,10 +9,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.discovery.Beacon;
 import org.nonos.mesh.protocol.discovery.NeighbourDigest;
-import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 class AudienceTest {
 
@@ -64,7 +64,10 @@ class AudienceTest {
         KnownNode node = new KnownNode(near, BeaconChannel.NAME, null, "near");
         node.accept(
                 new Beacon(
-                        new NodeFacts(near, 0, 0, List.of(), 1, 1, null, null, null),
+                        SampleRecords.nodeFacts(near)
+                                .storageClass(1)
+                                .bandwidthClass(1)
+                                .build(),
                         new Stamp(1, 0, 60),
                         null,
                         NeighbourDigest.of(1, List.of())),

@@ -28,6 +28,7 @@ import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** One core against whoever wants it to believe, forget, talk or spend too much. */
 class HostileInputTest {
@@ -45,7 +46,13 @@ class HostileInputTest {
             core.step(new DiscoveryInput.Attached(self.nodeId(), List.of("0.0.0.0:40511")), NOW);
 
     private static NodeFacts facts(NodeId id, Realm realm, Endpoint... endpoints) {
-        return new NodeFacts(id, NodeFacts.tagOf(realm), 15, List.of(endpoints), 1, 1, null, null, null);
+        return SampleRecords.nodeFacts(id)
+                .realmTag(NodeFacts.tagOf(realm))
+                .capabilities(15)
+                .endpoints(List.of(endpoints))
+                .storageClass(1)
+                .bandwidthClass(1)
+                .build();
     }
 
     private static byte[] beacon(IdentityKey key, long sequence, long issuedAt) {

@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** Who can make a node dial a private address. Dials are effects here: no connection is opened. */
 class NearbyHostsTest {
@@ -29,16 +30,13 @@ class NearbyHostsTest {
     private final IdentityKey stranger = SimulatedDomain.key(random);
     private final DiscoverySettings usual = SimulatedDomain.settings("sim");
     private final NodeRecord record = NodeRecord.sign(
-            new NodeFacts(
-                    stranger.nodeId(),
-                    NodeFacts.tagOf(usual.realm()),
-                    15,
-                    KnownNode.parse(List.of(LOOPBACK, PRIVATE, PUBLIC)),
-                    1,
-                    1,
-                    null,
-                    null,
-                    null),
+            SampleRecords.nodeFacts(stranger.nodeId())
+                    .realmTag(NodeFacts.tagOf(usual.realm()))
+                    .capabilities(15)
+                    .endpoints(KnownNode.parse(List.of(LOOPBACK, PRIVATE, PUBLIC)))
+                    .storageClass(1)
+                    .bandwidthClass(1)
+                    .build(),
             new Stamp(1, NOW, 7_200),
             null,
             stranger);

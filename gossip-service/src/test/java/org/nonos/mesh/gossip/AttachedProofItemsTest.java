@@ -18,7 +18,6 @@ import org.nonos.mesh.proof.receipt.InvalidReason;
 import org.nonos.mesh.proof.receipt.ReceiptLimits;
 import org.nonos.mesh.proof.receipt.ReceiptVerifier;
 import org.nonos.mesh.proof.receipt.Verdict;
-import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
@@ -29,6 +28,7 @@ import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** Gossip's verdicts on real attached proofs. */
 class AttachedProofItemsTest {
@@ -107,15 +107,14 @@ class AttachedProofItemsTest {
         Bytes32 root =
                 ShardTree.leaf(ShardLayout.hashes(new ShardLayout(CONTENT.length, coding).shards(0, List.of(CONTENT))));
         return Manifest.sign(
-                new CapsuleDescription(
-                        PUBLISHER.nodeId(),
-                        CYCLE,
-                        CONTENT.length,
-                        coding,
-                        root,
-                        List.of(ReceiptKind.PROVED.wireNumber()),
-                        name,
-                        "1"),
+                SampleRecords.capsule(PUBLISHER.nodeId())
+                        .publishedCycle(CYCLE)
+                        .length(CONTENT.length)
+                        .coding(coding)
+                        .shardRoot(root)
+                        .requiredProofs(List.of(ReceiptKind.PROVED.wireNumber()))
+                        .name(name)
+                        .build(),
                 PUBLISHER);
     }
 }

@@ -42,8 +42,6 @@ import org.nonos.mesh.proof.triptych.Ring;
 import org.nonos.mesh.proof.triptych.RingTable;
 import org.nonos.mesh.proof.triptych.Triptych;
 import org.nonos.mesh.proof.triptych.TriptychLimits;
-import org.nonos.mesh.protocol.capsule.CapsuleDescription;
-import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.discovery.Endpoint;
@@ -59,10 +57,9 @@ import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.EvidenceKey;
-import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.RingRecord;
-import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 class ItemVerifiersTest {
 
@@ -294,15 +291,11 @@ class ItemVerifiersTest {
         items.put(
                 GossipKind.MANIFEST,
                 Manifest.sign(
-                                new CapsuleDescription(
-                                        KEY.nodeId(),
-                                        CYCLE,
-                                        1_000,
-                                        Coding.FOUR_PLUS_TWO,
-                                        Bytes32.ZERO,
-                                        List.of(),
-                                        "name",
-                                        "1.0"),
+                                SampleRecords.capsule(KEY.nodeId())
+                                        .publishedCycle(CYCLE)
+                                        .length(1_000)
+                                        .version("1.0")
+                                        .build(),
                                 KEY)
                         .encode());
         items.put(
@@ -311,12 +304,23 @@ class ItemVerifiersTest {
         EvidenceKey key = new EvidenceKey(KEY.nodeId(), OTHER, EvidenceClass.PROOF);
         items.put(
                 GossipKind.EVIDENCE,
-                Evidence.sign(new EvidenceStatement(key, CYCLE, CYCLE, 1, 3, 0), KEY)
+                Evidence.sign(
+                                SampleRecords.evidence(key)
+                                        .windowStartCycle(CYCLE)
+                                        .cycle(CYCLE)
+                                        .positives(3)
+                                        .build(),
+                                KEY)
                         .encode());
         List<NodeId> members = Stream.of(KEY.nodeId(), OTHER).sorted().toList();
         items.put(
                 GossipKind.RING,
-                RingRecord.sign(new RingStatement(KEY.nodeId(), 7, 1, Bytes32.ZERO, 0, Bytes32.ZERO, members), KEY)
+                RingRecord.sign(
+                                SampleRecords.ringStatement(KEY.nodeId(), members)
+                                        .realm(7)
+                                        .epoch(1)
+                                        .build(),
+                                KEY)
                         .encode());
         items.put(
                 GossipKind.LINK_STATE,
@@ -325,13 +329,10 @@ class ItemVerifiersTest {
                 GossipKind.ROLL_LINE,
                 RollLine.signed(
                                 KEY,
-                                new RollLine.Claim(
-                                        NOW / 60_000,
-                                        15,
-                                        true,
-                                        0,
-                                        RollLine.hashOf(new byte[1_216]),
-                                        new Endpoint("198.51.100.7", 40_512)))
+                                SampleRecords.rollClaim(new Endpoint("198.51.100.7", 40_512))
+                                        .issuedMinute(NOW / 60_000)
+                                        .holdsMinutes(15)
+                                        .build())
                         .encode());
         items.put(
                 GossipKind.OPERATOR_EVENT,

@@ -17,6 +17,7 @@ import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Roll;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** DIAL as a relay and an origin see it. */
 class PeerRecordsTest {
@@ -28,8 +29,10 @@ class PeerRecordsTest {
         byte[] seed = new byte[32];
         seed[0] = (byte) secret;
         byte[] both = OnionKeys.of(id(1), seed).publicKey();
-        NodeFacts facts =
-                new NodeFacts(id(node), 1, 0, List.of(), 0, 0, Bytes32.of(Arrays.copyOf(both, 32)), null, null);
+        NodeFacts facts = SampleRecords.nodeFacts(id(node))
+                .realmTag(1)
+                .onionKey(Bytes32.of(Arrays.copyOf(both, 32)))
+                .build();
         return NodeRecord.sign(
                         facts,
                         new Stamp(1, relay.nowMillis() - ageMillis, 7_200),

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** Modes and reported anonymity follow from the nodes that are there. */
 class PresenceTest {
@@ -35,13 +36,10 @@ class PresenceTest {
     void rollEntriesCountUntilTheirAddressesFail() {
         MiniMesh mesh = new MiniMesh(3, 1);
         for (int forged = 10; forged < 40; forged++) {
-            RollLine.Claim claim = new RollLine.Claim(
-                    mesh.nowMillis() / 60_000,
-                    60,
-                    true,
-                    0,
-                    RollLine.hashOf(mesh.keys.get(1).publicKey()),
-                    new Endpoint("11." + forged + ".0.1", 1));
+            RollLine.Claim claim = SampleRecords.rollClaim(new Endpoint("11." + forged + ".0.1", 1))
+                    .issuedMinute(mesh.nowMillis() / 60_000)
+                    .onionKeys(RollLine.hashOf(mesh.keys.get(1).publicKey()))
+                    .build();
             mesh.give(
                     0,
                     new RoutingInput.RollLineIn(

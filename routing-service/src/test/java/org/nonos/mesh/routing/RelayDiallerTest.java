@@ -11,6 +11,7 @@ import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Roll;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** A private address on the roll may have come from anywhere, once the node has a distant peer. */
 class RelayDiallerTest {
@@ -21,7 +22,10 @@ class RelayDiallerTest {
 
     @Test
     void aPrivateEntryIsDialledWithinOneNetworkOrIfDiscoveryKnowsItToBeNear() {
-        RollLine.Claim claim = new RollLine.Claim(30_000_000, 60, true, 0, RollLine.hashOf(new byte[1]), PRIVATE);
+        RollLine.Claim claim = SampleRecords.rollClaim(PRIVATE)
+                .issuedMinute(30_000_000)
+                .onionKeys(RollLine.hashOf(new byte[1]))
+                .build();
         nodes.linkUp(id(1), "192.168.77.2:40511");
         nodes.linkUp(id(2), "192.168.77.3:40511");
         new Roll(new Realm("test"), nodes, 100).add(RollLine.signed(MiniMesh.key(9), claim));

@@ -21,6 +21,7 @@ import org.nonos.mesh.simulation.SimulatedDisk;
 import org.nonos.mesh.simulation.SimulatedHost;
 import org.nonos.mesh.simulation.SimulatedLoop;
 import org.nonos.mesh.simulation.VirtualTime;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** Node 0 among nodes of which it is only told: 1 to 20 are on the roll, and 1 to 12 are linked with it. */
 final class RollNode {
@@ -96,7 +97,11 @@ final class RollNode {
         Endpoint endpoint = Endpoint.parse(address).asOptional().orElseThrow();
         return RollLine.signed(
                         key(node),
-                        new RollLine.Claim(nowMillis() / 60_000, 2_880, true, 0, RollLine.hashOf(ONION_KEY), endpoint))
+                        SampleRecords.rollClaim(endpoint)
+                                .issuedMinute(nowMillis() / 60_000)
+                                .holdsMinutes(2_880)
+                                .onionKeys(RollLine.hashOf(ONION_KEY))
+                                .build())
                 .encode();
     }
 

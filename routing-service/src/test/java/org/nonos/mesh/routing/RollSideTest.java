@@ -21,6 +21,7 @@ import org.nonos.mesh.routing.topology.Roll;
 import org.nonos.mesh.routing.topology.TopologyTable;
 import org.nonos.mesh.simulation.SimulatedHost;
 import org.nonos.mesh.simulation.VirtualTime;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** Nodes 0 to 4 are linked with each other; what one sends arrives at once. */
 class RollSideTest {
@@ -276,7 +277,11 @@ class RollSideTest {
     private static RollLine line(int node, String place) {
         Endpoint endpoint = Endpoint.parse(place).asOptional().orElseThrow();
         return RollLine.signed(
-                key(node), new RollLine.Claim(MINUTE, 2_880, true, 0, RollLine.hashOf(new byte[1_216]), endpoint));
+                key(node),
+                SampleRecords.rollClaim(endpoint)
+                        .issuedMinute(MINUTE)
+                        .holdsMinutes(2_880)
+                        .build());
     }
 
     private static IdentityKey key(int node) {

@@ -16,6 +16,7 @@ import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.topology.ZoneRoles;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.ZoneNode;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 class ZoneNodesTest {
     private static final ZoneRoles DIRECTORY = new ZoneRoles(true, false);
@@ -25,7 +26,10 @@ class ZoneNodesTest {
     private RollNode node = new RollNode(40);
 
     private static RoutingInput ownRecord(ZoneRoles roles) {
-        NodeFacts facts = new NodeFacts(id(0), 1, roles.capabilityBits(), List.of(), 0, 0, null, null, null);
+        NodeFacts facts = SampleRecords.nodeFacts(id(0))
+                .realmTag(1)
+                .capabilities(roles.capabilityBits())
+                .build();
         return new RoutingInput.OwnRecord(NodeRecord.sign(facts, new Stamp(1, 1, 7_200), null, null, key(0))
                 .encode());
     }
@@ -35,13 +39,10 @@ class ZoneNodesTest {
     }
 
     private void line(int of, ZoneRoles roles) {
-        RollLine.Claim claim = new RollLine.Claim(
-                node.nowMillis() / 60_000,
-                60,
-                true,
-                0,
-                RollLine.hashOf(ONION_KEY),
-                new Endpoint("11." + of + ".0.1", 1));
+        RollLine.Claim claim = SampleRecords.rollClaim(new Endpoint("11." + of + ".0.1", 1))
+                .issuedMinute(node.nowMillis() / 60_000)
+                .onionKeys(RollLine.hashOf(ONION_KEY))
+                .build();
         node.tell(new RoutingInput.RollLineIn(
                 RollLine.signed(key(of), claim, 0, roles).encode()));
     }

@@ -10,6 +10,7 @@ import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.EvidenceKey;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** Signed evidence of others, through a whole core. */
 class IndirectTrustTest {
@@ -110,8 +111,14 @@ class IndirectTrustTest {
     private void states(int issuer, int subject, EvidenceClass what, long good, long bad, int halfLivesAgo) {
         long cycle = SETTINGS.cycles().cycleAt(mesh.nowMillis() - halfLivesAgo * SETTINGS.halfLifeMillis());
         EvidenceKey key = new EvidenceKey(Nodes.id(issuer), Nodes.id(subject), what);
-        node.give(new TrustInput.GossipIn(
-                Evidence.sign(new EvidenceStatement(key, cycle, cycle, 1, good, bad), Nodes.key(issuer))
-                        .encode()));
+        node.give(new TrustInput.GossipIn(Evidence.sign(
+                        SampleRecords.evidence(key)
+                                .windowStartCycle(cycle)
+                                .cycle(cycle)
+                                .positives(good)
+                                .negatives(bad)
+                                .build(),
+                        Nodes.key(issuer))
+                .encode()));
     }
 }

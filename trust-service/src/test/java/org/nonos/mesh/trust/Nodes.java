@@ -11,7 +11,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.EvidenceKey;
-import org.nonos.mesh.protocol.trust.EvidenceStatement;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 import org.nonos.mesh.trust.ring.KeyCheck;
 import org.nonos.mesh.trust.ring.RingSettings;
 
@@ -55,7 +55,15 @@ final class Nodes {
             long positives,
             long negatives) {
         EvidenceKey key = new EvidenceKey(issuer.nodeId(), subject, EvidenceClass.PROOF);
-        return Evidence.sign(new EvidenceStatement(key, window, cycle, sequence, positives, negatives), issuer);
+        return Evidence.sign(
+                SampleRecords.evidence(key)
+                        .windowStartCycle(window)
+                        .cycle(cycle)
+                        .sequence(sequence)
+                        .positives(positives)
+                        .negatives(negatives)
+                        .build(),
+                issuer);
     }
 
     static EvidenceSlot slot(IdentityKey issuer, NodeId subject, long sequence, long positives) {

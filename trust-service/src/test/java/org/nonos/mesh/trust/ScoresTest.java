@@ -14,8 +14,8 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.EvidenceKey;
-import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.TrustLevel;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** Checks when scores are computed again, and what the other layers are told of them. */
 class ScoresTest {
@@ -138,7 +138,11 @@ class ScoresTest {
         double direct = scoreAfter(EvidenceClass.UPTIME, 1, 0).score();
         long cycle = SETTINGS.cycles().cycleAt(START);
         Evidence vouch = Evidence.sign(
-                new EvidenceStatement(new EvidenceKey(friend, PEER, EvidenceClass.RELAY), cycle, cycle, 1, 5, 0),
+                SampleRecords.evidence(new EvidenceKey(friend, PEER, EvidenceClass.RELAY))
+                        .windowStartCycle(cycle)
+                        .cycle(cycle)
+                        .positives(5)
+                        .build(),
                 Nodes.key(2));
         evidence.merge(new EvidenceSlot.Held(vouch), _ -> 0, _ -> true);
 

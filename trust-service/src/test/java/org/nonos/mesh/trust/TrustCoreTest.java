@@ -23,6 +23,7 @@ import org.nonos.mesh.protocol.trust.RingRoot;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 import org.nonos.mesh.trust.ring.RingName;
 
 class TrustCoreTest {
@@ -445,7 +446,12 @@ class TrustCoreTest {
                 members.stream().map(node -> Nodes.proofKey(node).commitment()).toList());
         long epoch = RingStatement.epochOf(SETTINGS.cycles().cycleAt(nowMillis));
         return RingRecord.sign(
-                new RingStatement(PEER, Nodes.RINGS.realm(), epoch, Bytes32.ZERO, 0, root, members), Nodes.key(2));
+                SampleRecords.ringStatement(PEER, members)
+                        .realm(Nodes.RINGS.realm())
+                        .epoch(epoch)
+                        .ringRoot(root)
+                        .build(),
+                Nodes.key(2));
     }
 
     @Test

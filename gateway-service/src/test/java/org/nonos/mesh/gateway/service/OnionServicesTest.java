@@ -62,6 +62,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.rendezvous.ServiceRequest;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** Five gateways, each linked to each: a service of one is reached from another without either knowing where. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -92,7 +93,8 @@ class OnionServicesTest {
         /** Only nodes 1 and 4 offer to relay. */
         private ByteString signedRecord(TestGateway of) {
             long capabilities = of == node[1] || of == node[4] ? Capability.bits(Set.of(Capability.RELAY)) : 0;
-            NodeFacts facts = new NodeFacts(of.id, 0, capabilities, List.of(), 0, 0, null, null, null);
+            NodeFacts facts =
+                    SampleRecords.nodeFacts(of.id).capabilities(capabilities).build();
             return ByteString.copyFrom(NodeRecord.sign(
                             facts,
                             new Stamp(1, 1, 7_200),

@@ -38,6 +38,7 @@ import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.capsule.SizeClasses;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 class ZoneFilesTest {
 
@@ -181,8 +182,12 @@ class ZoneFilesTest {
                         PackSink.manifest(layout, Bytes32.ZERO, random).encode()))
                 .description();
         assertThat(first)
-                .isEqualTo(new CapsuleDescription(
-                        first.publisher(), 0, 65_536, layout.coding(), Bytes32.ZERO, List.of(), "-", ""));
+                .isEqualTo(SampleRecords.capsule(first.publisher())
+                        .length(65_536)
+                        .coding(layout.coding())
+                        .name("-")
+                        .version("")
+                        .build());
         assertThat(PackSink.manifest(layout, Bytes32.ZERO, random).description().publisher())
                 .isNotEqualTo(first.publisher());
     }

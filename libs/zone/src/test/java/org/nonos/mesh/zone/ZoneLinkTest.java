@@ -27,6 +27,7 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 class ZoneLinkTest {
 
@@ -45,16 +46,13 @@ class ZoneLinkTest {
 
     private static String invitation() {
         IdentityKey key = new IdentityKey(new byte[32]);
-        NodeFacts facts = new NodeFacts(
-                key.nodeId(),
-                -1,
-                0,
-                TypedEndpoints.read(List.of("192.0.2.1"), 40_511).asOptional().orElseThrow(),
-                0,
-                255,
-                null,
-                null,
-                null);
+        NodeFacts facts = SampleRecords.nodeFacts(key.nodeId())
+                .realmTag(-1)
+                .endpoints(TypedEndpoints.read(List.of("192.0.2.1"), 40_511)
+                        .asOptional()
+                        .orElseThrow())
+                .bandwidthClass(255)
+                .build();
         return new Invitation(NodeRecord.sign(facts, new Stamp(7, NOW, 3_600), null, key), NOW).uri(key);
     }
 

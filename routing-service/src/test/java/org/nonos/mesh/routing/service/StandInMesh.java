@@ -52,6 +52,7 @@ import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.CreatedMessage;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** Node 0 is the one under test; 1 to 3 are peers that this stand-in plays, all linked with each other. */
 final class StandInMesh {
@@ -294,13 +295,10 @@ final class StandInMesh {
             @Override
             public void subscribe(SubscribeRequest request, StreamObserver<GossipItem> observer) {
                 long now = System.currentTimeMillis();
-                RollLine.Claim claim = new RollLine.Claim(
-                        now / 60_000,
-                        60,
-                        true,
-                        0,
-                        RollLine.hashOf(onionKeys(2).publicKey()),
-                        new Endpoint("198.51.100.2", 7));
+                RollLine.Claim claim = SampleRecords.rollClaim(new Endpoint("198.51.100.2", 7))
+                        .issuedMinute(now / 60_000)
+                        .onionKeys(RollLine.hashOf(onionKeys(2).publicKey()))
+                        .build();
                 observer.onNext(GossipItem.newBuilder()
                         .setKindValue(GossipKind.ROLL_LINE.wireNumber())
                         .setPayload(ByteString.copyFrom(

@@ -12,6 +12,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 class RollTest {
 
@@ -128,7 +129,11 @@ class RollTest {
     private static RollLine line(int node, String place, long minute) {
         Endpoint endpoint = Endpoint.parse(place).asOptional().orElseThrow();
         return RollLine.signed(
-                key(node), new RollLine.Claim(minute, 15, true, 0, RollLine.hashOf(new byte[1_216]), endpoint));
+                key(node),
+                SampleRecords.rollClaim(endpoint)
+                        .issuedMinute(minute)
+                        .holdsMinutes(15)
+                        .build());
     }
 
     private static IdentityKey key(int node) {

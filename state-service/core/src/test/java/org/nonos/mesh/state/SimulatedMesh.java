@@ -25,7 +25,6 @@ import java.util.stream.IntStream;
 import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
-import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
@@ -45,6 +44,7 @@ import org.nonos.mesh.simulation.SimulatedLoop;
 import org.nonos.mesh.simulation.SimulatedProcess;
 import org.nonos.mesh.simulation.SimulatedWire;
 import org.nonos.mesh.simulation.VirtualTime;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.Eviction;
 import org.nonos.mesh.state.api.FailureCause;
@@ -781,18 +781,19 @@ public final class SimulatedMesh {
             Bytes32 root =
                     new ShardTree(generations.stream().map(ShardTree::leaf).toList()).root();
             return Manifest.sign(
-                    new CapsuleDescription(
-                            id(),
-                            CYCLES.cycleAt(now()),
-                            length,
-                            coding,
-                            root,
-                            attaches.isEmpty()
-                                    ? List.of(FakeReceipts.PUBLISHED)
-                                    : List.of(FakeReceipts.PUBLISHED, ReceiptKind.PROVED.wireNumber()),
-                            name,
-                            version,
-                            publishesPrivately),
+                    SampleRecords.capsule(id())
+                            .publishedCycle(CYCLES.cycleAt(now()))
+                            .length(length)
+                            .coding(coding)
+                            .shardRoot(root)
+                            .requiredProofs(
+                                    attaches.isEmpty()
+                                            ? List.of(FakeReceipts.PUBLISHED)
+                                            : List.of(FakeReceipts.PUBLISHED, ReceiptKind.PROVED.wireNumber()))
+                            .name(name)
+                            .version(version)
+                            .isPrivate(publishesPrivately)
+                            .build(),
                     key);
         }
 

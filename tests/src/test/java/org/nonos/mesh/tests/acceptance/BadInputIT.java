@@ -32,6 +32,7 @@ import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** A node that is shouted at stays ready, counts what it refused, and does not grow. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -302,8 +303,11 @@ class BadInputIT {
 
     private static byte[] beacon(String realm, long sequence) {
         IdentityKey key = new IdentityKey(new byte[IdentityKey.SEED_BYTES]);
-        NodeFacts facts =
-                new NodeFacts(key.nodeId(), NodeFacts.tagOf(new Realm(realm)), 0, List.of(), 10, 10, null, null, null);
+        NodeFacts facts = SampleRecords.nodeFacts(key.nodeId())
+                .realmTag(NodeFacts.tagOf(new Realm(realm)))
+                .storageClass(10)
+                .bandwidthClass(10)
+                .build();
         Stamp stamp = new Stamp(sequence, System.currentTimeMillis(), 600);
         NeighbourDigest nobody = NeighbourDigest.of(sequence, List.of());
         return new Beacon(facts, stamp, null, nobody).sign(key);

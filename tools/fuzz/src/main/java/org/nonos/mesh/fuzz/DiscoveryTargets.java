@@ -22,6 +22,7 @@ import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signatures;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** Beacons, records, invitations and what peers exchange about nodes. */
 final class DiscoveryTargets {
@@ -33,23 +34,25 @@ final class DiscoveryTargets {
     private static final int[] IDS = {9 + 3, 9 + 3 + 32 + 3};
 
     private static final Stamp STAMP = new Stamp(7, Samples.TIME, 3_600);
-    private static final NodeFacts FACTS = new NodeFacts(
-            Samples.KEY.nodeId(),
-            0x0123_4567_89ab_cdefL,
-            5,
-            List.of(
+    private static final NodeFacts FACTS = SampleRecords.nodeFacts(Samples.KEY.nodeId())
+            .realmTag(0x0123_4567_89ab_cdefL)
+            .capabilities(5)
+            .endpoints(List.of(
                     endpoint("192.0.2.7:4051"),
                     endpoint("[2001:db8::7]:4051"),
                     endpoint("node-7.example:4051"),
                     endpoint(":4051"),
-                    new OverlayEndpoint(OverlayEndpoint.Network.TOR, Samples.hash(13), 4_051).endpoint()),
-            10,
-            12,
-            Samples.hash(3),
-            new CycleAnchor(Samples.CYCLE, Samples.hash(4), Samples.hash(5)),
-            Samples.hash(6));
-    private static final NodeFacts FEW =
-            new NodeFacts(Samples.KEY.nodeId(), -1, 0, List.of(), 0, 255, null, null, null);
+                    new OverlayEndpoint(OverlayEndpoint.Network.TOR, Samples.hash(13), 4_051).endpoint()))
+            .storageClass(10)
+            .bandwidthClass(12)
+            .onionKey(Samples.hash(3))
+            .anchor(new CycleAnchor(Samples.CYCLE, Samples.hash(4), Samples.hash(5)))
+            .evidenceRoot(Samples.hash(6))
+            .build();
+    private static final NodeFacts FEW = SampleRecords.nodeFacts(Samples.KEY.nodeId())
+            .realmTag(-1)
+            .bandwidthClass(255)
+            .build();
 
     private DiscoveryTargets() {}
 

@@ -35,13 +35,12 @@ import org.nonos.mesh.proof.triptych.Ring;
 import org.nonos.mesh.proof.triptych.Triptych;
 import org.nonos.mesh.proof.triptych.TriptychLimits;
 import org.nonos.mesh.proof.triptych.UnnamedProver;
-import org.nonos.mesh.protocol.capsule.CapsuleDescription;
-import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** Receipts, and the points and numbers in their proofs. */
 final class ProofTargets {
@@ -134,15 +133,13 @@ final class ProofTargets {
 
     private static byte[] provedCapsule() {
         Manifest manifest = Manifest.sign(
-                new CapsuleDescription(
-                        Samples.KEY.nodeId(),
-                        Samples.CYCLE,
-                        100_000,
-                        Coding.FOUR_PLUS_TWO,
-                        Samples.hash(92),
-                        List.of(ReceiptKind.PROVED.wireNumber()),
-                        "proved",
-                        "1"),
+                SampleRecords.capsule(Samples.KEY.nodeId())
+                        .publishedCycle(Samples.CYCLE)
+                        .length(100_000)
+                        .shardRoot(Samples.hash(92))
+                        .requiredProofs(List.of(ReceiptKind.PROVED.wireNumber()))
+                        .name("proved")
+                        .build(),
                 Samples.KEY);
         return new ProvedCapsule(
                         manifest,

@@ -26,12 +26,12 @@ import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.EvidenceKey;
-import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.RingRecord;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 import org.nonos.mesh.state.message.SwarmOffer;
 
 /** What nodes sign and others pass on. Every target signs anew what is refused for its signature alone. */
@@ -74,8 +74,15 @@ final class RecordTargets {
     }
 
     private static CapsuleDescription capsule(Coding coding, List<Integer> proofs, String name, String version) {
-        return new CapsuleDescription(
-                Samples.KEY.nodeId(), Samples.CYCLE, 1_000_003, coding, Samples.hash(20), proofs, name, version);
+        return SampleRecords.capsule(Samples.KEY.nodeId())
+                .publishedCycle(Samples.CYCLE)
+                .length(1_000_003)
+                .coding(coding)
+                .shardRoot(Samples.hash(20))
+                .requiredProofs(proofs)
+                .name(name)
+                .version(version)
+                .build();
     }
 
     private static Target<SwarmOffer> swarmOffer() {
@@ -138,8 +145,9 @@ final class RecordTargets {
     }
 
     private static Target<RollEntry> rollEntry() {
-        RollLine.Claim claim = new RollLine.Claim(
-                Samples.TIME / 60_000, 60, true, 0, RollLine.hashOf(new byte[1_216]), new Endpoint("198.51.100.7", 7));
+        RollLine.Claim claim = SampleRecords.rollClaim(new Endpoint("198.51.100.7", 7))
+                .issuedMinute(Samples.TIME / 60_000)
+                .build();
         return signed(
                 Target.of(
                         "roll-entry",
@@ -181,7 +189,14 @@ final class RecordTargets {
     static Evidence evidence(long sequence, long positives) {
         EvidenceKey key = new EvidenceKey(Samples.KEY.nodeId(), Samples.OTHER, EvidenceClass.RELAY);
         return Evidence.sign(
-                new EvidenceStatement(key, Samples.CYCLE, Samples.CYCLE + 9, sequence, positives, 1), Samples.KEY);
+                SampleRecords.evidence(key)
+                        .windowStartCycle(Samples.CYCLE)
+                        .cycle(Samples.CYCLE + 9)
+                        .sequence(sequence)
+                        .positives(positives)
+                        .negatives(1)
+                        .build(),
+                Samples.KEY);
     }
 
     private static Target<RingRecord> ring() {
@@ -206,14 +221,13 @@ final class RecordTargets {
                 .sorted()
                 .toList();
         return RingRecord.sign(
-                new RingStatement(
-                        Samples.KEY.nodeId(),
-                        -5,
-                        RingStatement.epochOf(Samples.CYCLE),
-                        Samples.hash(44),
-                        50,
-                        Samples.hash(45),
-                        ids),
+                SampleRecords.ringStatement(Samples.KEY.nodeId(), ids)
+                        .realm(-5)
+                        .epoch(RingStatement.epochOf(Samples.CYCLE))
+                        .evidenceRoot(Samples.hash(44))
+                        .thresholdThousandths(50)
+                        .ringRoot(Samples.hash(45))
+                        .build(),
                 Samples.KEY);
     }
 

@@ -20,6 +20,7 @@ import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** Invitations, receipts and ids as people copy, save and mail them. */
 class PastedInputTest extends WithFakeNode {
@@ -33,7 +34,12 @@ class PastedInputTest extends WithFakeNode {
 
     private static String invitation() {
         Endpoint endpoint = Endpoint.parse("192.0.2.7:40511").asOptional().orElseThrow();
-        NodeFacts facts = new NodeFacts(KEY.nodeId(), 7, 0, List.of(endpoint), 10, 10, null, null, null);
+        NodeFacts facts = SampleRecords.nodeFacts(KEY.nodeId())
+                .realmTag(7)
+                .endpoints(List.of(endpoint))
+                .storageClass(10)
+                .bandwidthClass(10)
+                .build();
         return new Invitation(NodeRecord.sign(facts, new Stamp(1, 1, 60), null, KEY), 2).uri(KEY);
     }
 

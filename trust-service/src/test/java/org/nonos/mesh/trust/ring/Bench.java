@@ -24,6 +24,7 @@ import org.nonos.mesh.protocol.trust.RingRoot;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** One ring book with its disk, its clock and its opinions; signs what the book wants signed. Keys are not curve points. */
 final class Bench implements Views {
@@ -160,7 +161,12 @@ final class Bench implements Views {
         Bytes32 root = RingRoot.of(
                 realm, members.stream().map(node -> proofKey(node).commitment()).toList());
         return signed(
-                new RingStatement(key(numbers[0]).nodeId(), realm, epoch, Bytes32.ZERO, threshold, root, members),
+                SampleRecords.ringStatement(key(numbers[0]).nodeId(), members)
+                        .realm(realm)
+                        .epoch(epoch)
+                        .thresholdThousandths(threshold)
+                        .ringRoot(root)
+                        .build(),
                 numbers[0]);
     }
 

@@ -18,6 +18,7 @@ import org.nonos.mesh.protocol.trust.RingRoot;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 class RingHostilityTest {
 
@@ -73,14 +74,11 @@ class RingHostilityTest {
         RingRecord honest = ring(epoch() - 1, 2, 1, 3);
         List<NodeId> sybils = Stream.of(id(11), id(12), id(13)).sorted().toList();
         RingRecord copy = Bench.signed(
-                new RingStatement(
-                        id(11),
-                        Bench.REALM,
-                        epoch(),
-                        Bytes32.ZERO,
-                        0,
-                        honest.statement().ringRoot(),
-                        sybils),
+                SampleRecords.ringStatement(id(11), sybils)
+                        .realm(Bench.REALM)
+                        .epoch(epoch())
+                        .ringRoot(honest.statement().ringRoot())
+                        .build(),
                 11);
 
         node.offer(copy);
@@ -118,8 +116,11 @@ class RingHostilityTest {
     @Test
     void aWrongRootIsRefused() {
         RingStatement good = ring(epoch(), 2, 1, 3).statement();
-        RingStatement bad = new RingStatement(
-                good.proposer(), good.realm(), good.epoch(), good.evidenceRoot(), 0, Bytes32.ZERO, good.members());
+        RingStatement bad = SampleRecords.ringStatement(good.proposer(), good.members())
+                .realm(good.realm())
+                .epoch(good.epoch())
+                .evidenceRoot(good.evidenceRoot())
+                .build();
         node.offer(Bench.signed(bad, 2));
 
         assertThat(node.rings()).isEmpty();
@@ -222,7 +223,13 @@ class RingHostilityTest {
                 Stream.of(id(1), id(2), id(3), id(3))
                         .map(member -> Bench.proofKey(member).commitment())
                         .toList());
-        node.offer(Bench.signed(new RingStatement(id(2), Bench.REALM, epoch(), Bytes32.ZERO, 0, root, members), 2));
+        node.offer(Bench.signed(
+                SampleRecords.ringStatement(id(2), members)
+                        .realm(Bench.REALM)
+                        .epoch(epoch())
+                        .ringRoot(root)
+                        .build(),
+                2));
 
         assertThat(node.refused).containsExactly("key-twice");
     }
@@ -236,7 +243,13 @@ class RingHostilityTest {
                 Stream.of(id(1), id(2), id(3))
                         .map(member -> Bench.proofKey(member).commitment())
                         .toList());
-        node.offer(Bench.signed(new RingStatement(id(2), Bench.REALM, epoch(), Bytes32.ZERO, 0, root, members), 2));
+        node.offer(Bench.signed(
+                SampleRecords.ringStatement(id(2), members)
+                        .realm(Bench.REALM)
+                        .epoch(epoch())
+                        .ringRoot(root)
+                        .build(),
+                2));
 
         assertThat(node.chosen().root()).isEqualTo(root);
         node.run(Bench.EPOCH_MILLIS / 4);

@@ -69,6 +69,7 @@ import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.RingRecord;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
@@ -180,16 +181,13 @@ class TrustServiceTest {
             neighbours.gossip(
                     ItemKind.EVIDENCE,
                     Evidence.sign(
-                                    new EvidenceStatement(
-                                            new EvidenceKey(
+                                    SampleRecords.evidence(new EvidenceKey(
                                                     other.nodeId(),
                                                     peer,
-                                                    org.nonos.mesh.protocol.trust.EvidenceClass.GOSSIP),
-                                            0,
-                                            1,
-                                            1,
-                                            5,
-                                            0),
+                                                    org.nonos.mesh.protocol.trust.EvidenceClass.GOSSIP))
+                                            .cycle(1)
+                                            .positives(5)
+                                            .build(),
                                     other)
                             .encode());
             await(() -> explain().getIssuers() == 1);

@@ -31,6 +31,7 @@ import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 class PinningInvitationsTest {
     private static final IdentityKey INVITER = TestIdentities.key(1);
@@ -108,7 +109,12 @@ class PinningInvitationsTest {
 
     private static String plain() {
         Endpoint endpoint = Endpoint.parse("192.0.2.7:40511").asOptional().orElseThrow();
-        NodeFacts facts = new NodeFacts(INVITER.nodeId(), 7, 0, List.of(endpoint), 10, 10, null, null, null);
+        NodeFacts facts = SampleRecords.nodeFacts(INVITER.nodeId())
+                .realmTag(7)
+                .endpoints(List.of(endpoint))
+                .storageClass(10)
+                .bandwidthClass(10)
+                .build();
         return new Invitation(NodeRecord.sign(facts, new Stamp(1, 1, 60), null, INVITER), 2).uri(INVITER);
     }
 }

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
-import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 import org.nonos.mesh.state.FakeReceipts;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
@@ -150,15 +150,13 @@ class PublicationProofTest {
         Manifest shown = publisher.manifest("x", 1, hashes);
         CapsuleDescription description = shown.description();
         Manifest demanding = Manifest.sign(
-                new CapsuleDescription(
-                        publisher.id(),
-                        description.publishedCycle(),
-                        1,
-                        Coding.FOUR_PLUS_TWO,
-                        description.shardRoot(),
-                        List.of(1, FakeReceipts.PUBLISHED),
-                        "x",
-                        "1"),
+                SampleRecords.capsule(publisher.id())
+                        .publishedCycle(description.publishedCycle())
+                        .length(1)
+                        .shardRoot(description.shardRoot())
+                        .requiredProofs(List.of(1, FakeReceipts.PUBLISHED))
+                        .name("x")
+                        .build(),
                 publisher.key);
         publisher.step(publisher.publication(demanding, hashes));
         TransferInfo info = fetched(keeper, publisher, demanding.capsuleId());

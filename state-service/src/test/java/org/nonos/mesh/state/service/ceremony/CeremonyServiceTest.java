@@ -37,12 +37,12 @@ import org.nonos.mesh.proof.groth16.GeneralKey;
 import org.nonos.mesh.proof.groth16.Groth16Proof;
 import org.nonos.mesh.proof.groth16.ProvingKey;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
-import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 import org.nonos.mesh.state.ceremony.CeremonyLabel;
 import org.nonos.mesh.state.ceremony.NamedCircuit;
 import org.nonos.mesh.state.service.TwoNodes;
@@ -165,16 +165,13 @@ class CeremonyServiceTest {
         long cycle = System.currentTimeMillis() / 60_000;
         int sent = 0;
         for (int number = 0; sent < FLOOD; number++) {
-            CapsuleDescription description = new CapsuleDescription(
-                    key.nodeId(),
-                    cycle,
-                    100,
-                    Coding.FOUR_PLUS_TWO,
-                    Bytes32.of(
-                            ByteBuffer.allocate(Bytes32.LENGTH).putInt(number).array()),
-                    List.of(),
-                    label.name(),
-                    label.version());
+            CapsuleDescription description = SampleRecords.capsule(key.nodeId())
+                    .publishedCycle(cycle)
+                    .shardRoot(Bytes32.of(
+                            ByteBuffer.allocate(Bytes32.LENGTH).putInt(number).array()))
+                    .name(label.name())
+                    .version(label.version())
+                    .build();
             if ((description.capsuleId().toArray()[0] & 0xff) < FLOOD_BELOW) {
                 reader.runtime.onGossip(
                         GossipKind.MANIFEST,

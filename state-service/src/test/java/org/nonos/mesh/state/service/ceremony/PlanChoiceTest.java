@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
-import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 import org.nonos.mesh.state.ceremony.PlanRoom;
 import org.nonos.mesh.state.ceremony.PlanRoom.Candidate;
 
@@ -95,8 +95,12 @@ class PlanChoiceTest {
     }
 
     private static CapsuleDescription plan(int number, int starter, long cycle) {
-        return new CapsuleDescription(
-                node(starter), cycle, 100, Coding.FOUR_PLUS_TWO, bytes(number), List.of(), "ceremony/start", "");
+        return SampleRecords.capsule(node(starter))
+                .publishedCycle(cycle)
+                .shardRoot(bytes(number))
+                .name("ceremony/start")
+                .version("")
+                .build();
     }
 
     private static NodeId node(int number) {

@@ -27,6 +27,7 @@ import org.nonos.mesh.protocol.topology.ZoneRoles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.RollMessage;
 import org.nonos.mesh.simulation.VirtualTime;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /**
  * One attacker with a few networks and many keys. Every identity has a record with a proof key, and a line that offers all roles. Half
@@ -103,13 +104,11 @@ final class FalseIdentities {
         byte[] onionKey = identity.onionKeys().publicKey();
         byte[] line = RollLine.signed(
                         identity.key(),
-                        new RollLine.Claim(
-                                identity.clocks().wallMillis() / 60_000,
-                                RollLine.MOST_MINUTES,
-                                true,
-                                0,
-                                RollLine.hashOf(onionKey),
-                                endpoint),
+                        SampleRecords.rollClaim(endpoint)
+                                .issuedMinute(identity.clocks().wallMillis() / 60_000)
+                                .holdsMinutes(RollLine.MOST_MINUTES)
+                                .onionKeys(RollLine.hashOf(onionKey))
+                                .build(),
                         0,
                         new ZoneRoles(true, true))
                 .encode();
@@ -131,18 +130,16 @@ final class FalseIdentities {
 
     private byte[] record(SimulatedNode identity, Endpoint endpoint, byte[] onionKey) {
         RealmTag realm = RealmTag.of(MeshSettings.REALM);
-        NodeFacts facts = new NodeFacts(
-                identity.id(),
-                realm.value(),
-                Capability.bits(Capability.all())
+        NodeFacts facts = SampleRecords.nodeFacts(identity.id())
+                .realmTag(realm.value())
+                .capabilities(Capability.bits(Capability.all())
                         | Capability.bits(Set.of(Capability.DIALS))
-                        | new ZoneRoles(true, true).capabilityBits(),
-                List.of(endpoint),
-                30,
-                30,
-                Bytes32.of(Arrays.copyOf(onionKey, OnionKeys.POINT_BYTES)),
-                null,
-                null);
+                        | new ZoneRoles(true, true).capabilityBits())
+                .endpoints(List.of(endpoint))
+                .storageClass(30)
+                .bandwidthClass(30)
+                .onionKey(Bytes32.of(Arrays.copyOf(onionKey, OnionKeys.POINT_BYTES)))
+                .build();
         return NodeRecord.sign(
                         facts,
                         new Stamp(1, identity.clocks().wallMillis(), 86_400),

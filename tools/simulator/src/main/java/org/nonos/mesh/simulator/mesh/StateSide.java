@@ -14,7 +14,6 @@ import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.proof.ReceiptKind;
-import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
@@ -33,6 +32,7 @@ import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.simulation.SimulatedDisk;
 import org.nonos.mesh.simulation.SimulatedLoop;
 import org.nonos.mesh.simulation.SimulatedProcess;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 import org.nonos.mesh.state.StateCore;
 import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.FetchOptions;
@@ -129,15 +129,13 @@ final class StateSide {
         CodedCapsule coded = new CodedCapsule(bytes, Coding.FOUR_PLUS_TWO);
         long cycle = settings.cycles().cycleAt(process.clocks().wallMillis());
         Manifest manifest = Manifest.sign(
-                new CapsuleDescription(
-                        node.id(),
-                        cycle,
-                        bytes.length,
-                        Coding.FOUR_PLUS_TWO,
-                        coded.root(),
-                        List.of(ReceiptKind.PUBLISHED.wireNumber()),
-                        name,
-                        "1"),
+                SampleRecords.capsule(node.id())
+                        .publishedCycle(cycle)
+                        .length(bytes.length)
+                        .shardRoot(coded.root())
+                        .requiredProofs(List.of(ReceiptKind.PUBLISHED.wireNumber()))
+                        .name(name)
+                        .build(),
                 node.key());
         Bytes32 id = manifest.capsuleId();
         node.content().publish(id, coded);

@@ -28,6 +28,7 @@ import org.nonos.mesh.protocol.topology.DoorList;
 import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.routing.RoutingLimits;
 import org.nonos.mesh.routing.topology.DoorTable;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** Laptops wake with expired door lists, while an attacker sends every server lists of ever new keys. */
 @Tag("slow")
@@ -95,16 +96,12 @@ class DoorFloodTest {
 
     /** The lists of known nodes displace those of unknown ones. */
     private static void sendRecord(SimulatedNode attacker, NodeId peer, IdentityKey key) {
-        NodeFacts facts = new NodeFacts(
-                key.nodeId(),
-                NodeFacts.tagOf(MeshSettings.REALM),
-                Capability.bits(Capability.all()),
-                List.of(),
-                30,
-                30,
-                null,
-                null,
-                null);
+        NodeFacts facts = SampleRecords.nodeFacts(key.nodeId())
+                .realmTag(NodeFacts.tagOf(MeshSettings.REALM))
+                .capabilities(Capability.bits(Capability.all()))
+                .storageClass(30)
+                .bandwidthClass(30)
+                .build();
         byte[] record = NodeRecord.sign(facts, new Stamp(1, attacker.clocks().wallMillis(), 86_400), null, key)
                 .encode();
         ExchangeMessage message = new ExchangeMessage.Records(List.of(new ExchangeMessage.Item(record, List.of())));

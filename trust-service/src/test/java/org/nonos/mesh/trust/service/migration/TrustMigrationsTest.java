@@ -18,9 +18,8 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.RingRecord;
-import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.wire.ByteWriter;
-import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 import org.nonos.mesh.trust.TrustTables;
 import org.nonos.mesh.trust.ring.RingProtocol;
 
@@ -71,7 +70,11 @@ class TrustMigrationsTest {
         List<NodeId> members =
                 Stream.of(1, 2, 3).map(it -> key(it).nodeId()).sorted().toList();
         RingRecord ring = RingRecord.sign(
-                new RingStatement(key(1).nodeId(), 1, 1, Bytes32.ZERO, 0, Bytes32.ZERO, members), key(1));
+                SampleRecords.ringStatement(key(1).nodeId(), members)
+                        .realm(1)
+                        .epoch(1)
+                        .build(),
+                key(1));
         byte[] keys = new byte[3 * (ProofKey.COMMITMENT_BYTES + ProofKey.LEAF_BYTES)];
         Arrays.fill(keys, (byte) 7);
         byte[] old = new ByteWriter().var(ring.encode()).bytes(keys).toArray();

@@ -32,6 +32,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.ZoneLink;
@@ -155,7 +156,10 @@ class InvitedMirrorsTest extends WithMesh {
     }
 
     private Optional<String> invitation(String host) {
-        NodeFacts facts = new NodeFacts(owner.id, 1, 0, List.of(new Endpoint(host, 1)), 0, 0, null, null, null);
+        NodeFacts facts = SampleRecords.nodeFacts(owner.id)
+                .realmTag(1)
+                .endpoints(List.of(new Endpoint(host, 1)))
+                .build();
         NodeRecord record = NodeRecord.sign(facts, new Stamp(1, 1, 60), null, owner.context.signer());
         return Optional.of(new Invitation(record, 1).uri(owner.context.signer()));
     }
