@@ -170,19 +170,18 @@ class DiscoverySimulationTest {
         domain.addMany(4);
         List<SimulatedDomain.Node> nodes = new ArrayList<>(domain.nodes.values());
         SimulatedDomain.Node inviter = domain.add(
-                new DiscoverySettings(
-                        quiet.realm(),
-                        quiet.capabilities(),
-                        1,
-                        1,
-                        List.of(org.nonos.mesh.protocol.discovery.Endpoint.parse("10.0.0.6:40511")
+                new DiscoverySettingsBuilder()
+                        .realm(quiet.realm())
+                        .capabilities(quiet.capabilities())
+                        .storageClass(1)
+                        .bandwidthClass(1)
+                        .advertisedEndpoints(List.of(org.nonos.mesh.protocol.discovery.Endpoint.parse("10.0.0.6:40511")
                                 .asOptional()
-                                .orElseThrow()),
-                        false,
-                        List.of(),
-                        8,
-                        quiet.timing(),
-                        quiet.limits()),
+                                .orElseThrow()))
+                        .multicast(false)
+                        .timing(quiet.timing())
+                        .limits(quiet.limits())
+                        .build(),
                 DiscoveryMemory.none(),
                 SimulatedDomain.key(domain.random));
         assertThat(inviter.host).isEqualTo("10.0.0.6");
@@ -205,17 +204,16 @@ class DiscoverySimulationTest {
         domain.multicast = false;
         DiscoverySettings quiet = SimulatedDomain.settings("sim");
         SimulatedDomain.Node first = domain.add();
-        DiscoverySettings pointed = new DiscoverySettings(
-                quiet.realm(),
-                quiet.capabilities(),
-                1,
-                1,
-                List.of(),
-                false,
-                List.of(first.host + ":40512"),
-                8,
-                quiet.timing(),
-                quiet.limits());
+        DiscoverySettings pointed = new DiscoverySettingsBuilder()
+                .realm(quiet.realm())
+                .capabilities(quiet.capabilities())
+                .storageClass(1)
+                .bandwidthClass(1)
+                .multicast(false)
+                .unicastTargets(List.of(first.host + ":40512"))
+                .timing(quiet.timing())
+                .limits(quiet.limits())
+                .build();
         for (int i = 0; i < 3; i++) {
             domain.add(pointed, DiscoveryMemory.none(), SimulatedDomain.key(domain.random));
         }

@@ -200,7 +200,14 @@ class HostileInputTest {
         DiscoveryLimits limits = new DiscoveryLimits(256, 64, 16, 64, 20, 200, 16);
         DiscoverySettings usual = SimulatedDomain.settings("sim");
         SignedCore flooded = new SignedCore(
-                new DiscoverySettings(REALM, 15, 1, 1, List.of(), true, List.of(), 8, usual.timing(), limits),
+                new DiscoverySettingsBuilder()
+                        .realm(REALM)
+                        .capabilities(15)
+                        .storageClass(1)
+                        .bandwidthClass(1)
+                        .timing(usual.timing())
+                        .limits(limits)
+                        .build(),
                 self,
                 random,
                 DiscoveryMemory.none());

@@ -131,8 +131,15 @@ class NearbyHostsTest {
 
     @Test
     void theUserMayBelieveEverybody() {
-        core = started(new DiscoverySettings(
-                usual.realm(), 15, 1, 1, List.of(), true, List.of(), 8, usual.timing(), usual.limits(), true));
+        core = started(new DiscoverySettingsBuilder()
+                .realm(usual.realm())
+                .capabilities(15)
+                .storageClass(1)
+                .bandwidthClass(1)
+                .timing(usual.timing())
+                .limits(usual.limits())
+                .dialDistantPrivateAddresses(true)
+                .build());
 
         introduce(link("198.51.100.1"), PUBLIC);
 

@@ -8,7 +8,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.discovery.SimulatedDomain.Node;
 import org.nonos.mesh.protocol.discovery.Capability;
-import org.nonos.mesh.protocol.layer.Realm;
 
 /** One server, and nodes behind NAT that come and go. */
 class PassingNodesTest {
@@ -24,17 +23,10 @@ class PassingNodesTest {
 
     private Node arrive(Set<Capability> capabilities) {
         Node node = domain.add(
-                new DiscoverySettings(
-                        new Realm("sim"),
-                        Capability.bits(capabilities),
-                        10,
-                        13,
-                        List.of(),
-                        false,
-                        List.of(),
-                        8,
-                        BeaconTiming.DEFAULTS,
-                        DiscoveryLimits.DEFAULTS),
+                new DiscoverySettingsBuilder()
+                        .capabilities(Capability.bits(capabilities))
+                        .multicast(false)
+                        .build(),
                 DiscoveryMemory.none(),
                 SimulatedDomain.key(domain.random));
         node.behindNat = true;

@@ -2,7 +2,6 @@ package org.nonos.mesh.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -97,17 +96,15 @@ class RestoredFolderTest {
 
     private SimulatedDomain.Node start(DiscoveryMemory memory, int storageClass, long clockAheadMillis) {
         DiscoverySettings plain = SimulatedDomain.settings("sim");
-        DiscoverySettings settings = new DiscoverySettings(
-                plain.realm(),
-                plain.capabilities(),
-                storageClass,
-                plain.bandwidthClass(),
-                List.of(),
-                true,
-                List.of(),
-                plain.targetLinks(),
-                plain.timing(),
-                plain.limits());
+        DiscoverySettings settings = new DiscoverySettingsBuilder()
+                .realm(plain.realm())
+                .capabilities(plain.capabilities())
+                .storageClass(storageClass)
+                .bandwidthClass(plain.bandwidthClass())
+                .targetLinks(plain.targetLinks())
+                .timing(plain.timing())
+                .limits(plain.limits())
+                .build();
         SimulatedDomain.Node node = domain.add(settings, memory, key, clockAheadMillis);
         domain.run(5_000);
         return node;

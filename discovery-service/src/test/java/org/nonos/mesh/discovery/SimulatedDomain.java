@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.nonos.mesh.protocol.core.Write;
-import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
@@ -99,17 +98,7 @@ final class SimulatedDomain {
     }
 
     static DiscoverySettings settings(String realm) {
-        return new DiscoverySettings(
-                new Realm(realm),
-                Capability.bits(Capability.all()),
-                10,
-                13,
-                List.of(),
-                true,
-                List.of(),
-                8,
-                BeaconTiming.DEFAULTS,
-                DiscoveryLimits.DEFAULTS);
+        return new DiscoverySettingsBuilder().realm(new Realm(realm)).build();
     }
 
     static IdentityKey key(Random random) {

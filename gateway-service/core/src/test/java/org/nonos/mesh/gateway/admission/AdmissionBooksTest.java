@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.GatewayLimitsBuilder;
 import org.nonos.mesh.gateway.link.LinkClaim;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -57,8 +58,12 @@ class AdmissionBooksTest {
 
     @Test
     void connectionsAreBoundedInAllByAddressAndBySubnet() {
-        GatewayLimits limits = new GatewayLimits(
-                4, 2, 3, 100, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        GatewayLimits limits = new GatewayLimitsBuilder()
+                .maxLinks(4)
+                .maxLinksPerAddress(2)
+                .maxLinksPerSubnet(3)
+                .handshakesPerSecond(100)
+                .build();
         ConnectionTable book = new ConnectionTable(limits, 0);
         byte[] a = {10, 0, 0, 1};
         byte[] b = {10, 0, 0, 2};

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.GatewayLimitsBuilder;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.onion.cell.ControlBody;
@@ -130,16 +131,12 @@ final class TestPlanes {
 
     /** Four nodes with as little memory for cells as may be configured, 4 MiB. */
     static TestPlanes withLittleMemory() {
-        int[] values = new int[30];
-        values[27] = 4 * 1024 * 1024;
-        values[20] = 1_000;
-        return new TestPlanes(4, limits(values));
-    }
-
-    private static GatewayLimits limits(int[] v) {
-        return new GatewayLimits(
-                v[0], v[1], v[2], v[3], v[4], v[5], v[6], v[7], v[8], v[9], v[10], v[11], v[12], v[13], v[14], v[15],
-                v[16], v[17], v[18], v[19], v[20], v[21], v[22], v[23], v[24], v[25], v[26], v[27], v[28], v[29]);
+        return new TestPlanes(
+                4,
+                new GatewayLimitsBuilder()
+                        .createsPerSecondPerLink(1_000)
+                        .cellMemoryBytes(4 * 1024 * 1024)
+                        .build());
     }
 
     ForwardingCore plane(int node) {

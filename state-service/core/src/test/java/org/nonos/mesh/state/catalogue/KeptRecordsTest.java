@@ -27,6 +27,7 @@ import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.LimitsBuilder;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateInput;
 
@@ -197,24 +198,11 @@ class KeptRecordsTest {
     }
 
     private static Limits few(int manifests, int receipts, int holdersPerCapsule) {
-        return new Limits(
-                1L << 30,
-                manifests,
-                receipts,
-                40,
-                holdersPerCapsule,
-                256,
-                4,
-                64,
-                256,
-                16,
-                32,
-                2,
-                4_096,
-                1_024,
-                64,
-                4,
-                512,
-                2_048);
+        return new LimitsBuilder()
+                .maxManifests(manifests)
+                .maxReceipts(receipts)
+                .maxHolders(40)
+                .maxHoldersPerCapsule(holdersPerCapsule)
+                .build();
     }
 }

@@ -14,6 +14,7 @@ import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.FailureCause;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.LimitsBuilder;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
@@ -254,8 +255,7 @@ class FetchTest {
 
     /** So that a fetch takes a while in virtual time. */
     static Limits narrow() {
-        return new Limits(
-                1L << 30, 50_000, 100_000, 100_000, 32, 256, 4, 64, 256, 1, 2, 2, 4_096, 1_024, 64, 4, 512, 2_048);
+        return new LimitsBuilder().legWindow(1).maxGenerations(2).build();
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
-import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.LimitsBuilder;
 import org.nonos.mesh.state.api.StateInput;
 
 /** Checks what only a large capsule meets, with small limits and in virtual time. */
@@ -45,8 +45,13 @@ class LargeFetchTest {
     @Test
     void anIndexThatExceedsOneBatchIsSearchedInTurns() {
         // With one open generation, a batch has eight pages of 128 generations.
-        fetcher.limits =
-                new Limits(1L << 30, 100, 100, 100, 32, 8, 4, 64, 256, 16, 1, 2, 4_096, 1_024, 64, 4, 512, 2_048);
+        fetcher.limits = new LimitsBuilder()
+                .maxManifests(100)
+                .maxReceipts(100)
+                .maxHolders(100)
+                .maxRunning(8)
+                .maxGenerations(1)
+                .build();
         fetcher.restart();
         mesh.linkAll();
         Bytes32 previous = holder.publish("zeros", new byte[ShardLayout.CHUNK_BYTES]);

@@ -21,6 +21,7 @@ import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.FetchOptions.Profile;
 import org.nonos.mesh.state.api.LegState;
 import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.LimitsBuilder;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.TransferInfo;
@@ -382,7 +383,6 @@ class LegAttackTest {
 
     /** So that a fetch takes a while in virtual time. */
     private static Limits narrow() {
-        return new Limits(
-                1L << 30, 50_000, 100_000, 100_000, 32, 256, 4, 64, 256, 2, 4, 2, 4_096, 1_024, 64, 4, 512, 2_048);
+        return new LimitsBuilder().legWindow(2).maxGenerations(4).build();
     }
 }

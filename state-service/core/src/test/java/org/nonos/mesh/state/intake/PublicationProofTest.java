@@ -18,6 +18,7 @@ import org.nonos.mesh.state.FakeReceipts;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.LimitsBuilder;
 import org.nonos.mesh.state.api.RecordPage;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
@@ -233,7 +234,6 @@ class PublicationProofTest {
     }
 
     private static Limits fewReceipts() {
-        return new Limits(
-                1L << 30, 50_000, 2, 100_000, 32, 256, 4, 64, 256, 16, 32, 2, 4_096, 1_024, 64, 4, 512, 2_048);
+        return new LimitsBuilder().maxReceipts(2).build();
     }
 }

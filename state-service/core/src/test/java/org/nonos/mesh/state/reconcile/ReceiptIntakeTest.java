@@ -14,6 +14,7 @@ import org.nonos.mesh.state.FakeReceipts;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.LimitsBuilder;
 import org.nonos.mesh.state.api.StateInput;
 
 /** Who verifies a receipt, how often, and how much of it a peer may cause. */
@@ -99,25 +100,10 @@ class ReceiptIntakeTest {
     }
 
     private static Limits scant() {
-        return new Limits(
-                1L << 30,
-                50_000,
-                100_000,
-                100_000,
-                32,
-                256,
-                4,
-                64,
-                256,
-                16,
-                32,
-                2,
-                4_096,
-                1_024,
-                64,
-                4,
-                UNITS_PER_SECOND,
-                BURST_UNITS);
+        return new LimitsBuilder()
+                .proofUnitsPerSecond(UNITS_PER_SECOND)
+                .proofBurstUnits(BURST_UNITS)
+                .build();
     }
 
     private static Bytes32 random(int seed) {

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.GatewayLimitsBuilder;
 
 /** The deadline of a link's TLS handshake, in virtual time. */
 class HandshakeTimeoutTest {
@@ -17,8 +18,8 @@ class HandshakeTimeoutTest {
     @ParameterizedTest
     @CsvSource({"0, 10000", "2000, 2000"})
     void aDrippingClientIsClosedAndCountedAtTheDeadline(int settingMillis, long deadlineMillis) {
-        GatewayLimits limits = new GatewayLimits(
-                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, settingMillis, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        GatewayLimits limits =
+                new GatewayLimitsBuilder().handshakeTimeoutMillis(settingMillis).build();
         try (TestNode node = new TestNode(1, limits, "test", null)) {
             AtomicBoolean released = new AtomicBoolean();
             EmbeddedChannel channel = new EmbeddedChannel();

@@ -14,6 +14,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.GatewayLimitsBuilder;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
@@ -296,7 +297,11 @@ class LinksTest {
     }
 
     private static GatewayLimits quick() {
-        return new GatewayLimits(
-                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 300, 300, 100, 500, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        return new GatewayLimitsBuilder()
+                .handshakeTimeoutMillis(300)
+                .helloTimeoutMillis(300)
+                .pingIntervalMillis(100)
+                .idleTimeoutMillis(500)
+                .build();
     }
 }
