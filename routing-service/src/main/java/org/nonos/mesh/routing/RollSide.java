@@ -187,6 +187,12 @@ final class RollSide {
     // Those of others
 
     void gossiped(byte[] encoded, long nowMillis, Effects<RoutingEffect> out) {
+        // A linked peer's own line counts as its recommendation.
+        RollLine.read(encoded)
+                .asOptional()
+                .flatMap(line -> nodes.find(line.node()))
+                .filter(Relay::linked)
+                .ifPresent(peer -> recommendations.toldBy(peer, List.of(encoded), nowMillis));
         if (take(encoded, nowMillis) instanceof Decoded.Refused<RollEntry>(String code, String _)) {
             out.add(new RoutingEffect.Refused(code));
         }
