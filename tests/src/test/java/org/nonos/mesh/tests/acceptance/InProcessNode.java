@@ -67,6 +67,10 @@ final class InProcessNode extends TestNode {
         return Objects.requireNonNull(context).getBean(name, type);
     }
 
+    <T> List<T> beans(Class<T> type) {
+        return List.copyOf(Objects.requireNonNull(context).getBeansOfType(type).values());
+    }
+
     @Override
     void shutDown() {
         ConfigurableApplicationContext running = context;

@@ -35,7 +35,7 @@ class OldFollowsIT {
         }
     }
 
-    private static void assertUpgraded(TestNode node) {
+    static void assertUpgraded(TestNode node) {
         assertThat(node.client().send(FollowApi.list()).items())
                 .extracting("name", "action", "state", "running.version", "previous.version")
                 .containsExactly(
