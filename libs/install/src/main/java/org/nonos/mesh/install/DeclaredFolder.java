@@ -12,11 +12,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.apache.commons.io.file.PathUtils;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.admin.zone.ReadJsonBuilder;
-import org.nonos.mesh.platform.file.FileTrees;
+import org.nonos.mesh.install.migration.UnlistedVersions;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.follow.ArchiveNames;
 
@@ -127,25 +125,13 @@ public final class DeclaredFolder implements AutoCloseable {
         }
     }
 
-    /** Release 0.5.0 named its folders in {@code .mesh-node}. Each is deleted once it has been replaced and another version is written. */
     private void deleteFoldersWithoutListings() throws IOException {
-        Path names = root.resolve(".mesh-node");
-        if (!FileTrees.isRealFolder(names) || !FileTrees.isRealFolder(releases)) {
-            return;
-        }
-        try (Stream<Path> entries = Files.list(names)) {
-            for (Path entry : entries.toList()) {
-                Path folder = releases.resolve(entry.getFileName());
-                if (!ReleaseLink.targetOf(link).equals(Optional.of(folder))) {
-                    if (ReleaseLink.linkFor(folder).isPresent() && Files.exists(folder, NOFOLLOW_LINKS)) {
-                        FileTrees.delete(folder);
-                    }
-                    FileTrees.delete(entry);
-                }
-            }
-            if (PathUtils.isEmptyDirectory(names)) {
-                Files.delete(names);
-            }
+        try {
+            UnlistedVersions.deleteReplaced(
+                    root,
+                    releases,
+                    ReleaseLink.targetOf(link),
+                    it -> ReleaseLink.linkFor(it).isPresent());
         } catch (FileSystemException e) {
             notes.accept("an old version could not be deleted, so delete it yourself: "
                     + FileText.plain(FileText.sentence(e)));

@@ -159,7 +159,7 @@ public final class ReceiptTable {
         return true;
     }
 
-    /** A row of {@link Tables#RECEIPT}. Earlier formats have all receipts there; the pending ones move. */
+    /** A row of {@link Tables#RECEIPT}. A pending receipt moves from there to its own tables, as after the repair of their indexes. */
     public Outcome restore(ReceiptFacts receipt, long currentCycle) {
         pinned.restore(receipt);
         return take(receipt, currentCycle);
