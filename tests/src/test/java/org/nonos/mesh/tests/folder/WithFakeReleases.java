@@ -95,6 +95,10 @@ abstract class WithFakeReleases {
     UpdateHook afterHook = _ -> {};
     boolean lasting = true;
     boolean listed;
+
+    /** Whether the name stands for a shared folder, whose versions are then published like releases. */
+    boolean shared;
+
     private int sessions;
     private ZoneStorage storage;
     FolderTable node;
@@ -120,8 +124,16 @@ abstract class WithFakeReleases {
                 return Optional.of("canary").filter(_ -> refusedElsewhere.contains(capsule.hex()));
             }
 
+            private Optional<String> readId = Optional.empty();
+
+            @Override
+            public Optional<String> readId() {
+                return readId;
+            }
+
             @Override
             public Lookup lookUp(FollowSpec spec, boolean recheck) {
+                readId = Optional.of(revision + "-" + label).filter(_ -> shared);
                 return new Lookup(
                         new Sighting(
                                 Bytes32.parseHex("0a".repeat(32)).asOptional().orElseThrow(),
@@ -208,17 +220,23 @@ abstract class WithFakeReleases {
     private final class Source implements FollowSource, FolderRollout.Listener {
         @Override
         public ReadJson read(boolean expectsNoNews) {
+            return show(revision + "-" + label);
+        }
+
+        @Override
+        public ReadJson show(String readId) {
+            String[] parts = readId.split("-", 2);
             return new ReadJson(
-                    "r",
-                    "capsule",
-                    label,
+                    readId,
+                    shared ? "folder" : "capsule",
+                    shared ? null : parts[1],
                     "",
                     "zone:" + "0a".repeat(32),
-                    "1." + revision,
+                    "1." + parts[0],
                     0,
                     true,
-                    "",
-                    0,
+                    shared ? parts[1] : "",
+                    shared ? 1 : 0,
                     0,
                     0,
                     Map.of(),
@@ -226,8 +244,13 @@ abstract class WithFakeReleases {
         }
 
         @Override
+        public boolean isDetour() {
+            return false;
+        }
+
+        @Override
         public VersionSource files(ReadJson read) {
-            throw new AssertionError("the label names a capsule");
+            return files(find(read.contentId()), () -> {}).files();
         }
 
         @Override
@@ -265,7 +288,7 @@ abstract class WithFakeReleases {
         }
 
         @Override
-        public WriterRequest.Subject subject() {
+        public WriterRequest.Subject subject(boolean shared) {
             return new WriterRequest.Subject(
                     "0000f01d",
                     "stable.app",
@@ -277,7 +300,8 @@ abstract class WithFakeReleases {
                     Optional.of("web"),
                     false,
                     false,
-                    listed);
+                    listed,
+                    shared);
         }
 
         @Override
@@ -312,7 +336,7 @@ abstract class WithFakeReleases {
             folder.recover();
             Source source = new Source();
             FolderRollout rollout = new FolderRollout(
-                    new FolderRollout.Parts(folder, source, terms, source, () -> Clocks.at(nowMillis), new Random(1)));
+                    new FolderRollout.Parts(folder, source, terms, source, () -> Clocks.at(nowMillis)));
             rollout.lookUp(false);
             rollout.work();
             rollout.tidy();

@@ -74,8 +74,7 @@ final class FleetServer extends Follower implements FolderRollout.Listener {
                     new FolderSource(this, Long.toHexString(++sessions)),
                     terms,
                     this,
-                    () -> Clocks.at(machine.network.nowMillis()),
-                    random));
+                    () -> Clocks.at(machine.network.nowMillis())));
         });
         // The command makes the first lookup, and the node's watcher makes the second.
         lookUp(false);

@@ -96,8 +96,7 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
                     new FolderSource(this, Long.toHexString(++sessions)),
                     terms,
                     this,
-                    () -> Clocks.at(network.nowMillis()),
-                    random));
+                    () -> Clocks.at(network.nowMillis())));
         });
     }
 

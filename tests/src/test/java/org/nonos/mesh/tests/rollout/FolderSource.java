@@ -83,6 +83,16 @@ record FolderSource(Follower follower, String sessionId) implements FollowSource
     }
 
     @Override
+    public ReadJson show(String readId) {
+        throw new AssertionError("the label names only capsules");
+    }
+
+    @Override
+    public boolean isDetour() {
+        return false;
+    }
+
+    @Override
     public VersionSource files(ReadJson read) {
         throw new AssertionError("the label names only capsules");
     }
@@ -143,7 +153,7 @@ record FolderSource(Follower follower, String sessionId) implements FollowSource
     }
 
     @Override
-    public WriterRequest.Subject subject() {
+    public WriterRequest.Subject subject(boolean shared) {
         String target = Publisher.NAME.label().text() + "."
                 + follower.spec(Options.DEFAULT).link().orElseThrow().address().secretText();
         return new WriterRequest.Subject(
@@ -157,6 +167,7 @@ record FolderSource(Follower follower, String sessionId) implements FollowSource
                 follower.rollsAs(),
                 false,
                 follower.rollsAs().isPresent(),
+                false,
                 false);
     }
 

@@ -108,7 +108,7 @@ abstract class Follower {
                 table,
                 subject -> new FolderSource.Labels(this, new TypedLabel(reportsOf(machine.zone), subject)),
                 subject -> ReportBoard.of(reportsOf(machine.zone), subject));
-        view = new FollowListAccess(context, reportsOf(machine.zone), host, table, folders);
+        view = new FollowListAccess(context, reportsOf(machine.zone), table, folders);
     }
 
     /** Reads the label from the real zones, and tells the oracle what the follower has seen. */

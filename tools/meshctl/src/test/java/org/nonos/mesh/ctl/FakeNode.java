@@ -41,6 +41,8 @@ final class FakeNode implements AutoCloseable {
         }
     }
 
+    final FakeFollow follow = new FakeFollow();
+
     private final HttpServer server;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final Map<String, Queue<Answer>> first = new ConcurrentHashMap<>();
@@ -132,7 +134,7 @@ final class FakeNode implements AutoCloseable {
             boolean known =
                     ("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"));
             Answer answer = known
-                    ? answer(exchange.getRequestMethod() + " " + path)
+                    ? answer(exchange.getRequestMethod() + " " + path, body)
                     : problem(401, "{\"status\":401,\"detail\":\"the admin token is missing or wrong\"}");
             answer = inRange(answer, exchange.getRequestHeaders().getFirst("Range"));
             exchange.getResponseHeaders().set("Content-Type", answer.contentType());
@@ -158,7 +160,12 @@ final class FakeNode implements AutoCloseable {
         return new Answer(206, whole.contentType(), part);
     }
 
-    private Answer answer(String target) {
+    private Answer answer(String target, byte[] body) {
+        if (target.startsWith("POST follows/writers/")) {
+            return follow.answer(body)
+                    .map(it -> json(200, it))
+                    .orElseGet(() -> problem(502, "{\"code\":\"link-unreachable\",\"detail\":\"no session\"}"));
+        }
         Answer next = first.getOrDefault(target, new ConcurrentLinkedQueue<>()).poll();
         return next != null ? next : answers.getOrDefault(target, usualAnswer(target));
     }

@@ -146,6 +146,18 @@ class FollowCommandTest extends WithFakeZone {
     }
 
     @Test
+    void theHookRunsAlthoughTheNodeWasRestartedDuringTheDownload() throws IOException {
+        serveFolder(1, "a=1");
+        node.follow.restarts = true;
+        Path hooked = work.resolve("hooked");
+
+        done(mesh("follow", LINK, "-o", out().toString(), "--once", "--exec", "echo ran >> '" + hooked + "'"));
+
+        assertThat(tree(out())).containsExactly("a=1");
+        assertThat(Files.readAllLines(hooked)).containsExactly("ran");
+    }
+
+    @Test
     void aJobThatLosesItsHookSaysSo() throws IOException {
         serveFolder(1, "a=1");
         done(mesh("follow", LINK, "-o", out().toString(), "--keep", "--exec", "true"));

@@ -26,7 +26,7 @@ import org.nonos.mesh.zone.rollout.RolloutStatus;
 import org.nonos.mesh.zone.rollout.Work;
 
 /**
- * Follows a label for a folder that a command writes. The node looks up, judges and fetches, and hands each step that touches files to
+ * Follows a label or a shared folder for a folder that a command writes. The node looks up, judges and fetches, and hands each step that touches files to
  * the command. The node stores nothing, because the state and the ledger lie with the folder and travel with it.
  */
 final class FolderFollow extends LabelFollow {
@@ -68,7 +68,8 @@ final class FolderFollow extends LabelFollow {
                 specOf(attach),
                 Optional.of(Duration.ofMillis(attach.everyMillis())).filter(Duration::isPositive),
                 attach.state(),
-                ZoneFailure.require(ApprovalLedger.decode(attach.ledger()), ZoneFailure.Reason.BAD_INPUT));
+                ZoneFailure.require(ApprovalLedger.decode(attach.ledger()), ZoneFailure.Reason.BAD_INPUT),
+                attach.subject().shared());
         this.subject = attach.subject();
         this.listed = subject.lasting();
         this.claiming = subject.lasting() || subject.listed();
@@ -107,6 +108,7 @@ final class FolderFollow extends LabelFollow {
                         subject.name().map(LabelName::text).orElse(id),
                         silent,
                         subject.lasting(),
+                        subject.shared(),
                         claim,
                         warning)),
                 judge.standing(),
@@ -174,7 +176,8 @@ final class FolderFollow extends LabelFollow {
                 Optional.empty(),
                 requests.count(),
                 turn.flatMap(RollingTurn::waitsFor),
-                digests);
+                digests,
+                parts.labels().readId());
     }
 
     WriterReply refusal(RolloutFailure failure) {
@@ -186,7 +189,8 @@ final class FolderFollow extends LabelFollow {
                 Optional.of(failure),
                 requests.count(),
                 Optional.empty(),
-                new byte[0]);
+                new byte[0],
+                parts.labels().readId());
     }
 
     /** A follow that has become listed offers the copy that it has fetched before. */
@@ -283,10 +287,10 @@ final class FolderFollow extends LabelFollow {
                         : new RolloutEffect.Keep(versions.next(), Optional.empty(), versions.running()));
     }
 
-    /** A single round leaves its capsule in the cache, where the next round finds it as the base of a patch. */
+    /** A single round leaves its capsule in the cache, where the next round finds it as the base of a patch. A shared folder has no capsules. */
     @Override
     void claim(Set<Bytes32> needed, Set<Bytes32> spare, boolean offers) {
-        if (claiming) {
+        if (claiming && !subject.shared()) {
             super.claim(needed, spare, offers);
         }
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.zone.JobApi;
@@ -21,13 +22,16 @@ import org.nonos.mesh.zone.rollout.RolloutInput;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
 
 /**
- * Runs a {@link FolderFollow} for each command that writes a label's releases to a folder. A command that starts again opens a new
+ * Runs a {@link FolderFollow} for each command that writes releases or shared files to a folder. A command that starts again opens a new
  * session, which takes the place of its job's earlier ones. Calls block, and fail with a {@link ZoneFailure}.
  */
 public final class FolderTable {
     private static final int MAX_SESSIONS = 512;
     private static final long MAX_WAIT_MILLIS = 20 * Intervals.SECOND;
     private static final long SILENT_MILLIS = 3 * JobApi.REPORT_INTERVAL.toMillis();
+
+    /** After the node's start, a command has this long to attach again before its copies are released. */
+    private static final long GRACE_MILLIS = 10 * Intervals.MINUTE;
 
     private record Session(
             FolderFollow follow,
@@ -40,6 +44,7 @@ public final class FolderTable {
     private final Function<WriterRequest.Subject, LabelSource> labels;
     private final Function<WriterRequest.Subject, ReportBoard> boards;
     private final Map<String, Session> sessions = new ConcurrentHashMap<>();
+    private final long openedAtMillis;
     private volatile boolean running;
 
     public FolderTable(
@@ -49,6 +54,7 @@ public final class FolderTable {
         this.parts = table.parts();
         this.labels = labels;
         this.boards = boards;
+        this.openedAtMillis = parts.context().steadyMillis();
     }
 
     /** Lets the lasting follows watch their labels. */
@@ -106,7 +112,7 @@ public final class FolderTable {
         if (sessions.size() >= MAX_SESSIONS) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,
-                    "This node follows labels for " + MAX_SESSIONS
+                    "This node has follows for " + MAX_SESSIONS
                             + " folders already; remove those that have ended with mesh capsule stop.");
         }
         FolderFollow follow = new FolderFollow(parts.reading(labels.apply(subject)), attach);
@@ -131,12 +137,37 @@ public final class FolderTable {
         return session;
     }
 
-    /** Takes a job's folder off the list, and ends its reports. Its writer is not stopped. */
-    public synchronized void unlist(String jobId) {
+    /** Takes a job's folder off the list, ends its reports, and releases its copies. Its writer is not stopped. */
+    public void unlist(String jobId) {
+        String owner = FollowClaims.folderOwner(jobId);
+        boolean claimed = owners().anyMatch(owner::equals);
+        retire(jobId);
+        if (claimed) {
+            release(() -> Stream.of(owner));
+        }
+    }
+
+    private synchronized void retire(String jobId) {
         sessionsOf(jobId).filter(it -> it.follow().claiming).forEach(it -> {
             it.follow().retire();
             it.reports().cancel();
         });
+    }
+
+    /** Releases the copies of folders that are no longer listed. */
+    public void sweep() {
+        if (parts.context().steadyMillis() - openedAtMillis > GRACE_MILLIS) {
+            release(() -> parts.host().owners().stream()
+                    .filter(it -> FollowClaims.isFolder(it) && owners().noneMatch(it::equals)));
+        }
+    }
+
+    private void release(Supplier<Stream<String>> owners) {
+        try {
+            owners.get().forEach(parts.host()::release);
+        } catch (RolloutFailure _) {
+            // The next sweep tries again.
+        }
     }
 
     /** Sends the reports that are due. One thread calls this about every second, and it waits for no other node. */
@@ -208,12 +239,12 @@ public final class FolderTable {
                 .toList();
     }
 
-    /** Returns the jobs whose copies must stay. A first round that has just ended counts, because its kept job is about to begin. */
-    public Stream<String> claimingJobs() {
+    /** Returns the owners whose copies must stay. A first round that has just ended counts, because its kept job is about to begin. */
+    private Stream<String> owners() {
         return sessions.values().stream()
                 .map(Session::follow)
-                .filter(it -> it.claiming)
-                .map(it -> it.subject.jobId());
+                .filter(it -> it.claiming && !it.subject.shared())
+                .map(it -> FollowClaims.folderOwner(it.subject.jobId()));
     }
 
     private Stream<Session> sessionsOf(String jobId) {

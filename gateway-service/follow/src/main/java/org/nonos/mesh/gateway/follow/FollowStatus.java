@@ -9,7 +9,7 @@ import org.nonos.mesh.zone.FollowerDetails;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
 
 /**
- * Describes one follow of a label. The list of follows, the findings, the metrics and the publisher's reports are all made from it.
+ * Describes one follow. The list of follows, the findings, the metrics and the publisher's reports are all made from it.
  *
  * @param declared whether the follow comes from the node's settings
  * @param folder is present if a command writes the releases to a folder
@@ -31,14 +31,25 @@ public record FollowStatus(
      *
      * @param silent whether the command has stopped calling the node
      * @param lasting is false for a single round
+     * @param shared whether the folder follows a shared folder, and not a label
      * @param claim is {@link FollowerDetails#claim}
      * @param warning says what the folder's operator must put right although the release runs
      */
     public record Folder(
-            String jobId, String name, boolean silent, boolean lasting, int claim, Optional<String> warning) {}
+            String jobId,
+            String name,
+            boolean silent,
+            boolean lasting,
+            boolean shared,
+            int claim,
+            Optional<String> warning) {}
 
     public String name() {
         return folder.map(Folder::name).orElseGet(spec.name()::text);
+    }
+
+    public boolean isShared() {
+        return folder.filter(Folder::shared).isPresent();
     }
 
     public String action() {

@@ -21,13 +21,16 @@ import org.nonos.mesh.zone.rollout.RolloutPolicy;
 import org.nonos.mesh.zone.rollout.RolloutState;
 import org.nonos.mesh.zone.rollout.Sighting;
 
-/** Holds what all follows of a label have in common: the rollout's driver, the lookups, the judge and the copies. */
+/** Holds what all follows have in common: the rollout's driver, the lookups, the judge and the copies. */
 abstract sealed class LabelFollow implements RolloutHost permits NodeFollow, FolderFollow {
     final FollowParts parts;
     final CapsuleHost host;
     final FollowSpec spec;
     /** A lookup over open circuits has ended within this time, unless a node is silent. */
     private static final long USUAL_LOOKUP_MILLIS = Intervals.SECOND;
+
+    /** Each lookup has the folder checked too, which is often enough for a shared folder. */
+    private static final long SHARED_RECHECK_MILLIS = 6 * Intervals.HOUR;
 
     /** This text tells the node's follows apart in its tables and claims. */
     final String id;
@@ -46,13 +49,15 @@ abstract sealed class LabelFollow implements RolloutHost permits NodeFollow, Fol
     /** This is the steady time until which a lookup that is under way makes another one unnecessary. */
     private volatile long lookingUntilMillis = Long.MIN_VALUE;
 
+    /** @param shared whether this is a shared folder, of which only the newest version can be fetched */
     LabelFollow(
             FollowParts parts,
             String id,
             FollowSpec spec,
             Optional<Duration> every,
             RolloutState state,
-            ApprovalLedger ledger) {
+            ApprovalLedger ledger,
+            boolean shared) {
         ZoneContext context = parts.context();
         long staleMillis = Math.max(
                 RolloutPolicy.staleMillis(parts.metered()),
@@ -64,7 +69,8 @@ abstract sealed class LabelFollow implements RolloutHost permits NodeFollow, Fol
         this.every = every;
         this.driver = new RolloutDriver(
                 state,
-                new RolloutPolicy(spec.delay(), true, Intervals.MINUTE, staleMillis),
+                new RolloutPolicy(
+                        spec.delay(), !shared, shared ? SHARED_RECHECK_MILLIS : Intervals.MINUTE, staleMillis),
                 this,
                 () -> new Clocks(context.nowMillis(), 1_000 * context.steadyMillis()),
                 context.random());

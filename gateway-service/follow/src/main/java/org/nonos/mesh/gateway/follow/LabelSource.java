@@ -31,6 +31,11 @@ public interface LabelSource {
         return Optional.empty();
     }
 
+    /** Returns the id of the read with which the newest version of a shared folder was found. */
+    default Optional<String> readId() {
+        return Optional.empty();
+    }
+
     /** Returns whether the zone had no label at all when this node last read it. It asks no other node. */
     default boolean hasNoLabels(FollowSpec spec) {
         return false;

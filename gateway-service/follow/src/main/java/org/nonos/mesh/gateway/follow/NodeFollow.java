@@ -40,7 +40,8 @@ final class NodeFollow extends LabelFollow {
                 row.spec(),
                 Optional.empty(),
                 row.state(),
-                parts.ledgers().get(FollowRow.key(row.spec().name())).orElse(ApprovalLedger.EMPTY));
+                parts.ledgers().get(FollowRow.key(row.spec().name())).orElse(ApprovalLedger.EMPTY),
+                false);
         this.declared = row.declared();
         noteWaiting(row.state());
         this.unconfirmed = parts.restored().keys().contains(FollowRow.key(spec.name()));

@@ -34,13 +34,6 @@ public final class FollowApi {
         return Call.post(NoContent.class, "follows/{name}/confirm", name).repeatable();
     }
 
-    /** Reports how a command's folder stands. The command repeats this call as often as {@code JobApi.report}. */
-    public static Call<NoContent> reportFolder(String jobId, FolderReportJson report) {
-        return Call.put(NoContent.class, "follows/folders/{jobId}", jobId)
-                .json(report)
-                .repeatable();
-    }
-
     /** Removes a folder from the list and releases its copies. Its command is not stopped. */
     public static Call<NoContent> removeFolder(String jobId) {
         return Call.delete("follows/folders/{jobId}", jobId);

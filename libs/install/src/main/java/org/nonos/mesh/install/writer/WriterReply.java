@@ -14,6 +14,7 @@ import org.nonos.mesh.zone.rollout.Work;
  * @param asked counts the requests for a fresh report, which the writer answers with {@code Checked}
  * @param waitsFor says why a prepared release does not get its turn
  * @param digests is empty unless the request was {@code Digests}
+ * @param readId is the node's latest read of a shared folder, from which the writer downloads the files
  */
 public record WriterReply(
         RolloutStatus status,
@@ -23,7 +24,8 @@ public record WriterReply(
         Optional<RolloutFailure> failure,
         long asked,
         Optional<String> waitsFor,
-        byte[] digests) {
+        byte[] digests,
+        Optional<String> readId) {
     /** Returns this reply, or throws its failure. */
     public WriterReply orThrow() {
         if (failure.isPresent()) {

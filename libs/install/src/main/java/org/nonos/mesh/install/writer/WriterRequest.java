@@ -24,6 +24,7 @@ public sealed interface WriterRequest {
      * @param replica whether the folder's silence holds no rollout up
      * @param rolling whether the folder takes turns with the label's other servers
      * @param listed whether releases are fetched in public and offered to other nodes, in which case {@code direct} applies to the fetches
+     * @param shared whether the target is a shared folder, and not a label that names capsules
      */
     record Subject(
             String jobId,
@@ -36,7 +37,26 @@ public sealed interface WriterRequest {
             Optional<String> reportAs,
             boolean replica,
             boolean rolling,
-            boolean listed) {
+            boolean listed,
+            boolean shared) {
+
+        /** Returns the subject of a shared folder, which has no name that may be shown, and none of the options for releases. */
+        public Subject asShared(String link) {
+            return new Subject(
+                    jobId,
+                    link,
+                    Optional.empty(),
+                    Optional.empty(),
+                    direct,
+                    live,
+                    lasting,
+                    Optional.empty(),
+                    false,
+                    false,
+                    false,
+                    true);
+        }
+
         @Override
         public String toString() {
             return "Subject[" + jobId + "]";

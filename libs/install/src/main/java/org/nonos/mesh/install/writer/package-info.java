@@ -1,5 +1,5 @@
 /**
- * Defines the messages between a node, which runs the follow of a label, and the command that writes that follow's folder.
+ * Defines the messages between a node, which runs a follow, and the command that writes that follow's folder.
  *
  * <p>The writer sends every {@code WriterRequest}, and the node only replies. No message has a field for a path or a hook, so a node
  * cannot choose what a writer with more rights runs, or where it writes. Any release may change these messages.

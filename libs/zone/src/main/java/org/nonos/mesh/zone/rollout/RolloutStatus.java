@@ -3,6 +3,7 @@ package org.nonos.mesh.zone.rollout;
 import java.time.Duration;
 import java.util.Optional;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.zone.follow.FollowDelay;
 
 /**
  * One follow as its operator sees it at one moment.
@@ -46,6 +47,21 @@ public record RolloutStatus(
         FETCHING,
         CURRENT,
         FAILED
+    }
+
+    /** Describes a follow that nobody runs yet. Only the stored state is known of it. */
+    public static RolloutStatus stored(RolloutState state, Clocks now) {
+        return new RolloutStatus(
+                state,
+                new RolloutPolicy(FollowDelay.NONE, true, Long.MAX_VALUE, Long.MAX_VALUE),
+                Verdict.UNJUDGED,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                now.steadyMillis(),
+                now);
     }
 
     RolloutStatus at(Clocks now) {

@@ -2,7 +2,6 @@ package org.nonos.mesh.gateway.service.follow;
 
 import java.util.List;
 import java.util.Optional;
-import org.nonos.mesh.gateway.follow.CapsuleHost;
 import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.follow.ZoneLabels;
@@ -10,7 +9,6 @@ import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
-import org.nonos.mesh.zone.ZoneHead;
 
 /** Wires the list of follows and its findings as {@link FollowConfiguration} does, for a test in another package. */
 public final class FollowListAccess {
@@ -18,18 +16,8 @@ public final class FollowListAccess {
     public final FollowList list;
     private final FollowFindings source;
 
-    public FollowListAccess(
-            ZoneContext context, ReportService reports, CapsuleHost host, FollowTable table, FolderTable writers) {
-        FolderFollows folders = new FolderFollows(
-                context,
-                host,
-                writers,
-                zone -> reports.roles()
-                        .resolver()
-                        .stored(zone)
-                        .map(ZoneHead::signedAtMillis)
-                        .orElse(0L));
-        list = new FollowList(table, folders, _ -> Optional.empty(), new ZoneLabels(reports)::zoneOf);
+    public FollowListAccess(ZoneContext context, ReportService reports, FollowTable table, FolderTable writers) {
+        list = new FollowList(table, writers, _ -> Optional.empty(), new ZoneLabels(reports)::zoneOf);
         source = new FollowFindings(list::all, context.wallClock());
     }
 

@@ -7,6 +7,7 @@ import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.follow.ReportBoard;
 import org.nonos.mesh.gateway.follow.TypedLabel;
+import org.nonos.mesh.gateway.follow.TypedShare;
 import org.nonos.mesh.gateway.follow.ZoneLabels;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
@@ -35,7 +36,6 @@ import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.protocol.backup.BackupRules;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
-import org.nonos.mesh.zone.ZoneHead;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
@@ -87,26 +87,15 @@ public class FollowConfiguration {
     }
 
     @Bean
-    FolderTable gatewayFolderTable(FollowTable follows, ReportService reports) {
+    FolderTable gatewayFolderTable(FollowTable follows, NodeRoles roles, ReportService reports) {
         return new FolderTable(
-                follows, subject -> new TypedLabel(reports, subject), subject -> ReportBoard.of(reports, subject));
+                follows,
+                subject -> subject.shared() ? new TypedShare(roles, subject) : new TypedLabel(reports, subject),
+                subject -> ReportBoard.of(reports, subject));
     }
 
     @Bean
-    FolderFollows gatewayFolderFollows(ZoneContext context, NodeRoles roles, NodeCapsules capsules, FolderTable table) {
-        return new FolderFollows(
-                context,
-                capsules,
-                table,
-                zone -> roles.resolver()
-                        .stored(zone)
-                        .map(ZoneHead::signedAtMillis)
-                        .orElse(0L));
-    }
-
-    @Bean
-    FollowList gatewayFollowList(
-            FollowTable follows, FolderFollows folders, FollowedSites sites, ReportService reports) {
+    FollowList gatewayFollowList(FollowTable follows, FolderTable folders, FollowedSites sites, ReportService reports) {
         return new FollowList(follows, folders, sites::address, new ZoneLabels(reports)::zoneOf);
     }
 
@@ -159,7 +148,7 @@ public class FollowConfiguration {
     }
 
     @Bean
-    FollowLifecycle gatewayFollowLifecycle(FollowTable follows, FolderFollows folders, FollowedSites sites) {
+    FollowLifecycle gatewayFollowLifecycle(FollowTable follows, FolderTable folders, FollowedSites sites) {
         return new FollowLifecycle(follows, folders, sites);
     }
 }

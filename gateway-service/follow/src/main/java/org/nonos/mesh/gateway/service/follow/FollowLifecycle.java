@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.follow;
 
 import java.util.concurrent.TimeUnit;
+import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.gateway.service.runtime.FollowedSites;
 import org.nonos.mesh.kit.local.LocalServer;
@@ -13,12 +14,12 @@ import reactor.core.scheduler.Schedulers;
 final class FollowLifecycle implements SmartLifecycle {
 
     private final FollowTable follows;
-    private final FolderFollows folders;
+    private final FolderTable folders;
     private final FollowedSites sites;
     private Disposable ticks = () -> {};
     private Disposable sweeps = () -> {};
 
-    FollowLifecycle(FollowTable follows, FolderFollows folders, FollowedSites sites) {
+    FollowLifecycle(FollowTable follows, FolderTable folders, FollowedSites sites) {
         this.sites = sites;
         this.folders = folders;
         this.follows = follows;
@@ -27,9 +28,9 @@ final class FollowLifecycle implements SmartLifecycle {
     @Override
     public void start() {
         follows.start();
-        folders.table.start();
+        folders.start();
         ticks = Schedulers.boundedElastic()
-                .schedulePeriodically(new PeriodicTask(folders.table::tick), 1, 1, TimeUnit.SECONDS);
+                .schedulePeriodically(new PeriodicTask(folders::tick), 1, 1, TimeUnit.SECONDS);
         if (!follows.isDormant()) {
             sweeps = Schedulers.boundedElastic()
                     .schedulePeriodically(new PeriodicTask(folders::sweep), 1, 1, TimeUnit.MINUTES);
@@ -41,7 +42,7 @@ final class FollowLifecycle implements SmartLifecycle {
         sweeps.dispose();
         ticks.dispose();
         follows.stop();
-        folders.table.stop();
+        folders.stop();
         sites.drain();
     }
 

@@ -7,10 +7,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.JsonEnums;
 import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.admin.follow.FollowJsonBuilder;
 import org.nonos.mesh.admin.follow.FollowedVersionJson;
+import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.follow.FollowSpec;
 import org.nonos.mesh.gateway.follow.FollowStatus;
 import org.nonos.mesh.gateway.follow.FollowTable;
@@ -25,8 +27,10 @@ import org.nonos.mesh.zone.rollout.RolloutStatus;
 
 /** The one list of all follows: the node's own sites and seeds, and the folders that commands write. Its calls do not block. */
 public final class FollowList implements FollowedLabels {
+    private static final String SEE_JOB = "The folder is not up to date; mesh service jobs says why.";
+
     private final FollowTable table;
-    private final FolderFollows folders;
+    private final FolderTable folders;
     private final Function<String, Optional<String>> addresses;
     private final Function<FollowSpec, Optional<Bytes32>> zones;
 
@@ -36,7 +40,7 @@ public final class FollowList implements FollowedLabels {
      */
     FollowList(
             FollowTable table,
-            FolderFollows folders,
+            FolderTable folders,
             Function<String, Optional<String>> addresses,
             Function<FollowSpec, Optional<Bytes32>> zones) {
         this.table = table;
@@ -47,14 +51,15 @@ public final class FollowList implements FollowedLabels {
 
     /** Returns all follows in the order of their names. A site or seed comes before the folders of the same name. */
     public List<FollowJson> all() {
-        return Stream.concat(statuses().map(this::describe), folders.all())
+        return statuses()
+                .map(this::describe)
                 .sorted(Comparator.comparing(FollowJson::name)
                         .thenComparing(it -> Objects.requireNonNullElse(it.jobId(), "")))
                 .toList();
     }
 
     private Stream<FollowStatus> statuses() {
-        return Stream.concat(table.statuses().stream(), folders.table.statuses().stream());
+        return Stream.concat(table.statuses().stream(), folders.statuses().stream());
     }
 
     public FollowJson describe(FollowStatus follow) {
@@ -107,9 +112,30 @@ public final class FollowList implements FollowedLabels {
                                 ? null
                                 : follow.spec().link().isPresent())
                 .jobId(follow.folder().map(FollowStatus.Folder::jobId).orElse(null));
+        if (follow.isShared()) {
+            // The read-only token can read this list, and must learn neither a shared folder's content nor the names of
+            // its files.
+            described = described
+                    .wanted(null)
+                    .running(null)
+                    .previous(null)
+                    .problem(problem.map(_ -> SEE_JOB).orElse(null))
+                    .lookupProblem(status.lookupProblem().map(_ -> SEE_JOB).orElse(null));
+        }
         return follow.folder().filter(FollowStatus.Folder::silent).isPresent()
-                ? FolderFollows.silenced(described)
+                ? silenced(described)
                 : described.build();
+    }
+
+    /** A command that was killed stays listed as failed, because its folder is no longer updated. */
+    private static FollowJson silenced(FollowJsonBuilder follow) {
+        FollowJson it = follow.build();
+        String stopped = "The command that writes the folder no longer runs; start it again, or run mesh capsule stop "
+                + it.name() + ".";
+        return follow.state(JsonEnums.text(FollowJson.State.FAILED))
+                .problem(Objects.requireNonNullElse(it.problem(), stopped))
+                .problemCode(Objects.requireNonNullElse(it.problemCode(), ErrorCodes.CONFLICT))
+                .build();
     }
 
     private static @Nullable FollowedVersionJson version(Optional<Release> release) {
@@ -124,8 +150,8 @@ public final class FollowList implements FollowedLabels {
     /** If several follows have the same label, a site or seed decides before a folder. */
     @Override
     public Optional<Followed> find(Bytes32 zoneHash, Label label) {
-        Stream<Followed> own = statuses()
-                .filter(it -> it.spec().name().label().equals(label))
+        return statuses()
+                .filter(it -> !it.isShared() && it.spec().name().label().equals(label))
                 .filter(it -> it.rollout().state().seen().zone().equals(zoneHash)
                         || (it.folder().isEmpty() && zones.apply(it.spec()).equals(Optional.of(zoneHash))))
                 .map(it -> new Followed(
@@ -134,8 +160,8 @@ public final class FollowList implements FollowedLabels {
                                 .accepted()
                                 .filter(release -> release.zone().equals(zoneHash))
                                 .map(Release::capsule),
-                        problemForBrowsers(it)));
-        return Stream.concat(own, folders.following(zoneHash, label)).findFirst();
+                        problemForBrowsers(it)))
+                .findFirst();
     }
 
     /** A folder's problem may name local files, so it is left out. */

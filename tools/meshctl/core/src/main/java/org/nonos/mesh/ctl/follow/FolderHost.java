@@ -2,7 +2,6 @@ package org.nonos.mesh.ctl.follow;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -16,22 +15,15 @@ import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.install.InstallFailure;
 import org.nonos.mesh.install.writer.WriterRequest;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutDriver;
-import org.nonos.mesh.zone.rollout.RolloutEffect;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
-import org.nonos.mesh.zone.rollout.RolloutHost;
 import org.nonos.mesh.zone.rollout.RolloutInput;
-import org.nonos.mesh.zone.rollout.RolloutPolicy;
 import org.nonos.mesh.zone.rollout.RolloutState;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
-import org.nonos.mesh.zone.rollout.Sighting;
 
-/** Does a rollout driver's work with an {@link Installer} and the user's hooks, and translates the failures. */
-final class FolderHost implements RolloutHost {
-
-    /** Each lookup has the folder checked too, which is often enough for a shared folder. */
-    private static final long SHARED_RECHECK_MILLIS = Duration.ofHours(6).toMillis();
+/** Takes the steps of a {@link NodeDriver} with an {@link Installer} and the user's hooks, and translates the failures. */
+final class FolderHost {
 
     /** Carries a checked exception through the driver. */
     private static final class Aborted extends RuntimeException {
@@ -53,9 +45,7 @@ final class FolderHost implements RolloutHost {
     }
 
     final boolean release;
-    final FolderDriver driver;
-    /** This is present if the folder follows a label, and is then also its driver. */
-    final Optional<NodeDriver> node;
+    final NodeDriver node;
 
     private final FolderRollout rollout;
     private final FolderRollout.Parts parts;
@@ -66,8 +56,9 @@ final class FolderHost implements RolloutHost {
     private final RolledBack rolledBack;
     private final InterruptedStarts starts;
     private final SuccessorTrial trial;
-    private final Optional<ServiceWatch> watch;
+    private final ServiceWatch watch;
     private RolloutState latest;
+    private boolean switched;
     private Optional<String> told = Optional.empty();
 
     /** @param release whether the folder follows capsules, and not a shared folder */
@@ -81,33 +72,24 @@ final class FolderHost implements RolloutHost {
         this.hooks = new HookRunner(parts, release, this::watchLabel, "hook-process");
         this.starts = new InterruptedStarts(folder, parts.terms().hooks());
         this.rolledBack = new RolledBack(folder, parts.terms().hooks());
-        // The node, and not the command, knows whether it is metered, so the command allows for the longer pauses.
-        long staleMillis = Math.max(
-                RolloutPolicy.staleMillis(true), 3 * parts.terms().every().toMillis());
-        RolloutDriver local = new RolloutDriver(
-                state,
-                new RolloutPolicy(parts.terms().delay(), false, SHARED_RECHECK_MILLIS, staleMillis),
-                this,
-                parts.clocks(),
-                parts.random());
-        this.node = release ? Optional.of(new NodeDriver(parts, this, local.status())) : Optional.empty();
-        this.driver = node.isPresent() ? node.get() : new FolderDriver.Local(local);
-        this.installer = node.isPresent()
+        this.node = new NodeDriver(
+                parts, this, RolloutStatus.stored(state, parts.clocks().get()));
+        this.installer = release
                 ? new ReleaseInstaller(
                         parts,
-                        node.get(),
+                        node,
                         !rollout.required().isEmpty(),
                         new HookRunner(parts, true, this::watchLabel, "check-process"),
                         it -> LabelReads.readOf(
                                 it, rollout.newest(), latest.seen().expiresAtMillis()))
-                : new SharedInstaller(folder, parts.source(), rollout::newest, parts.listener());
+                : new SharedInstaller(folder, parts.source(), rollout::newestOfNode, parts.listener());
         this.trial = new SuccessorTrial(installer, parts.listener());
-        this.watch = node.map(it -> new ServiceWatch(parts, it, hooks));
+        this.watch = new ServiceWatch(parts, node, hooks);
     }
 
     /** Does all the work that is due, and returns the milliseconds until more will be. */
     long work() throws IOException, InterruptedException {
-        return watch.isPresent() ? watch.get().after(this::takeSteps) : takeSteps();
+        return watch.after(this::takeSteps);
     }
 
     void tidy() {
@@ -128,7 +110,7 @@ final class FolderHost implements RolloutHost {
     private void tellWarning() {
         if (!warning().equals(told)) {
             told = warning();
-            node.ifPresent(it -> it.tell(new WriterRequest.Warn(told)));
+            node.tell(new WriterRequest.Warn(told));
         }
     }
 
@@ -136,7 +118,7 @@ final class FolderHost implements RolloutHost {
         try {
             long idleMillis = 0;
             while (idleMillis == 0) {
-                idleMillis = driver.advance();
+                idleMillis = node.advance();
             }
             tellWarning();
             return idleMillis;
@@ -148,44 +130,30 @@ final class FolderHost implements RolloutHost {
         }
     }
 
-    @Override
-    public Sighting lookUp() {
-        return call(rollout::lookUpAgain);
-    }
-
     private void watchLabel() {
-        node.ifPresent(it -> it.tell(new WriterRequest.LookUp(false)));
+        node.tell(new WriterRequest.LookUp(false));
     }
 
-    @Override
-    public void store(RolloutState state) {
+    void store(RolloutState state) {
         latest = state;
         rollout.store(release, state);
     }
 
-    @Override
-    public void keep(RolloutEffect.Keep copies) {
+    void discardUnless(Optional<Bytes32> next) {
         run(() -> {
-            installer.discardUnless(copies.next());
+            installer.discardUnless(next);
             rolledBack.forgetUnlessAmong(latest.releases());
         });
     }
 
-    @Override
-    public Optional<Release.Details> judge(Release running) {
+    Optional<Release.Details> judge(Release running) {
         return call(() -> {
             folder.recover();
             return installer.judge(running);
         });
     }
 
-    @Override
-    public long inspect(Release waiting) {
-        throw new IllegalStateException("a shared folder has only its newest version");
-    }
-
-    @Override
-    public Release.Details prepare(Release next, BooleanSupplier wanted) {
+    Release.Details prepare(Release next, BooleanSupplier wanted) {
         return call(() -> {
             Optional<String> cause = rolledBack.causeOf(next);
             if (cause.isPresent()) {
@@ -200,17 +168,20 @@ final class FolderHost implements RolloutHost {
         });
     }
 
-    @Override
-    public void switchTo(Release next, long sinceMillis) {
+    void switchTo(Release next) {
         run(() -> installer.switchTo(next));
+        switched = true;
         store(latest);
     }
 
-    /** A version that is about to be replaced is not worth a run of the hook, unless it is the one to go back to. */
-    @Override
-    public void activate(Release running, long sinceMillis) {
-        RolloutStatus status = driver.status();
-        if (hasSuccessor(Optional.of(running))
+    /**
+     * A version that is about to be replaced is not worth a run of the hook, unless it is the one to go back to. A shared folder may
+     * change during every download, so its hook follows each switch.
+     */
+    void activate(Release running) {
+        RolloutStatus status = node.status();
+        if ((release || !switched)
+                && hasSuccessor(Optional.of(running))
                 && status.lastFailure().isEmpty()
                 && (!folder.isAtomic() || hooks.wasSuperseded() || call(() -> starts.hasFailed(running)))) {
             return;
@@ -264,7 +235,7 @@ final class FolderHost implements RolloutHost {
     /** Starts the release that has been put back. If that fails too, the core has the hook tried again, as after any failure. */
     private void restart(Release failed) throws IOException, InterruptedException {
         Optional<Release> restored = LabelReads.installed(folder, latest);
-        driver.report(new RolloutInput.RolledBack(failed, restored));
+        node.report(new RolloutInput.RolledBack(failed, restored));
 
         try {
             exec(restored, true);
@@ -291,16 +262,16 @@ final class FolderHost implements RolloutHost {
         if (!hasSuccessor(present)) {
             return false;
         }
-        Release next = driver.status().next().orElseThrow();
+        Release next = node.status().next().orElseThrow();
         return call(() -> trial.passes(
                 next,
                 () -> !hooks.hasEnded()
-                        && driver.status().next().filter(next::isSame).isPresent()));
+                        && node.status().next().filter(next::isSame).isPresent()));
     }
 
     /** Returns whether another release is due that has a chance to run. */
     private boolean hasSuccessor(Optional<Release> present) {
-        RolloutStatus status = driver.status();
+        RolloutStatus status = node.status();
         return status.next()
                         .filter(it -> present.filter(it::isSame).isEmpty()
                                 && rolledBack.causeOf(it).isEmpty())
@@ -308,16 +279,6 @@ final class FolderHost implements RolloutHost {
                 && status.lastFailure()
                         .filter(it -> it.kind() != RolloutFailure.Kind.TRANSIENT)
                         .isEmpty();
-    }
-
-    @Override
-    public void withdraw() {
-        // The command serves nothing, and the files stay for whatever the user has started from them.
-    }
-
-    @Override
-    public void log(RolloutEffect.Event event) {
-        // The command prints each switch with its outcome, and each failure from the status.
     }
 
     private void run(Action action) {

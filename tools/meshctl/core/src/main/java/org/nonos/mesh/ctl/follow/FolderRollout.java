@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.approval.PolicyName;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -30,8 +29,8 @@ import org.nonos.mesh.zone.rollout.RolloutStatus;
 import org.nonos.mesh.zone.rollout.Sighting;
 
 /**
- * Finds out what a name stands for, and keeps one folder at its version. The node runs the follow of a label, whereas this class looks
- * a shared folder up. One thread uses it, and any thread may ask for its status.
+ * Finds out what a name stands for, and attaches one folder to the node, which then runs its follow. One thread uses it, and any thread
+ * may ask for its status.
  */
 public final class FolderRollout {
     /** A listener is told what the user should see. */
@@ -41,8 +40,8 @@ public final class FolderRollout {
 
         void note(String sentence);
 
-        /** The folder has turned out to follow a label, and the node is about to take the follow over. */
-        default void attaching() {}
+        /** A temporary node runs the follow of a shared folder from now on, because the user's own node cannot reach it. */
+        default void detoured() {}
 
         /** The folder has followed this label until now, and follows another one from now on. */
         default void left(String label) {}
@@ -54,8 +53,7 @@ public final class FolderRollout {
             FollowSource source,
             FolderTerms terms,
             Listener listener,
-            Supplier<Clocks> clocks,
-            RandomGenerator random) {}
+            Supplier<Clocks> clocks) {}
 
     private static final String LABEL_FILE = "label";
 
@@ -143,22 +141,37 @@ public final class FolderRollout {
     }
 
     public RolloutStatus status() {
-        return host.driver.status();
+        return host.node.status();
     }
 
-    /** Returns whether the node runs the follow, and so reads the label by itself. */
+    /** Returns whether the node runs the follow, and so reads the name by itself. */
     public boolean isAttached() {
-        return host.node.filter(it -> it.loss().isEmpty()).isPresent();
+        return loss().isEmpty();
     }
 
-    /** Returns why the node does not run the follow of a label. The next {@link #lookUp} attaches the folder again. */
+    /** Returns why the node does not run the follow. The next {@link #lookUp} attaches the folder again. */
     public Optional<CtlFailure> loss() {
-        return host.node.flatMap(NodeDriver::loss);
+        return host.node.loss();
+    }
+
+    /**
+     * Returns whether the next {@link #lookUp} chooses the node of a shared folder anew. Only the command may dial a link's addresses,
+     * and it returns to the user's own node as soon as that reaches the folder.
+     */
+    public boolean mayNeedOtherNode() {
+        return !host.release
+                && (parts.source().isDetour()
+                        || status().lookupProblem()
+                                .filter(it -> it.kind() == RolloutFailure.Kind.TRANSIENT
+                                        && !it.sentence()
+                                                .equals(RolloutFailure.unconfirmed()
+                                                        .sentence()))
+                                .isPresent());
     }
 
     /** Waits for at most this long until the node has news. */
     public void awaitNode(long millis) {
-        host.node.ifPresent(it -> it.tell(new WriterRequest.Await(millis)));
+        host.node.tell(new WriterRequest.Await(millis));
     }
 
     /**
@@ -168,8 +181,8 @@ public final class FolderRollout {
      */
     public void lookUp(boolean expectsNoNews) throws IOException, InterruptedException {
         try {
-            if (isAttached()) {
-                host.node.orElseThrow().tell(new WriterRequest.LookUp(expectsNoNews));
+            if (isAttached() && !mayNeedOtherNode()) {
+                host.node.tell(new WriterRequest.LookUp(expectsNoNews));
             } else {
                 accept(parts.source().read(expectsNoNews));
             }
@@ -178,7 +191,7 @@ public final class FolderRollout {
             lookupFailed(failure);
             throw failure;
         } finally {
-            host.driver.report(new RolloutInput.Recheck());
+            host.node.report(new RolloutInput.Recheck());
         }
     }
 
@@ -193,23 +206,24 @@ public final class FolderRollout {
             host = open(release, RolloutState.EMPTY);
         }
         Sighting sighting = LabelReads.sightingOf(read, parts.source().label());
-        if (release) {
-            if (!labelChecked && sighting.companion().isPresent() && required.isEmpty()) {
-                parts.listener()
-                        .note(
-                                "the label carries approvals, but this folder does not check them; add --require approved:POLICY if it should");
-            }
-            attach();
+        if (release && !labelChecked && sighting.companion().isPresent() && required.isEmpty()) {
+            parts.listener()
+                    .note(
+                            "the label carries approvals, but this folder does not check them; add --require approved:POLICY if it should");
         }
-        host.driver.report(new RolloutInput.Sighted(sighting));
+        attach(release);
+        host.node.report(new RolloutInput.Sighted(sighting));
     }
 
-    private void attach() throws IOException {
-        labelChecked = true;
-        host = open(true, status().state());
-        adoptLabel();
-        parts.listener().attaching();
-        host.node.orElseThrow().attach(required);
+    private void attach(boolean release) throws IOException {
+        host = open(release, status().state());
+        if (release) {
+            labelChecked = true;
+            adoptLabel();
+        } else if (parts.source().isDetour()) {
+            parts.listener().detoured();
+        }
+        host.node.attach(required);
     }
 
     /** The releases that wait under an earlier label must not run, because the present label may never have named them. */
@@ -245,15 +259,13 @@ public final class FolderRollout {
                 .map(_ -> before);
     }
 
-    /** Reads a shared folder's link in the middle of other work. */
-    Sighting lookUpAgain() throws IOException, InterruptedException {
-        ReadJson read = parts.source().read(false);
-        if (host.release != (read.knownKind() == ReadJson.Kind.CAPSULE)) {
-            throw new CtlFailure(
-                    ExitCode.TRY_LATER, "the name now stands for something else; the next round looks at it");
+    /** Returns the last read of a shared folder, whether the command or the node has made it. */
+    Optional<ReadJson> newestOfNode() throws IOException {
+        Optional<String> readId = host.node.readId();
+        if (readId.isPresent() && !readId.equals(newest.map(ReadJson::readId))) {
+            admit(parts.source().show(readId.get()), false);
         }
-        admit(read, host.release);
-        return LabelReads.sightingOf(read, parts.source().label());
+        return newest;
     }
 
     /** Returns the last read that has succeeded. */
@@ -286,7 +298,7 @@ public final class FolderRollout {
         }
         if (!release
                 && (parts.terms().hooks().health().isPresent()
-                        || parts.source().subject().rolling())) {
+                        || parts.source().subject(false).rolling())) {
             throw new CtlFailure(
                     ExitCode.USAGE,
                     "--health and --rolling apply only to a label that names capsules; leave them out for a shared folder");
@@ -296,12 +308,14 @@ public final class FolderRollout {
                     ExitCode.USAGE,
                     "--persist applies only to a label that names capsules; a shared folder keeps the files that you add");
         }
-        if (!release && parts.source().subject().listed()) {
+        if (!release && parts.source().subject(false).listed()) {
             throw new CtlFailure(
                     ExitCode.USAGE,
                     "--listed applies only to a label that names capsules; leave it out for a shared folder");
         }
-        if (!release && newest.isEmpty() && parts.source().subject().reportAs().isPresent()) {
+        if (!release
+                && newest.isEmpty()
+                && parts.source().subject(false).reportAs().isPresent()) {
             parts.listener()
                     .note("--report applies only to a label that names capsules; leave it out for a shared folder");
         }
@@ -313,18 +327,20 @@ public final class FolderRollout {
         // The node goes on looking, and tells the publisher why this server waits. A mistyped label must change
         // nothing.
         boolean expectsRelease = host.release
-                || (!folder.hasVersion() && parts.source().subject().reportAs().isPresent() && folder.expectsVersion());
-        if (expectsRelease
+                || (!folder.hasVersion()
+                        && parts.source().subject(false).reportAs().isPresent()
+                        && folder.expectsVersion());
+        if ((expectsRelease ? leftLabel().isEmpty() : folder.hasVersion())
                 && failure.exitCode() != ExitCode.UNREACHABLE
-                && leftLabel().isEmpty()) {
-            attach();
+                && !isAttached()) {
+            attach(expectsRelease);
         }
         RolloutState.Seen seen = status().state().seen();
         if (NodeRefusal.hasCode(failure, RefusalCode.UNKNOWN_NAME)) {
-            host.driver.report(new RolloutInput.Sighted(
+            host.node.report(new RolloutInput.Sighted(
                     new Sighting(seen.zone(), seen.version(), 0, seen.expiresAtMillis(), Optional.empty(), false)));
         }
-        host.driver.report(new RolloutInput.LookupFailed(FolderHost.failureOf(failure, false)));
+        host.node.report(new RolloutInput.LookupFailed(FolderHost.failureOf(failure, false)));
     }
 
     /** Does all the work that is due, and returns the milliseconds until more will be. The status then says what has failed. */
@@ -344,7 +360,7 @@ public final class FolderRollout {
 
     /** Returns a failure of the status as the command has caught it, or as a refusal of the node if the node has found it. */
     public CtlFailure causeOf(RolloutFailure failure) {
-        return host.node.map(it -> it.originalOf(failure)).orElse(failure).getCause() instanceof CtlFailure cause
+        return host.node.originalOf(failure).getCause() instanceof CtlFailure cause
                 ? cause
                 : NodeRefusal.of(failure.code(), failure.sentence());
     }

@@ -27,6 +27,12 @@ public interface FollowSource {
      */
     ReadJson read(boolean expectsNoNews) throws IOException, InterruptedException;
 
+    /** Describes a read that the node has opened. */
+    ReadJson show(String readId);
+
+    /** Returns whether the last lookup has needed a temporary node although the user's own one runs. */
+    boolean isDetour();
+
     /** Returns the files of a shared folder. */
     VersionSource files(ReadJson read);
 
@@ -39,8 +45,9 @@ public interface FollowSource {
     /** Returns the followed label if the name is one label of a zone. It asks no node. */
     Optional<Label> label();
 
-    WriterRequest.Subject subject();
+    /** @param shared whether the name has turned out to stand for a shared folder */
+    WriterRequest.Subject subject(boolean shared);
 
-    /** Sends a request to the node's follow of the label. */
+    /** Sends a request to the node's follow. */
     WriterReply ask(WriterRequest request);
 }

@@ -17,20 +17,18 @@ import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutEffect;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
-import org.nonos.mesh.zone.rollout.RolloutHost;
 import org.nonos.mesh.zone.rollout.RolloutInput;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
 import org.nonos.mesh.zone.rollout.Work;
 
 /**
- * Takes the steps that the node's follow of a label hands to its folder, and stores what the folder must remember. After a failed call
+ * Takes the steps that the node's follow hands to its folder, and stores what the folder must remember. After a failed call
  * nobody knows what the node has done, so this object then stays lost, and a new one attaches with what the folder holds.
  */
-final class NodeDriver implements FolderDriver {
+final class NodeDriver {
     private final FolderRollout.Parts parts;
-    private final RolloutHost host;
+    private final FolderHost host;
     private final Path ledgerFile;
     private byte[] storedLedger;
     private volatile RolloutStatus status;
@@ -41,10 +39,11 @@ final class NodeDriver implements FolderDriver {
 
     private Optional<Bytes32> admitted = Optional.empty();
     private long asked;
+    private Optional<String> readId = Optional.empty();
     private Optional<String> waitsFor = Optional.empty();
 
     /** @param stored is the status until the node has given one */
-    NodeDriver(FolderRollout.Parts parts, RolloutHost host, RolloutStatus stored) throws IOException {
+    NodeDriver(FolderRollout.Parts parts, FolderHost host, RolloutStatus stored) throws IOException {
         this.parts = parts;
         this.host = host;
         this.status = stored;
@@ -62,7 +61,7 @@ final class NodeDriver implements FolderDriver {
     void attach(List<String> required) {
         loss = Optional.empty();
         tell(new WriterRequest.Attach(
-                parts.source().subject(),
+                parts.source().subject(!host.release),
                 required,
                 parts.terms().delay(),
                 parts.terms().every().toMillis(),
@@ -75,18 +74,21 @@ final class NodeDriver implements FolderDriver {
         return asked;
     }
 
+    /** Returns the node's latest read of a shared folder, if it has made one. */
+    Optional<String> readId() {
+        return readId;
+    }
+
     /** Returns why the node does not run this follow. */
     Optional<CtlFailure> loss() {
         return loss;
     }
 
-    @Override
-    public RolloutStatus status() {
+    RolloutStatus status() {
         return status;
     }
 
-    @Override
-    public void report(RolloutInput input) {
+    void report(RolloutInput input) {
         tell(new WriterRequest.Report(input));
     }
 
@@ -99,12 +101,12 @@ final class NodeDriver implements FolderDriver {
         }
     }
 
-    @Override
-    public long advance() {
+    /** Takes one step if one is due, and returns the milliseconds until it should be called again. */
+    long advance() {
         Optional<WriterReply> reply = tell(new WriterRequest.Advance());
         Optional<Work> work = reply.flatMap(WriterReply::work);
         try {
-            host.keep(new RolloutEffect.Keep(status.next().map(Release::capsule), Optional.empty(), Optional.empty()));
+            host.discardUnless(status.next().map(Release::capsule));
         } catch (RolloutFailure _) {
             // What cannot be discarded now is discarded before the next release is staged.
         }
@@ -125,8 +127,8 @@ final class NodeDriver implements FolderDriver {
                     return new RolloutInput.Approved(host.prepare(
                             release, () -> status.next().filter(release::isSame).isPresent()));
                 }
-                case SWITCH -> host.switchTo(release, status.state().sinceMillis());
-                case ACTIVATE -> host.activate(release, status.state().sinceMillis());
+                case SWITCH -> host.switchTo(release);
+                case ACTIVATE -> host.activate(release);
                 case INSPECT, LOOK_UP -> throw new IllegalStateException("only the node takes this step");
             }
             return new RolloutInput.Done();
@@ -185,6 +187,7 @@ final class NodeDriver implements FolderDriver {
         }
         status = reply.status();
         asked = reply.asked();
+        readId = reply.readId();
         if (reply.failure().isEmpty() && !reply.waitsFor().equals(waitsFor)) {
             waitsFor = reply.waitsFor();
             waitsFor.map(PeerText::plain).ifPresent(parts.listener()::note);

@@ -3,8 +3,9 @@ package org.nonos.mesh.ctl.follow;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.install.FollowOutcome;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -16,19 +17,19 @@ import org.nonos.mesh.zone.rollout.Release;
  *
  * @param newest returns the last read, if one has succeeded; no older version can be downloaded
  */
-record SharedInstaller(
-        FollowedFolder folder,
-        FollowSource source,
-        Supplier<Optional<ReadJson>> newest,
-        FolderRollout.Listener listener)
+record SharedInstaller(FollowedFolder folder, FollowSource source, Reads newest, FolderRollout.Listener listener)
         implements Installer {
+    @FunctionalInterface
+    interface Reads {
+        Optional<ReadJson> get() throws IOException;
+    }
+
     /** An update to the same version restores missing files, and deletes old copies of replaced ones. */
     @Override
     public Optional<Release.Details> judge(Release release) throws IOException, InterruptedException {
-        if (newest.get()
-                .filter(it -> LabelReads.contentOf(it).equals(release.capsule()))
-                .isPresent()) {
-            switchTo(release);
+        Optional<ReadJson> read = readOf(release);
+        if (read.isPresent()) {
+            update(read.get());
         }
         return Optional.of(Release.Details.UNKNOWN);
     }
@@ -40,7 +41,16 @@ record SharedInstaller(
 
     @Override
     public void switchTo(Release release) throws IOException, InterruptedException {
-        ReadJson read = newest.get().orElseThrow();
+        // A version that has just overtaken this one must wait for its own delay.
+        update(readOf(release)
+                .orElseThrow(() -> new CtlFailure(ExitCode.TRY_LATER, "the owner has shared a new version meanwhile")));
+    }
+
+    private Optional<ReadJson> readOf(Release release) throws IOException {
+        return newest.get().filter(it -> LabelReads.contentOf(it).equals(release.capsule()));
+    }
+
+    private void update(ReadJson read) throws IOException, InterruptedException {
         FollowOutcome outcome = folder.update(read, source.files(read));
         listener.checked(read, outcome);
         Installer.requireComplete(outcome);

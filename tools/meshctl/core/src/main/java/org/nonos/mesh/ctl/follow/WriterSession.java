@@ -33,14 +33,14 @@ public final class WriterSession {
 
     private record Open(NodeClient client, String id) {
         WriterReply ask(WriterRequest request) {
-            return client.sendIfFound(FollowApi.askAsWriter(
-                                    id, new WriterMessageJson(WriterCodec.VERSION, WriterCodec.write(request)))
-                            .timeout(request instanceof WriterRequest.Fetch ? FETCH_TIMEOUT : TIMEOUT))
-                    .flatMap(it -> WriterCodec.read(it.message(), WriterReply.class))
+            WriterMessageJson reply = client.send(
+                    FollowApi.askAsWriter(id, new WriterMessageJson(WriterCodec.VERSION, WriterCodec.write(request)))
+                            .timeout(request instanceof WriterRequest.Fetch ? FETCH_TIMEOUT : TIMEOUT));
+            return WriterCodec.read(reply.message(), WriterReply.class)
                     .orElseThrow(
                             () -> new CtlFailure(
                                     ExitCode.FAILED,
-                                    "the node is too old to follow a label for this command; upgrade it, or restart it if it has been upgraded"));
+                                    "the node's reply cannot be read; restart the node and the command if mesh has been upgraded"));
         }
     }
 
@@ -57,7 +57,7 @@ public final class WriterSession {
             close();
             open = Optional.of(new Open(clients.get(), UUID.randomUUID().toString()));
         }
-        return open.orElseThrow(() -> new CtlFailure(ExitCode.TRY_LATER, "the node follows no label for this folder"))
+        return open.orElseThrow(() -> new CtlFailure(ExitCode.TRY_LATER, "the node does not follow this folder"))
                 .ask(request);
     }
 

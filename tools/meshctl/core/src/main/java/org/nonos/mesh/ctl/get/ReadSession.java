@@ -49,6 +49,7 @@ public final class ReadSession implements AutoCloseable {
     private final SlowNotice slow = new SlowNotice();
     private @Nullable Boolean direct;
     private String routeNote = "";
+    private String newcomerText = "";
     private boolean following;
     private boolean recheck;
     private @Nullable TemporaryNode temporary;
@@ -114,6 +115,16 @@ public final class ReadSession implements AutoCloseable {
     public NodeClient reconnect() {
         use(newClient());
         return client();
+    }
+
+    /** Returns the target as the chosen node knows it. A temporary node has no petnames. */
+    public String typed() {
+        return temporary != null ? newcomerText : target.text();
+    }
+
+    /** Returns whether a temporary node is in use although the user's own one runs. */
+    public boolean isDetour() {
+        return temporary != null && !own.isStopped();
     }
 
     /** Chooses a node without a lookup. Returns whether it is the user's own. */
@@ -220,6 +231,7 @@ public final class ReadSession implements AutoCloseable {
     }
 
     private Answer<ReadJson> openAsNewcomer(String text) {
+        newcomerText = text;
         try {
             return lookUpAfterStart(text);
         } catch (CtlFailure e) {

@@ -3,10 +3,8 @@ package org.nonos.mesh.ctl.job;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.NoContent;
-import org.nonos.mesh.admin.follow.FolderReportJson;
 import org.nonos.mesh.admin.follow.FollowApi;
 import org.nonos.mesh.admin.follow.ReportApi;
 import org.nonos.mesh.admin.zone.JobApi;
@@ -28,7 +26,7 @@ public final class JobReport implements AutoCloseable {
     private final Thread hook = new Thread(this::end);
     private JobJson status;
     private boolean ended;
-    private Optional<Supplier<Optional<FolderReportJson>>> folder = Optional.empty();
+    private boolean ownsFolder;
 
     private JobReport(OwnNode node, Job job, boolean kept) {
         this.node = node;
@@ -64,9 +62,14 @@ public final class JobReport implements AutoCloseable {
         return !before.equals(status.problem());
     }
 
-    /** Adds a followed folder to the node's list of follows. The supplier is asked for each report, on any thread. */
-    public synchronized void describe(Supplier<Optional<FolderReportJson>> report) {
-        folder = Optional.of(report);
+    /** Notes that this command has the job's folder, so that the folder's entry in the list of follows is its own. */
+    public synchronized void ownFolder() {
+        ownsFolder = true;
+    }
+
+    /** Takes the job's folder off the node's list of follows. */
+    public void unlistFolder() {
+        send(node, FollowApi.removeFolder(job.id()));
     }
 
     /** Stores why a kept job has ended on purpose, so that the node does not start it again. */
@@ -95,10 +98,9 @@ public final class JobReport implements AutoCloseable {
         report();
     }
 
-    public synchronized void report() {
+    private synchronized void report() {
         if (!ended) {
             send(node, JobApi.report(status));
-            folder.flatMap(Supplier::get).ifPresent(it -> send(node, FollowApi.reportFolder(job.id(), it)));
         }
     }
 
@@ -140,8 +142,8 @@ public final class JobReport implements AutoCloseable {
             } else if (stored.get().hasEnded()) {
                 send(node, JobApi.report(jobs.status(stored.get(), "")));
             }
-            if (folder.isPresent() && stored.map(Job::hasEnded).orElse(true)) {
-                send(node, FollowApi.removeFolder(job.id()));
+            if (ownsFolder && stored.map(Job::hasEnded).orElse(true)) {
+                unlistFolder();
             }
         }
         ended = true;

@@ -3,7 +3,6 @@ package org.nonos.mesh.ctl.command.share;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -20,7 +19,6 @@ import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.command.capsule.ReportOption;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.file.TextInput;
-import org.nonos.mesh.ctl.follow.FolderReports;
 import org.nonos.mesh.ctl.follow.FolderRollout;
 import org.nonos.mesh.ctl.follow.FolderTerms;
 import org.nonos.mesh.ctl.get.DialConsent;
@@ -264,12 +262,10 @@ public final class FollowCommand implements Callable<Integer> {
         Job running = job.supervised ? job.stored(node, asJob(target).id()) : asJob(target);
         try (JobReport report = job.report(node, running)) {
             try {
-                FolderReports reports = new FolderReports(running.id());
                 follow(target, terms, Optional.of(report), rounds -> {
                     opened = true;
-                    report.describe(() -> reports.of(rounds.rollout()));
-                    report.report();
-                    rounds.repeat(every, live, report);
+                    report.ownFolder();
+                    rounds.repeat(every, report);
                 });
             } catch (JobEnded e) {
                 // The user may have kept another link for this folder since this process was started.
@@ -355,7 +351,8 @@ public final class FollowCommand implements Callable<Integer> {
                 reporting.reportAs(asJob(target)),
                 reporting.replica,
                 updates.rolling,
-                updates.listed);
+                updates.listed,
+                false);
     }
 
     private void lastReportFailed(String cause) {
@@ -410,14 +407,13 @@ public final class FollowCommand implements Callable<Integer> {
                         source,
                         terms,
                         printed,
-                        () -> new Clocks(System.currentTimeMillis(), System.nanoTime() / 1_000),
-                        new SecureRandom()));
+                        () -> new Clocks(System.currentTimeMillis(), System.nanoTime() / 1_000)));
                 source.writer()
                         .during(
-                                () -> rounds.run(new FollowRounds(folder, session, rollout, printed)),
+                                () -> rounds.run(new FollowRounds(folder, rollout, printed)),
                                 ReportOption.silentAfter(once, job.keep, every),
                                 () -> job.abandon(node, asJob(target)))
-                        .filter(_ -> source.subject().reportAs().isPresent())
+                        .filter(_ -> reporting.isGiven())
                         .ifPresent(this::lastReportFailed);
                 return true;
             } catch (IOException | UncheckedIOException | CtlFailure | InstallFailure e) {

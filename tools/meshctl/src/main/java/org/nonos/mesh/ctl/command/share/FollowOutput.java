@@ -89,9 +89,8 @@ final class FollowOutput implements FolderRollout.Listener {
     }
 
     @Override
-    public void attaching() {
-        // This waits for a report on a shared folder, which would take the label off the list if it came later.
-        report.ifPresent(JobReport::report);
+    public void detoured() {
+        report.ifPresent(JobReport::unlistFolder);
     }
 
     @Override

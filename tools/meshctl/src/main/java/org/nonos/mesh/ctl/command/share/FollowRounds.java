@@ -1,21 +1,14 @@
 package org.nonos.mesh.ctl.command.share;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.admin.zone.NewsJson;
-import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.client.RefusalCode;
@@ -24,38 +17,41 @@ import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.install.FollowedFolder;
+import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.follow.FollowPause;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
 import org.nonos.mesh.zone.rollout.RolloutStatus;
 
-/** Gives a {@link FolderRollout} its lookups and its time, and decides which failures end the command. */
+/** Gives a {@link FolderRollout} its time, and decides which failures end the command. */
 final class FollowRounds {
     /** While {@code --once} waits for a delay, it reads the label this often, in case the version is taken back. */
     private static final long WATCH_MILLIS = Duration.ofMinutes(10).toMillis();
 
     private static final long RECONNECT_MILLIS = 3_000;
 
+    /** The command's own lookups are repeated after these pauses until a node has the follow. */
+    private static final Backoff RETRIES =
+            new Backoff(5_000, Duration.ofMinutes(20).toMillis());
+
     /** A waiting publisher asks for a fresh report just after a switch, and deleting an old release must not delay the answer. */
     private static final Duration TIDYING_PAUSE = Duration.ofSeconds(1);
 
     private final FollowedFolder folder;
-    private final ReadSession session;
     private final FolderRollout rollout;
     private final FollowOutput output;
     private Optional<RolloutFailure> handled = Optional.empty();
     private Optional<ReadJson> lastRead = Optional.empty();
     private Optional<Polling> untidySince = Optional.empty();
+    private String handledLookups = "";
     private String lookupWarning = "";
     private String lossWarning = "";
     private String workWarning = "";
     private Optional<String> warned = Optional.empty();
     private Optional<CtlFailure> lookupFailure = Optional.empty();
 
-    FollowRounds(FollowedFolder folder, ReadSession session, FolderRollout rollout, FollowOutput output) {
+    FollowRounds(FollowedFolder folder, FolderRollout rollout, FollowOutput output) {
         this.folder = folder;
-        this.session = session;
         this.rollout = rollout;
         this.output = output;
     }
@@ -73,11 +69,18 @@ final class FollowRounds {
         rollout.lookUp(false);
         boolean confirmed = rollout.newest().orElseThrow().confirmed();
         Polling sinceLookup = new Polling();
+        boolean mayAttachAgain = !rollout.followsReleases();
         while (true) {
             output.noteWaiting(rollout.status());
             long idleMillis = rollout.work();
             rollout.tidy();
             RolloutStatus status = rollout.status();
+            if (rollout.loss().isPresent() && mayAttachAgain && output.hasReported()) {
+                // The download of a shared folder outlasts a restart of the node, and the hook has yet to run.
+                mayAttachAgain = false;
+                rollout.lookUp(false);
+                continue;
+            }
             if (rollout.loss().isPresent()) {
                 throw rollout.loss().get();
             }
@@ -114,49 +117,41 @@ final class FollowRounds {
     }
 
     /** Keeps the folder up to date until a failure ends the command. */
-    void repeat(@Nullable Duration every, boolean live, JobReport report) throws IOException, InterruptedException {
-        FollowPause pause = new FollowPause(
-                every,
-                live,
-                readId -> workDuring(awaitNews(readId), report),
-                new Polling()::elapsedMillis,
-                millis -> workDuring(
-                        new CompletableFuture<Boolean>().completeOnTimeout(true, millis, TimeUnit.MILLISECONDS),
-                        report),
-                new SecureRandom());
-        try {
-            while (true) {
-                lookUp(pause.expectsNoNews());
-                boolean attached = rollout.isAttached();
-                serveNode(report);
-                if (attached
-                        || (rollout.followsReleases()
-                                && lookupFailure
-                                        .filter(it -> it.exitCode() == ExitCode.UNREACHABLE)
-                                        .isPresent())) {
-                    // Only the node is missing, and asking for it costs no other node anything.
-                    Thread.sleep(RECONNECT_MILLIS);
-                } else {
-                    pause.await(lastRead.filter(_ -> !rollout.followsReleases())
-                            .map(it ->
-                                    new FollowPause.Round(it.readId(), String.valueOf(it.version()), it.confirmed())));
-                }
+    void repeat(@Nullable Duration every, JobReport report) throws IOException, InterruptedException {
+        RandomGenerator random = new SecureRandom();
+        long retryMillis = 0;
+        while (true) {
+            lookUp(false);
+            retryMillis = RETRIES.after(lookupFailure.isPresent() || rollout.mayNeedOtherNode() ? retryMillis : 0);
+            long meanMillis = every != null ? every.toMillis() : retryMillis;
+            // A fixed rhythm would let a directory recognise this reader.
+            long pauseMillis = meanMillis / 2 + random.nextLong(meanMillis);
+            // If only the node is missing, asking for it costs no other node anything.
+            boolean onlyNode = rollout.isAttached()
+                    || lookupFailure
+                            .filter(it -> it.exitCode() == ExitCode.UNREACHABLE)
+                            .isPresent();
+            serveNode(report, pauseMillis);
+            if (!rollout.isAttached()) {
+                Thread.sleep(onlyNode ? RECONNECT_MILLIS : pauseMillis);
             }
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
         }
     }
 
-    /** Does the work that is due, and goes on for as long as the node runs the follow. */
-    private void serveNode(JobReport report) throws IOException, InterruptedException {
+    /** Does the work that is due, and goes on until the node no longer runs the follow, or until another one may after the pause. */
+    private void serveNode(JobReport report, long pauseMillis) throws IOException, InterruptedException {
+        Polling since = new Polling();
         long idleMillis = work(report, true);
-        String shown = "";
         while (rollout.isAttached()) {
-            rollout.awaitNode(idleMillis);
+            long leftMillis = rollout.mayNeedOtherNode() ? pauseMillis - since.elapsedMillis() : Long.MAX_VALUE;
+            if (leftMillis <= 0) {
+                return;
+            }
+            rollout.awaitNode(Math.min(idleMillis, leftMillis));
             String latest = lookupsOf(rollout.status());
-            boolean news = !latest.equals(shown);
+            boolean news = !latest.equals(handledLookups);
             if (news) {
-                shown = latest;
+                handledLookups = latest;
                 lastRead = Optional.empty();
                 lookupFailure = rollout.status().lookupProblem().map(rollout::causeOf);
                 lookupWarning = lookupFailure
@@ -243,46 +238,6 @@ final class FollowRounds {
         } else {
             report.succeeded(
                     status.state().running().map(it -> it.version().toString()).orElse(""), warned.orElse(""));
-        }
-    }
-
-    /** Does the rollout's work whenever some is due, until the result is there. A delay can therefore end during any pause. */
-    private <T> T workDuring(CompletableFuture<T> result, JobReport report) {
-        try {
-            while (true) {
-                try {
-                    return result.get(work(report, false), TimeUnit.MILLISECONDS);
-                } catch (TimeoutException _) {
-                    // More work is due.
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new CtlFailure(ExitCode.FAILED, "interrupted");
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private CompletableFuture<FollowPause.News> awaitNews(String readId) {
-        FollowPause.News none = new FollowPause.News(false, false, false);
-        try {
-            NodeClient client = session.newClient();
-            return CompletableFuture.supplyAsync(
-                    () -> {
-                        try (client) {
-                            NewsJson news = client.send(ReadApi.awaitNews(readId));
-
-                            return new FollowPause.News(news.newer(), news.waited(), news.metered());
-                        } catch (CtlFailure _) {
-                            return none;
-                        }
-                    },
-                    Thread::startVirtualThread);
-        } catch (CtlFailure _) {
-            return CompletableFuture.completedFuture(none);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.approval.PolicyName;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -76,9 +77,23 @@ final class NodeFollowSource implements FollowSource {
         } else if (!read.path().isEmpty()) {
             throw new CtlFailure(ExitCode.USAGE, "a capsule can only be followed as a whole; leave the path out");
         }
-        GetCommand.warn(read);
+        return taken(answer);
+    }
+
+    @Override
+    public ReadJson show(String readId) {
+        return taken(session.client().exchange(ReadApi.show(readId)));
+    }
+
+    private ReadJson taken(Answer<ReadJson> answer) {
+        GetCommand.warn(answer.value());
         lastAnswer = (ObjectNode) answer.json();
-        return read;
+        return answer.value();
+    }
+
+    @Override
+    public boolean isDetour() {
+        return session.isDetour();
     }
 
     @Override
@@ -115,8 +130,8 @@ final class NodeFollowSource implements FollowSource {
     }
 
     @Override
-    public WriterRequest.Subject subject() {
-        return subject;
+    public WriterRequest.Subject subject(boolean shared) {
+        return shared ? subject.asShared(session.typed()) : subject;
     }
 
     @Override

@@ -4,7 +4,6 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.follow.WriterMessageJson;
 import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.service.call.CallFailure;
-import org.nonos.mesh.gateway.service.follow.FolderFollows;
 import org.nonos.mesh.gateway.service.follow.FollowMetrics;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
@@ -19,7 +18,7 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary =
                 "Runs the follow of a label for `mesh follow`, which writes the folder. The messages are internal, and any release may change them.")
-record AnswerWriter(FolderTable folders, FolderFollows reported, FollowMetrics metrics) {
+record AnswerWriter(FolderTable folders, FollowMetrics metrics) {
     @PostMapping("/follows/writers/{sessionId}")
     Mono<WriterMessageJson> answerWriter(@PathVariable String sessionId, @RequestBody WriterMessageJson body) {
         return ZoneCalls.call(() -> {
@@ -32,7 +31,6 @@ record AnswerWriter(FolderTable folders, FolderFollows reported, FollowMetrics m
             WriterReply reply = folders.answer(sessionId, request);
             if (request instanceof WriterRequest.Attach attach
                     && attach.subject().lasting()) {
-                reported.forgetReports(attach.subject().jobId());
                 metrics.refresh();
             }
             return new WriterMessageJson(WriterCodec.VERSION, WriterCodec.write(reply));

@@ -1,6 +1,6 @@
 package org.nonos.mesh.gateway.service.web.follow;
 
-import org.nonos.mesh.gateway.service.follow.FolderFollows;
+import org.nonos.mesh.gateway.follow.FolderTable;
 import org.nonos.mesh.gateway.service.follow.FollowMetrics;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
@@ -13,12 +13,12 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary =
                 "Removes a folder from the list of follows and releases its copies. It does not stop the folder's command.")
-record RemoveFolderFollow(FolderFollows folders, FollowMetrics metrics) {
+record RemoveFolderFollow(FolderTable folders, FollowMetrics metrics) {
     @DeleteMapping("/follows/folders/{jobId}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> removeFolderFollow(@PathVariable String jobId) {
         return ZoneCalls.run(() -> {
-            folders.remove(jobId);
+            folders.unlist(jobId);
             metrics.refresh();
         });
     }
