@@ -127,7 +127,6 @@ declare namespace Api {
   interface NewQrCode { text?: string | null }
   interface NewReceipt { capsuleId?: string | null; kind?: string | null; anonymous?: boolean | null }
   interface NewRelease { capsuleId?: string | null; retain?: number | null; allowShrink?: boolean | null; allowOlder?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; retry?: string | null }
-  interface NewReport { target?: string | null; name?: string | null; state?: string | null; wanted?: string | null; running?: string | null; version?: string | null; attempt?: string | null; reason?: string | null; silentAfterSeconds?: number | null }
   interface NewService { targetPort?: number | null; port?: number | null; atNode?: boolean | null; clients?: string[] | null; targetHost?: string | null; reducedAnonymity?: boolean | null }
   interface News { newer: boolean; waited: boolean; metered: boolean }
   interface Node { onionAddress: string; shortName: string; linked: boolean; trust: Trust; self: boolean }

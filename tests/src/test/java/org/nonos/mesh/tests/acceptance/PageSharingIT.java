@@ -30,12 +30,15 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
-import org.nonos.mesh.admin.zone.JobApi;
+import org.nonos.mesh.admin.follow.FollowApi;
+import org.nonos.mesh.admin.follow.WriterMessageJson;
 import org.nonos.mesh.admin.zone.JobJson;
 import org.nonos.mesh.admin.zone.MirrorApi;
 import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.install.writer.JobNotice;
+import org.nonos.mesh.install.writer.WriterCodec;
 import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.ZoneLink;
 import tools.jackson.databind.json.JsonMapper;
@@ -434,9 +437,11 @@ class PageSharingIT {
                         "--exclude",
                         "pay.csv")
                 .done();
+        JobNotice notice = new JobNotice.Status(
+                new JobJson("0000f01d", "watch", "<em>diary", true, "1.1", 1, "The disk is not mounted."));
         owner.client()
-                .send(JobApi.report(
-                        new JobJson("1", "watch", "<em>diary", true, "1.1", 1, "The disk is not mounted.")));
+                .send(FollowApi.askAsWriter(
+                        "0000f01d", new WriterMessageJson(WriterCodec.VERSION, WriterCodec.write(notice))));
         visit(owner);
         user.sees("#jobs", "<em>diary", "not mounted", "version 1.1");
         browser.drop(write("diary", Map.of("day", "")));

@@ -24,7 +24,7 @@ final class FakeFollow {
     private RolloutCore core;
     private byte[] ledger;
 
-    /** Returns nothing if no writer has attached. */
+    /** Returns nothing for a notice, or if no writer has attached. */
     synchronized Optional<String> answer(byte[] body) {
         Optional<WriterRequest> request = WriterCodec.read(
                 JsonMapper.shared().readValue(body, WriterMessageJson.class).message(), WriterRequest.class);

@@ -34,17 +34,12 @@ public final class FollowApi {
         return Call.post(NoContent.class, "follows/{name}/confirm", name).repeatable();
     }
 
-    /** Removes a folder from the list and releases its copies. Its command is not stopped. */
-    public static Call<NoContent> removeFolder(String jobId) {
-        return Call.delete("follows/folders/{jobId}", jobId);
-    }
-
     /** Ends a follow that is not declared in the node's settings. */
     public static Call<NoContent> stop(String name) {
         return Call.delete("follows/{name}", name);
     }
 
-    /** Sends a request of a folder's writer. The writer chooses a random id for each of its sessions. */
+    /** Sends an internal message of the command. The id is that of a writer's session, or of the job that a notice concerns. */
     public static Call<WriterMessageJson> askAsWriter(String sessionId, WriterMessageJson request) {
         return Call.post(WriterMessageJson.class, "follows/writers/{sessionId}", sessionId)
                 .json(request);

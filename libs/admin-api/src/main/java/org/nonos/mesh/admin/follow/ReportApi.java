@@ -3,9 +3,8 @@ package org.nonos.mesh.admin.follow;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Call;
-import org.nonos.mesh.admin.NoContent;
 
-/** These calls read and make the reports of followers. A label's name is {@code LABEL.ZONE}, as in {@code stable.shop}. */
+/** These calls read the reports of followers. A label's name is {@code LABEL.ZONE}, as in {@code stable.shop}. */
 public final class ReportApi {
     /** The node asks other nodes before it answers. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -56,17 +55,5 @@ public final class ReportApi {
         return Call.post(ForgottenServersJson.class, "rollouts/{name}/forget", name)
                 .json(servers)
                 .timeout(TIMEOUT);
-    }
-
-    /** Has the node sign and send a folder's report. The call succeeds once another node has the report. */
-    public static Call<NoContent> send(String jobId, NewReportJson report) {
-        return Call.put(NoContent.class, "follows/folders/{jobId}/report", jobId)
-                .json(report)
-                .timeout(TIMEOUT);
-    }
-
-    /** Has the node tell the publisher that a folder no longer follows. Nothing is sent for a folder that has never reported. */
-    public static Call<NoContent> signOff(String jobId) {
-        return Call.delete("follows/folders/{jobId}/report", jobId);
     }
 }

@@ -1,8 +1,6 @@
 package org.nonos.mesh.admin.zone;
 
 import java.time.Duration;
-import org.nonos.mesh.admin.Call;
-import org.nonos.mesh.admin.NoContent;
 import org.nonos.mesh.admin.PagedList;
 
 /** The watches and follows that commands report to their node. All calls need the admin token. */
@@ -15,15 +13,5 @@ public final class JobApi {
     /** All of them. */
     public static PagedList<JobJson> list() {
         return new PagedList<>(JobJson.class, "jobs");
-    }
-
-    /** Adds or replaces one. */
-    public static Call<NoContent> report(JobJson job) {
-        return Call.post(NoContent.class, "jobs").json(job);
-    }
-
-    /** Removes one from the list; its command is not stopped. */
-    public static Call<NoContent> remove(String id) {
-        return Call.delete("jobs/{id}", id);
     }
 }

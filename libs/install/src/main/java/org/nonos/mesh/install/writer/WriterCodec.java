@@ -13,17 +13,18 @@ import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.StdConverter;
 
-/** Writes requests and replies as JSON. Only the permitted types of two sealed interfaces can be named in a message. */
+/** Writes requests and replies as JSON. Only the permitted types of our sealed interfaces can be named in a message. */
 public final class WriterCodec {
     /** Raise this number whenever a message changes, including the rollout's records in it. */
     public static final int VERSION = 5;
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
-            .addMixIn(WriterRequest.class, Tagged.class)
+            .addMixIn(WriterMessage.class, Tagged.class)
             .addMixIn(RolloutInput.class, Tagged.class)
             .addMixIn(Bytes32.class, AsBytes.class)
             .addMixIn(RolloutFailure.class, AsFields.class)
             .registerSubtypes(WriterRequest.class.getDeclaredClasses())
+            .registerSubtypes(JobNotice.class.getDeclaredClasses())
             .registerSubtypes(RolloutInput.class.getDeclaredClasses())
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();

@@ -11,7 +11,7 @@ import org.nonos.mesh.zone.rollout.RolloutInput;
 import org.nonos.mesh.zone.rollout.RolloutState;
 
 /** A folder's writer sends these requests to its node. Each is answered with a {@link WriterReply}. */
-public sealed interface WriterRequest {
+public sealed interface WriterRequest extends WriterMessage {
     /**
      * Says what is followed, and how the node shows the follow.
      *

@@ -3,15 +3,15 @@ package org.nonos.mesh.ctl.job;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import org.nonos.mesh.admin.Call;
-import org.nonos.mesh.admin.NoContent;
 import org.nonos.mesh.admin.follow.FollowApi;
-import org.nonos.mesh.admin.follow.ReportApi;
+import org.nonos.mesh.admin.follow.WriterMessageJson;
 import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.admin.zone.JobJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.run.OwnNode;
+import org.nonos.mesh.install.writer.JobNotice;
+import org.nonos.mesh.install.writer.WriterCodec;
 
 /** Tells the node how a job stands, for {@code mesh status} and the page. The job goes on whether or not a node listens. */
 public final class JobReport implements AutoCloseable {
@@ -69,7 +69,7 @@ public final class JobReport implements AutoCloseable {
 
     /** Takes the job's folder off the node's list of follows. */
     public void unlistFolder() {
-        send(node, FollowApi.removeFolder(job.id()));
+        send(node, job.id(), new JobNotice.RemoveFolder());
     }
 
     /** Stores why a kept job has ended on purpose, so that the node does not start it again. */
@@ -100,7 +100,7 @@ public final class JobReport implements AutoCloseable {
 
     private synchronized void report() {
         if (!ended) {
-            send(node, JobApi.report(status));
+            send(node, job.id(), new JobNotice.Status(status));
         }
     }
 
@@ -119,16 +119,17 @@ public final class JobReport implements AutoCloseable {
 
     /** Removes a job from the node's lists, and from the publisher's. */
     public static void unlist(OwnNode node, String id) {
-        send(node, JobApi.remove(id));
-        send(node, FollowApi.removeFolder(id));
-        send(node, ReportApi.signOff(id));
+        send(node, id, new JobNotice.RemoveJob());
+        send(node, id, new JobNotice.RemoveFolder());
+        send(node, id, new JobNotice.SignOff());
     }
 
-    public static void send(OwnNode node, Call<NoContent> call) {
+    public static void send(OwnNode node, String jobId, JobNotice notice) {
         try (NodeClient client = node.connector().get()) {
-            client.send(call);
+            client.send(FollowApi.askAsWriter(
+                    jobId, new WriterMessageJson(WriterCodec.VERSION, WriterCodec.write(notice))));
         } catch (CtlFailure e) {
-            // The node is stopped, or too old.
+            // The node is stopped, or is of another release.
         }
     }
 
@@ -138,9 +139,9 @@ public final class JobReport implements AutoCloseable {
             JobFolder jobs = new JobFolder(node.data());
             Optional<Job> stored = status.kept() ? jobs.read(job.id()) : Optional.empty();
             if (stored.isEmpty()) {
-                send(node, JobApi.remove(job.id()));
+                send(node, job.id(), new JobNotice.RemoveJob());
             } else if (stored.get().hasEnded()) {
-                send(node, JobApi.report(jobs.status(stored.get(), "")));
+                send(node, job.id(), new JobNotice.Status(jobs.status(stored.get(), "")));
             }
             if (ownsFolder && stored.map(Job::hasEnded).orElse(true)) {
                 unlistFolder();

@@ -6,14 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.admin.follow.NewReportJson;
-import org.nonos.mesh.admin.follow.ReportApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.run.OwnNode;
+import org.nonos.mesh.install.writer.JobNotice;
 import org.nonos.mesh.platform.HostName;
 import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.follow.LabelName;
@@ -76,7 +75,7 @@ public final class ReportOption {
     /** Signs a folder off from its earlier label. A report on the new label does that by itself. */
     public void leaveLabel(OwnNode node, Job job) {
         if (!report) {
-            JobReport.send(node, ReportApi.signOff(job.id()));
+            JobReport.send(node, job.id(), new JobNotice.SignOff());
         }
     }
 
@@ -107,12 +106,7 @@ public final class ReportOption {
     /** Tells the publisher why a follow cannot even open its folder. The server is shown as silent, with that reason. */
     public void cannotWork(OwnNode node, Job job, String reason) {
         if (report) {
-            JobReport.send(
-                    node,
-                    ReportApi.send(
-                            job.id(),
-                            new NewReportJson(
-                                    job.input(), nameOf(job), "updating", null, null, null, null, reason, 0L)));
+            JobReport.send(node, job.id(), new JobNotice.CannotWork(job.input(), nameOf(job), reason));
         }
     }
 

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nonos.mesh.admin.follow.ReportApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.job.Job;
@@ -15,6 +14,7 @@ import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.run.NodeSetup;
+import org.nonos.mesh.install.writer.JobNotice;
 import org.nonos.mesh.platform.login.SystemService;
 import picocli.CommandLine.Option;
 
@@ -100,7 +100,7 @@ final class KeepOption {
     /** Signs off a first round that Ctrl-C has ended, whose report would keep every later rollout from completing. */
     void abandon(NodeOptions node, Job wanted) {
         if (keep && new JobFolder(node.data).isRemoved(wanted.id())) {
-            JobReport.send(node.own(), ReportApi.signOff(wanted.id()));
+            JobReport.send(node.own(), wanted.id(), new JobNotice.SignOff());
         }
     }
 

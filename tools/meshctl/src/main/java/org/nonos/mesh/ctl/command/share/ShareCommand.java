@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
-import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.admin.zone.ShareOptions;
 import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.admin.zone.ZoneJson;
@@ -42,6 +41,7 @@ import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.install.writer.JobNotice;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -336,7 +336,7 @@ public final class ShareCommand implements Callable<Integer> {
         if (earlier.next(!earlier.zoneId().equals(zone.zoneId()), source.toJson())
                         instanceof Watch.Round.End(String reason)
                 && folder.replace(kept, kept.end(reason))) {
-            JobReport.send(node.own(), JobApi.report(folder.status(kept.end(reason), "")));
+            JobReport.send(node.own(), kept.id(), new JobNotice.Status(folder.status(kept.end(reason), "")));
             System.err.println("note: " + reason);
         }
     }

@@ -11,7 +11,7 @@ import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 
 /** The last report of each job. Commands repeat theirs, so nothing is stored on disk. */
-final class JobTable {
+public final class JobTable {
     private static final int MAX_JOBS = 256;
     private static final int MAX_CHARS = 4_096;
     private static final long SILENT_MILLIS = 3 * JobApi.REPORT_INTERVAL.toMillis();
@@ -25,17 +25,16 @@ final class JobTable {
         this.context = context;
     }
 
-    synchronized void put(JobJson job) {
+    public synchronized void put(JobJson job) {
         if (Stream.of(job.jobId(), job.kind(), job.subject(), job.version(), job.problem())
-                .anyMatch(it -> it == null || it.length() > MAX_CHARS)) {
+                .anyMatch(it -> it.length() > MAX_CHARS)) {
             throw CallFailure.badRequest(
-                    ErrorCodes.BAD_REQUEST,
-                    "A job needs all of its fields, with up to " + MAX_CHARS + " characters each.");
+                    ErrorCodes.BAD_REQUEST, "A job's fields may have up to " + MAX_CHARS + " characters each.");
         }
         reports.put(job.jobId(), new Report(job, context.steadyMillis()));
     }
 
-    synchronized void remove(String id) {
+    public synchronized void remove(String id) {
         reports.remove(id);
     }
 
