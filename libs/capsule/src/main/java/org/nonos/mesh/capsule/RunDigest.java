@@ -11,11 +11,6 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  */
 public record RunDigest(Bytes32 output, Bytes32 errors, int exitCode, long steps, Bytes32 memory, Bytes32 files) {
 
-    /** Without output files. */
-    public RunDigest(Bytes32 output, Bytes32 errors, int exitCode, long steps, Bytes32 memory) {
-        this(output, errors, exitCode, steps, memory, Bytes32.ZERO);
-    }
-
     /** The parts in which another differs, in words. */
     public List<String> differences(RunDigest other) {
         return Stream.of(

@@ -35,11 +35,6 @@ public record RunRecord(
         }
     }
 
-    /** Without input files. */
-    public RunRecord(Bytes32 program, Invocation invocation, Bytes32 inputCapsule, byte[] input, RunDigest digest) {
-        this(program, invocation, inputCapsule, input, digest, Bytes32.ZERO);
-    }
-
     /** The only encoding of this record. */
     public byte[] encode() {
         ByteWriter out = new ByteWriter().u8(invocation.profile().number()).bytes32(program);

@@ -57,11 +57,6 @@ public sealed interface SandboxMessage {
             Engine engine,
             RunFiles files)
             implements SandboxMessage {
-        /** Without output files. */
-        public Ended(
-                String trap, int exitCode, long steps, byte[] output, byte[] errors, Bytes32 memory, Engine engine) {
-            this(trap, exitCode, steps, output, errors, memory, engine, RunFiles.NONE);
-        }
 
         /** Means something only without a trap. */
         public RunDigest digest() {

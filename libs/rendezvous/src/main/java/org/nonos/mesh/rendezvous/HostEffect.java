@@ -22,12 +22,7 @@ public sealed interface HostEffect
 
     /** After what was sent on it, the stream carries a client's sealed records. The core has forgotten it. */
     record Serve(long stream, RecordKeys keys, ExposedService service, Purpose purpose, boolean multiplexed)
-            implements HostEffect {
-
-        public Serve(long stream, RecordKeys keys, ExposedService service, Purpose purpose) {
-            this(stream, keys, service, purpose, false);
-        }
-    }
+            implements HostEffect {}
 
     /**
      * Of a service that is new, and whenever it has changed.

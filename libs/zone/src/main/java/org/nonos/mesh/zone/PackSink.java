@@ -23,7 +23,7 @@ public interface PackSink {
         IdentityKey publisher = new IdentityKey(ZoneCipher.randomKey(random));
         return Manifest.sign(
                 new CapsuleDescription(
-                        publisher.nodeId(), 0, layout.length(), layout.coding(), shardRoot, List.of(), "-", ""),
+                        publisher.nodeId(), 0, layout.length(), layout.coding(), shardRoot, List.of(), "-", "", false),
                 publisher);
     }
 }

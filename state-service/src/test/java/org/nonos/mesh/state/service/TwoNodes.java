@@ -93,7 +93,7 @@ public final class TwoNodes implements AutoCloseable {
         public void start() {
             LocalTransport transport = LocalTransport.InProcess.create();
             channels = new LocalChannels(transport);
-            MeshProperties mesh = new MeshProperties(folder, "two-nodes", 60);
+            MeshProperties mesh = new MeshProperties(folder, "two-nodes", 60, null);
             StateStorage storage = StateStorage.open(mesh.folder(Layer.STATE));
             MemberProofs members = MemberProofs.off();
             runtime = new StateRuntime(

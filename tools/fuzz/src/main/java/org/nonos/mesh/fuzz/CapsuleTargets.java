@@ -29,7 +29,8 @@ final class CapsuleTargets {
     static List<Target<?>> all() {
         Invocation invocation = Invocation.of(List.of("one", "two"));
         byte[] some = Samples.bytes(20, 1);
-        SandboxMessage.Ended ended = new SandboxMessage.Ended("", 3, 99, some, some, Bytes32.ZERO, Engine.BYTECODE);
+        SandboxMessage.Ended ended =
+                new SandboxMessage.Ended("", 3, 99, some, some, Bytes32.ZERO, Engine.BYTECODE, RunFiles.NONE);
         RunFiles files =
                 RunFiles.of(Map.of("a/b", some, "c/", new byte[0])).asOptional().orElseThrow();
         Invocation newer = invocation.in(RunProfile.V2);
@@ -47,7 +48,14 @@ final class CapsuleTargets {
                 Target.of("run-record", 4_096, RunRecord::decode, "RunRecord.decode")
                         .holding(Oracle.canonical(RunRecord::encode))
                         .seededWith(
-                                new RunRecord(Bytes32.ZERO, invocation, Bytes32.ZERO, some, ended.digest()).encode(),
+                                new RunRecord(
+                                                Bytes32.ZERO,
+                                                invocation,
+                                                Bytes32.ZERO,
+                                                some,
+                                                ended.digest(),
+                                                Bytes32.ZERO)
+                                        .encode(),
                                 new RunRecord(Bytes32.ZERO, newer, Bytes32.ZERO, some, ended.digest(), files.hash())
                                         .encode()),
                 Target.of("sandbox-message", 4_096, SandboxMessage::decode, "SandboxMessage.decode")

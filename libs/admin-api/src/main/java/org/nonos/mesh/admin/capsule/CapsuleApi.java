@@ -63,7 +63,7 @@ public final class CapsuleApi {
 
     /**
      * Makes a call fail with {@code proof-required} unless the capsule has a proof under one of these names. It applies to showing, fetching,
-     * reading, running and serving a capsule. An empty list requires nothing. Nodes of release 0.3.0 refuse any requirement.
+     * reading, running and serving a capsule. An empty list requires nothing.
      */
     public static <T> Call<T> requiring(Call<T> call, List<String> names) {
         Call<T> guarded = call;
@@ -87,7 +87,7 @@ public final class CapsuleApi {
 
     /**
      * Starts an unlisted fetch that nobody is waiting for. If it would exceed the monthly traffic limit, its transfer fails before it
-     * downloads. Nodes of release 0.4.0 refuse this call with {@code unknown-parameter}.
+     * downloads.
      */
     public static Call<TransferJson> fetchWithinTrafficLimit(String capsuleId) {
         return fetch(capsuleId, FetchOptions.UNLISTED).query("postpone", true);

@@ -134,7 +134,7 @@ public final class ZoneApi {
     }
 
     /**
-     * Sets a label although the node would refuse its capsule. Nodes of release 0.4.0 know neither override.
+     * Sets a label although the node would refuse its capsule.
      *
      * @param allowMissing accepts a capsule that the node does not know, or that nobody offers any more
      * @param allowShrink accepts a capsule that has lost most of the current one's files

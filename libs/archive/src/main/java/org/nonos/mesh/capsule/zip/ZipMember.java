@@ -35,32 +35,6 @@ public record ZipMember(
     static final int HEADER_SIGNATURE = 0x04034b50;
     static final int HEADER_BYTES = 30;
 
-    /** A file or folder. */
-    public ZipMember(String name, boolean deflated, long bytes, long storedBytes, long headerAt, long nextAt) {
-        this(name, deflated, bytes, storedBytes, headerAt, nextAt, false);
-    }
-
-    /** Makes a member that is not executable, and whose checksum is zero. */
-    public ZipMember(
-            String name, boolean deflated, long bytes, long storedBytes, long headerAt, long nextAt, boolean link) {
-        this(name, deflated, bytes, storedBytes, headerAt, nextAt, link, ZipNames.path(name), false, 0);
-    }
-
-    /** Makes a member that stands for no link. */
-    public ZipMember(
-            String name,
-            boolean deflated,
-            long bytes,
-            long storedBytes,
-            long headerAt,
-            long nextAt,
-            boolean link,
-            String path,
-            boolean executable,
-            int crc) {
-        this(name, deflated, bytes, storedBytes, headerAt, nextAt, link, path, executable, crc, "");
-    }
-
     public boolean isFolder() {
         return path.isEmpty() || path.endsWith("/");
     }

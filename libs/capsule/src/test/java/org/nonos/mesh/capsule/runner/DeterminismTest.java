@@ -38,6 +38,7 @@ import org.nonos.mesh.capsule.wasi.GuestMemory;
 import org.nonos.mesh.capsule.wasi.Wasi;
 import org.nonos.mesh.capsule.wasm.ModuleRewriter;
 import org.nonos.mesh.capsule.wasm.RewrittenModule;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import run.endive.wasm.Parser;
 
@@ -115,7 +116,8 @@ class DeterminismTest {
                     Hashes.sha256(wasi.errors()),
                     wasi.exitCode().orElse(0),
                     invocation.mostSteps() - left.getMember("value").asLong(),
-                    Hashes.sha256(guest.read(0, (int) guest.memory.getBufferSize())));
+                    Hashes.sha256(guest.read(0, (int) guest.memory.getBufferSize())),
+                    Bytes32.ZERO);
         }
     }
 

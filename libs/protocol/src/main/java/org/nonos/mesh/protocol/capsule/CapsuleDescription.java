@@ -59,19 +59,6 @@ public record CapsuleDescription(
         }
     }
 
-    /** Describes a public capsule. */
-    public CapsuleDescription(
-            NodeId publisher,
-            long publishedCycle,
-            long length,
-            Coding coding,
-            Bytes32 shardRoot,
-            List<Integer> requiredProofs,
-            String name,
-            String version) {
-        this(publisher, publishedCycle, length, coding, shardRoot, requiredProofs, name, version, false);
-    }
-
     /** One sentence, if a name or version that a person typed cannot stand in a manifest. */
     public static Optional<String> textProblem(String name, String version) {
         if (name.isBlank()) {

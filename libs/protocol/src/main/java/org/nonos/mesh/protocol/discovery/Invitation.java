@@ -32,12 +32,7 @@ public record Invitation(NodeRecord record, long expiresAtMillis, Optional<Bridg
     }
 
     public Invitation(NodeRecord record, long expiresAtMillis) {
-        this(record, expiresAtMillis, Optional.empty());
-    }
-
-    /** Without a post-quantum key. */
-    public Invitation(NodeRecord record, long expiresAtMillis, Optional<Bridge> bridge) {
-        this(record, expiresAtMillis, bridge, Optional.empty());
+        this(record, expiresAtMillis, Optional.empty(), Optional.empty());
     }
 
     /** The same, naming the inviter's post-quantum key. */

@@ -23,7 +23,15 @@ class ManifestTest {
 
     private static final IdentityKey PUBLISHER = new IdentityKey(counting());
     private static final CapsuleDescription DESCRIPTION = new CapsuleDescription(
-            PUBLISHER.nodeId(), 29_000_000, 200_000, Coding.FOUR_PLUS_TWO, vectorRoot(), List.of(2), "größe", "1.0");
+            PUBLISHER.nodeId(),
+            29_000_000,
+            200_000,
+            Coding.FOUR_PLUS_TWO,
+            vectorRoot(),
+            List.of(2),
+            "größe",
+            "1.0",
+            false);
 
     @Test
     void encodesTheVectorByteForByte() {
@@ -115,7 +123,8 @@ class ManifestTest {
                 Bytes32.ZERO,
                 List.of(1, 2, 3, 4, 5, 6, 7, 8),
                 "n".repeat(128),
-                "v".repeat(64));
+                "v".repeat(64),
+                false);
         assertThat(Manifest.sign(longest, PUBLISHER).encode()).hasSize(Manifest.MAX_BYTES);
         assertThat(longest.chunks()).isEqualTo(1 << 24);
     }

@@ -6,7 +6,6 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -24,12 +23,6 @@ public record MeshProperties(
         @DefaultValue("60") long cycleSeconds,
         @Nullable Path realmKeyFile) {
 
-    /** Creates the settings of a node in an open mesh. */
-    public MeshProperties(@Nullable Path dataDir, String realm, long cycleSeconds) {
-        this(dataDir, realm, cycleSeconds, null);
-    }
-
-    @ConstructorBinding
     public MeshProperties {
         new Realm(realm);
         ProofCycles.ofSeconds(cycleSeconds);

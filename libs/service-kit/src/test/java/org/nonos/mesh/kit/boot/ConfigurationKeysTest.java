@@ -105,8 +105,8 @@ class ConfigurationKeysTest {
 
     @Test
     void aWrongValueIsToldInOneSentence() {
-        assertThatThrownBy(() -> new MeshProperties(null, "nonos", 0))
+        assertThatThrownBy(() -> new MeshProperties(null, "nonos", 0, null))
                 .hasMessageContaining("mesh.cycle-seconds must be 1 to 86400");
-        assertThatThrownBy(() -> new MeshProperties(null, " ", 60)).hasMessageContaining("mesh.realm");
+        assertThatThrownBy(() -> new MeshProperties(null, " ", 60, null)).hasMessageContaining("mesh.realm");
     }
 }

@@ -226,7 +226,7 @@ class SettingsOfANodeTest {
         String home = System.getProperty("user.home");
         System.setProperty("user.home", "?");
         try {
-            assertThatThrownBy(() -> new MeshProperties(null, "nonos", 60))
+            assertThatThrownBy(() -> new MeshProperties(null, "nonos", 60, null))
                     .hasMessageStartingWith("mesh.data-dir must name a folder");
         } finally {
             System.setProperty("user.home", home);

@@ -17,7 +17,11 @@ import org.nonos.mesh.zone.ZoneVersion;
 public record RolloutState(
         Seen seen, Backlog backlog, Optional<Release> running, Optional<Release> previous, long sinceMillis) {
     public static final RolloutState EMPTY = new RolloutState(
-            new Seen(Bytes32.ZERO, ZoneVersion.FIRST, 0, 0, 0), Backlog.EMPTY, Optional.empty(), Optional.empty(), 0);
+            new Seen(Bytes32.ZERO, ZoneVersion.FIRST, 0, 0, 0, Optional.empty()),
+            Backlog.EMPTY,
+            Optional.empty(),
+            Optional.empty(),
+            0);
 
     /** The highest head that the follower has seen, and the time of day at which another node last confirmed it. */
     public record Seen(
@@ -27,12 +31,6 @@ public record RolloutState(
             long expiresAtMillis,
             long confirmedAtMillis,
             Optional<Pointer> companion) {
-
-        /** Describes a head that has no approvals for the label. */
-        public Seen(
-                Bytes32 zone, ZoneVersion version, long signedAtMillis, long expiresAtMillis, long confirmedAtMillis) {
-            this(zone, version, signedAtMillis, expiresAtMillis, confirmedAtMillis, Optional.empty());
-        }
 
         Optional<Pointer> companionAfter(Sighting next) {
             return next.companion()

@@ -237,7 +237,7 @@ class CeremonyServiceTest {
     void aNodeWhoseOperatorDidNotOptInTakesPartInNothing() {
         TwoNodes.Node node = mesh.nodes.getFirst();
         try (CeremonyService off = CeremonyService.open(
-                new MeshProperties(folder.resolve("off"), "two-nodes", 60),
+                new MeshProperties(folder.resolve("off"), "two-nodes", 60, null),
                 new Groth16Properties(false, 20, 2),
                 new CeremonyMesh(node.runtime, node.channels),
                 List.of(new NamedCircuit("tiny", CIRCUIT)),

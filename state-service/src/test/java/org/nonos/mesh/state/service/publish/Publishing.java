@@ -41,7 +41,7 @@ public final class Publishing implements AutoCloseable {
     public Publishing(Path folder) {
         IdentityKey key = new IdentityKey(new byte[32]);
         storage = StateStorage.open(folder);
-        var mesh = new org.nonos.mesh.kit.boot.MeshProperties(folder, "publishing", 60);
+        var mesh = new org.nonos.mesh.kit.boot.MeshProperties(folder, "publishing", 60, null);
         ReceiptService receipts = new ReceiptService(
                 mesh,
                 100,

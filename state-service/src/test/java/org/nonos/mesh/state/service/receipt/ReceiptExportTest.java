@@ -39,7 +39,7 @@ import org.nonos.mesh.state.receipt.ReceiptChecker;
 class ReceiptExportTest {
     private static final long CYCLE = 1_000;
     private static final int THIRTY_DAYS = 43_200;
-    private static final MeshProperties MESH = new MeshProperties(Path.of("unused"), "exports", 60);
+    private static final MeshProperties MESH = new MeshProperties(Path.of("unused"), "exports", 60, null);
     private static final List<IdentityKey> KEYS = IntStream.range(0, 3)
             .mapToObj(i -> new IdentityKey(Hashes.sha256(new byte[i]).toArray()))
             .toList();

@@ -43,7 +43,7 @@ import org.nonos.mesh.state.receipt.ReceiptFacts;
 class ReceiptServiceTest {
 
     private static final long CYCLE = 1_000;
-    private static final MeshProperties MESH = new MeshProperties(Path.of("unused"), "receipts", 60);
+    private static final MeshProperties MESH = new MeshProperties(Path.of("unused"), "receipts", 60, null);
     private static final IdentityKey KEY = new IdentityKey(filled(1));
 
     private final RingTable rings = new RingTable();

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
+import org.nonos.mesh.capsule.RunFiles;
 import org.nonos.mesh.capsule.SandboxFrame;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.sandbox.RunnerPipe;
@@ -103,7 +104,8 @@ abstract class WithFakeRunners {
     }
 
     static SandboxMessage.Ended ended(int outputBytes, long steps, Bytes32 memory) {
-        return new SandboxMessage.Ended("", 0, steps, new byte[outputBytes], new byte[0], memory, Engine.INTERPRETER);
+        return new SandboxMessage.Ended(
+                "", 0, steps, new byte[outputBytes], new byte[0], memory, Engine.INTERPRETER, RunFiles.NONE);
     }
 
     static void assertRefused(String code, Runnable call) {

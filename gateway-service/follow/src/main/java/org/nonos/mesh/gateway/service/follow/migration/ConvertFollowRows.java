@@ -44,8 +44,8 @@ record ConvertFollowRows() implements TableMigration {
     }
 
     private static RolloutState readState(ByteReader in) {
-        RolloutState.Seen seen =
-                new RolloutState.Seen(in.bytes32(), new ZoneVersion(in.u32(), in.u32()), 0, in.i64(), in.i64());
+        RolloutState.Seen seen = new RolloutState.Seen(
+                in.bytes32(), new ZoneVersion(in.u32(), in.u32()), 0, in.i64(), in.i64(), Optional.empty());
         Optional<Release> wanted = readRelease(in, seen);
         long dueAtMillis = in.i64();
         Optional<Release> running = readRelease(in, seen);
