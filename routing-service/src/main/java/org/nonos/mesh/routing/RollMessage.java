@@ -77,7 +77,7 @@ public sealed interface RollMessage {
 
     /**
      * What the sender holds, before it asks: {@code digest u32} for each slice. Slices with the same digest are then told as empty
-     * ones; a peer that does not know this message tells them whole.
+     * ones.
      */
     record SliceDigests(List<Integer> digests) implements RollMessage {
 

@@ -313,6 +313,6 @@ public final class ReportSender {
         if (replies.contains(ZoneReply.Refusal.INVALID) || replies.contains(ZoneReply.Refusal.OUTDATED)) {
             return "The report was refused because of its date; check this machine's clock.";
         }
-        return "No other node has taken the report. That is normal right after a start. If it lasts, check the connection with mesh doctor, and upgrade nodes of release 0.4.0, which store no reports.";
+        return "No other node has taken the report. That is normal right after a start. If it lasts, check the connection with mesh doctor.";
     }
 }
