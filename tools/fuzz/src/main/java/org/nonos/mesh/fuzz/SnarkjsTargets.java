@@ -27,7 +27,13 @@ final class SnarkjsTargets {
         String proof = SnarkjsFiles.write(new Groth16Proof(one, two, one));
         String inputs = SnarkjsFiles.write(List.of(scalar(99), Scalar.ZERO));
         return List.of(
-                Target.of("snarkjs-key", MAX_BYTES, SnarkjsFiles::readKey, "SnarkjsFiles.readKey", "JsonReader.read")
+                Target.of(
+                                "snarkjs-key",
+                                MAX_BYTES,
+                                SnarkjsFiles::readKey,
+                                "SnarkjsFiles.readKey",
+                                "JsonReader.read",
+                                "JsonReader.decode")
                         .holding(Oracle.settles(it -> bytes(SnarkjsFiles.write(it))))
                         .within(Bound.TEXT)
                         .seededWith(bytes(key)),
