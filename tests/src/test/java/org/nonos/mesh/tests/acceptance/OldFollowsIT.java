@@ -14,7 +14,7 @@ import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.follow.FollowApi;
 
 /**
- * Starts a node on the data folder of 0.4.0 that {@code tests/rollouts/upgrade} wrote. It follows one label as a hidden site and another
+ * Starts a node on a data folder of 0.4.0. It follows one label as a hidden site and another
  * as a seed, and its operator has pinned the first release. Its publisher is gone, and the labels may have expired by now.
  */
 class OldFollowsIT {

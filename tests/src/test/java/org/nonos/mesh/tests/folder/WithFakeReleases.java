@@ -19,8 +19,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.CapsuleJsonBuilder;
 import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.follow.FolderRollout;
@@ -141,7 +143,8 @@ abstract class WithFakeReleases {
                                 0,
                                 0,
                                 Bytes32.parseHex(label).asOptional(),
-                                true),
+                                true,
+                                Optional.empty()),
                         Optional::empty);
             }
         };
@@ -226,21 +229,17 @@ abstract class WithFakeReleases {
         @Override
         public ReadJson show(String readId) {
             String[] parts = readId.split("-", 2);
-            return new ReadJson(
-                    readId,
-                    shared ? "folder" : "capsule",
-                    shared ? null : parts[1],
-                    "",
-                    "zone:" + "0a".repeat(32),
-                    "1." + parts[0],
-                    0,
-                    true,
-                    shared ? parts[1] : "",
-                    shared ? 1 : 0,
-                    0,
-                    0,
-                    Map.of(),
-                    null);
+            return new ReadJsonBuilder()
+                    .readId(readId)
+                    .kind(shared ? "folder" : "capsule")
+                    .target(shared ? null : parts[1])
+                    .path("")
+                    .zoneId("zone:" + "0a".repeat(32))
+                    .version("1." + parts[0])
+                    .confirmed(true)
+                    .contentId(shared ? parts[1] : "")
+                    .entries(shared ? 1 : 0)
+                    .build();
         }
 
         @Override
@@ -256,8 +255,21 @@ abstract class WithFakeReleases {
         @Override
         public CapsuleJson find(String id) {
             Published it = capsules.get(id);
-            return new CapsuleJson(
-                    id, it.name(), "", "alice", 1, 1, 1, 1, 1, "", true, 1, it.number(), List.of(), 0, false);
+            return new CapsuleJsonBuilder()
+                    .capsuleId(id)
+                    .name(it.name())
+                    .version("")
+                    .publisher("alice")
+                    .length(1)
+                    .chunks(1)
+                    .chunkBytes(1)
+                    .dataShards(1)
+                    .parityShards(1)
+                    .shardRoot("")
+                    .held(true)
+                    .readableBytes(1)
+                    .publishedCycle(it.number())
+                    .build();
         }
 
         @Override

@@ -7,8 +7,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.CapsuleJsonBuilder;
 import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeRefusalAccess;
 import org.nonos.mesh.ctl.follow.FollowSource;
@@ -63,23 +65,20 @@ record FolderSource(Follower follower, String sessionId) implements FollowSource
         }
         Bytes32 capsule = seen.capsule()
                 .orElseThrow(() -> NodeRefusalAccess.of(404, ErrorCodes.UNKNOWN_NAME, "The zone has no such label."));
-        return new ReadJson(
-                "read",
-                "capsule",
-                capsule.hex(),
-                "",
-                "zone:" + seen.zone().hex(),
-                seen.version().toString(),
-                seen.expiresAtMillis(),
-                seen.confirmed(),
-                "",
-                0,
-                0,
-                0,
-                seen.companion()
+        return new ReadJsonBuilder()
+                .readId("read")
+                .kind("capsule")
+                .target(capsule.hex())
+                .path("")
+                .zoneId("zone:" + seen.zone().hex())
+                .version(seen.version().toString())
+                .expiresAtMillis(seen.expiresAtMillis())
+                .confirmed(seen.confirmed())
+                .contentId("")
+                .labels(seen.companion()
                         .map(it -> Map.of(Maintainers.LABEL.text(), it.hex()))
-                        .orElse(Map.of()),
-                null);
+                        .orElse(Map.of()))
+                .build();
     }
 
     @Override
@@ -101,23 +100,19 @@ record FolderSource(Follower follower, String sessionId) implements FollowSource
     public CapsuleJson find(String capsuleId) {
         try {
             CapsuleDescription found = follower.host.find(idOf(capsuleId), List.of(), false);
-            return new CapsuleJson(
-                    capsuleId,
-                    found.name(),
-                    found.version(),
-                    "publisher",
-                    found.length(),
-                    1,
-                    1,
-                    found.coding().dataShards(),
-                    1,
-                    found.shardRoot().hex(),
-                    false,
-                    0,
-                    found.publishedCycle(),
-                    List.of(),
-                    0,
-                    false);
+            return new CapsuleJsonBuilder()
+                    .capsuleId(capsuleId)
+                    .name(found.name())
+                    .version(found.version())
+                    .publisher("publisher")
+                    .length(found.length())
+                    .chunks(1)
+                    .chunkBytes(1)
+                    .dataShards(found.coding().dataShards())
+                    .parityShards(1)
+                    .shardRoot(found.shardRoot().hex())
+                    .publishedCycle(found.publishedCycle())
+                    .build();
         } catch (RolloutFailure e) {
             throw asCommandSees(e);
         }

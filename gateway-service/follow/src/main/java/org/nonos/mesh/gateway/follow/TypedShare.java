@@ -44,7 +44,8 @@ public final class TypedShare implements LabelSource {
                         0,
                         head.expiresAtMillis(),
                         Optional.of(read.contentId()),
-                        read.zone().confirmed()),
+                        read.zone().confirmed(),
+                        Optional.empty()),
                 () -> reader.reads().awaitNews(read));
     }
 

@@ -81,7 +81,8 @@ class FollowLoopsTest {
                         0,
                         Long.MAX_VALUE,
                         Optional.of(Hashes.sha256(new byte[1])),
-                        true),
+                        true,
+                        Optional.empty()),
                 () -> {
                     waits++;
                     time.passMillis(MIRROR_WAIT_MILLIS);

@@ -49,46 +49,4 @@ public record CapsuleJson(
     public CapsuleJson {
         visibility = Objects.requireNonNullElse(visibility, Visibility.PUBLIC);
     }
-
-    public CapsuleJson(
-            String capsuleId,
-            String name,
-            String version,
-            String publisher,
-            long length,
-            int chunks,
-            int chunkBytes,
-            int dataShards,
-            int parityShards,
-            String shardRoot,
-            boolean held,
-            long readableBytes,
-            long publishedCycle,
-            List<String> holders,
-            long storedAtMillis,
-            boolean pinned) {
-        this(
-                capsuleId,
-                name,
-                version,
-                publisher,
-                length,
-                chunks,
-                chunkBytes,
-                dataShards,
-                parityShards,
-                shardRoot,
-                held,
-                readableBytes,
-                publishedCycle,
-                holders,
-                storedAtMillis,
-                pinned,
-                null,
-                List.of(),
-                false,
-                false,
-                Visibility.PUBLIC,
-                false);
-    }
 }

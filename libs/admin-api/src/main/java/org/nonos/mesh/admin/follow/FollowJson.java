@@ -2,7 +2,6 @@ package org.nonos.mesh.admin.follow;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.JsonEnums;
 
@@ -71,11 +70,6 @@ public record FollowJson(
 
     /** The action of a follow that a command runs. */
     public static final String FOLDER = "folder";
-
-    /** A node of release 0.4.0 does not send the requirement. */
-    public FollowJson {
-        require = Objects.requireNonNullElse(require, List.of());
-    }
 
     /** Returns the name that stands for one folder. The list uses it for a folder whose own name would be private. */
     public static String folderName(String jobId) {

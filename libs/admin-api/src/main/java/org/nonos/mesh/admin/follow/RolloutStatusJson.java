@@ -1,7 +1,6 @@
 package org.nonos.mesh.admin.follow;
 
 import java.util.List;
-import java.util.Objects;
 import org.nonos.mesh.admin.JsonEnums;
 
 /**
@@ -34,13 +33,6 @@ public record RolloutStatusJson(
         List<String> missing,
         int ignored,
         List<RolloutServerJson> unaccepted) {
-
-    /** A node of release 0.5.0 does not send the lists. */
-    public RolloutStatusJson {
-        accepted = Objects.requireNonNullElse(accepted, List.of());
-        missing = Objects.requireNonNullElse(missing, List.of());
-        unaccepted = Objects.requireNonNullElse(unaccepted, List.of());
-    }
 
     /** These are the values of {@code state}; {@code UNKNOWN} stands for any other. Only {@code COMPLETE} is a success. */
     public enum State {

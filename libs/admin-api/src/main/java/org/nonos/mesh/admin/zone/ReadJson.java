@@ -58,38 +58,4 @@ public record ReadJson(
     public Kind knownKind() {
         return JsonEnums.parse(kind, Kind.UNKNOWN);
     }
-
-    public ReadJson(
-            String readId,
-            String kind,
-            @Nullable String target,
-            String path,
-            @Nullable String zoneId,
-            @Nullable String version,
-            long expiresAtMillis,
-            boolean confirmed,
-            String contentId,
-            int entries,
-            long bytes,
-            long fetchedBytes,
-            Map<String, String> labels,
-            @Nullable String failure) {
-        this(
-                readId,
-                kind,
-                target,
-                path,
-                zoneId,
-                version,
-                expiresAtMillis,
-                confirmed,
-                contentId,
-                entries,
-                bytes,
-                fetchedBytes,
-                labels,
-                failure,
-                null,
-                0);
-    }
 }

@@ -19,16 +19,4 @@ public record Sighting(
         long expiresAtMillis,
         Optional<Bytes32> capsule,
         boolean confirmed,
-        Optional<Bytes32> companion) {
-
-    /** Describes a label without approvals. */
-    public Sighting(
-            Bytes32 zone,
-            ZoneVersion version,
-            long signedAtMillis,
-            long expiresAtMillis,
-            Optional<Bytes32> capsule,
-            boolean confirmed) {
-        this(zone, version, signedAtMillis, expiresAtMillis, capsule, confirmed, Optional.empty());
-    }
-}
+        Optional<Bytes32> companion) {}

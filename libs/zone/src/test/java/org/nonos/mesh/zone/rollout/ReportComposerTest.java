@@ -32,7 +32,8 @@ class ReportComposerTest {
                 0,
                 Long.MAX_VALUE,
                 Optional.of(Hashes.domain(capsule)),
-                true)));
+                true,
+                Optional.empty())));
     }
 
     private FollowerReport work(RolloutInput.Result result) {

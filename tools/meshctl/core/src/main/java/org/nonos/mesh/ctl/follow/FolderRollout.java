@@ -337,8 +337,14 @@ public final class FolderRollout {
         }
         RolloutState.Seen seen = status().state().seen();
         if (NodeRefusal.hasCode(failure, RefusalCode.UNKNOWN_NAME)) {
-            host.node.report(new RolloutInput.Sighted(
-                    new Sighting(seen.zone(), seen.version(), 0, seen.expiresAtMillis(), Optional.empty(), false)));
+            host.node.report(new RolloutInput.Sighted(new Sighting(
+                    seen.zone(),
+                    seen.version(),
+                    0,
+                    seen.expiresAtMillis(),
+                    Optional.empty(),
+                    false,
+                    Optional.empty())));
         }
         host.node.report(new RolloutInput.LookupFailed(FolderHost.failureOf(failure, false)));
     }
