@@ -43,7 +43,7 @@ class SharedFollowIT {
             TestNode owner = mesh.node(1);
             TestNode reader = mesh.node(2);
             reader.mesh("name", "add", "alice", share(owner, "first")).done();
-            follow(reader, "--exec=! grep -q bad \"$MESH_OUTPUT/note\"");
+            follow(reader, "alice", "--exec=! grep -q bad \"$MESH_OUTPUT/note\"");
             awaitNote("first");
 
             share(owner, "bad");
@@ -82,9 +82,7 @@ class SharedFollowIT {
                         .start()) {
             TestNode owner = theirs.node(1);
             TestNode reader = ours.node(1);
-            reader.mesh("name", "add", "alice", share(owner, "first", "--invite"))
-                    .done();
-            follow(reader, "--dial");
+            follow(reader, share(owner, "first", "--invite"), "--dial");
             awaitNote("first");
             share(owner, "second");
             awaitNote("second");
@@ -108,11 +106,11 @@ class SharedFollowIT {
                 .done();
     }
 
-    private void follow(TestNode node, String option) throws IOException {
+    private void follow(TestNode node, String target, String option) throws IOException {
         command = Optional.of(new ProcessBuilder(
                         "../mesh",
                         "follow",
-                        "alice",
+                        target,
                         "--data=" + node.folder(),
                         "--output=" + work.resolve("copy"),
                         option)

@@ -161,7 +161,9 @@ final class FollowRounds {
             idleMillis = work(report, news);
         }
         if (lookupFailure.isEmpty()) {
-            rollout.loss().ifPresent(it -> lossWarning = handle(it, Optional.empty(), lossWarning));
+            lossWarning = handle(rollout.loss().orElseThrow(), Optional.empty(), lossWarning);
+            // The next lookup is likely to fail for the same cause.
+            lookupWarning = lossWarning;
         }
     }
 
