@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.approval.ReleaseContent;
 import org.nonos.mesh.gateway.follow.CapsuleHost;
-import org.nonos.mesh.gateway.follow.FollowSpec;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;

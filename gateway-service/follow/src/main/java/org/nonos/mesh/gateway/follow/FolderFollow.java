@@ -11,6 +11,7 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.approval.ApprovalLedger;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.install.writer.WriterReply;
 import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.protocol.wire.Bytes32;

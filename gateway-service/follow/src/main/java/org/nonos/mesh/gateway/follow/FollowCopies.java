@@ -10,6 +10,7 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.approval.PolicyName;
 import org.nonos.mesh.gateway.zone.message.Fields;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutDriver;

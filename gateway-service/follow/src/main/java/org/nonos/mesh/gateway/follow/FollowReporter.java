@@ -15,6 +15,7 @@ import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.ReportService;
 import org.nonos.mesh.gateway.zone.report.ReportedLabel;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.ZoneLink;
 

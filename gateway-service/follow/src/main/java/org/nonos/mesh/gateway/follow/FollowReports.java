@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.zone.FollowerReport;
 import org.nonos.mesh.zone.rollout.ReportComposer;
 import org.nonos.mesh.zone.rollout.RolloutStatus;

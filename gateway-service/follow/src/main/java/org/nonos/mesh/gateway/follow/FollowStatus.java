@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.approval.ApprovalGate;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.FollowerDetails;
 import org.nonos.mesh.zone.rollout.RolloutStatus;

@@ -1,16 +1,21 @@
 package org.nonos.mesh.gateway.follow;
 
+import com.google.common.net.InetAddresses;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.nonos.mesh.approval.PolicyName;
+import org.nonos.mesh.install.writer.FollowSpec;
+import org.nonos.mesh.install.writer.ListenAddress;
 import org.nonos.mesh.proof.attached.ProofName;
 import org.nonos.mesh.proof.attached.ProofRequirement;
 import org.nonos.mesh.protocol.text.TypedText;
@@ -31,6 +36,10 @@ public final class FollowSyntax {
             "(?i)[;\\r\\n]|,(?!\\d|(?:clock|random|unconfined|outside-links)\\b|(?:groth16|risc0|sp1|approved):)");
 
     private static final Pattern PATH = Pattern.compile("/(?:[\\w.~!$&'()*+,;=:@/?-]|%\\p{XDigit}{2}){0,255}");
+    private static final Pattern LISTEN =
+            Pattern.compile("(?i)(?:(?:http://)?(localhost|\\*|[\\d.]+|\\[[\\da-f:.]+]):)?(\\d{1,5})/?");
+    private static final int MAX_PORT = 65_535;
+    private static final String LOOPBACK = "127.0.0.1";
     private static final Set<String> FLAGS = Set.of("public", "listed", "direct", "live", "report", "replica");
     private static final Set<String> SINGLE =
             Set.of("link", "link-file", "delay", "probe", "report-as", "listen", "folder");
@@ -120,11 +129,21 @@ public final class FollowSyntax {
                 syntax.one("folder").map(FollowSyntax::folder));
     }
 
+    /** Reads a port, or an IP address and a port. The form {@code :8080} is refused, because programs disagree about its meaning. */
     private static ListenAddress listen(String typed) {
-        return ListenAddress.parse(typed)
-                .orElseThrow(
-                        () -> new IllegalArgumentException(
-                                "listen takes a port such as 8080, which only this machine can reach, or an IP address and a port such as 0.0.0.0:8080 or [::]:8080"));
+        String rule =
+                "listen takes a port such as 8080, which only this machine can reach, or an IP address and a port such as 0.0.0.0:8080 or [::]:8080";
+        Matcher parts = LISTEN.matcher(typed);
+        require(parts.matches(), rule);
+        String given = Objects.requireNonNullElse(parts.group(1), LOOPBACK).toLowerCase(Locale.ROOT);
+        String host = switch (given) {
+            case "localhost" -> LOOPBACK;
+            case "*" -> ListenAddress.EVERYWHERE;
+            default -> given.replaceAll("[\\[\\]]", "");
+        };
+        int port = Integer.parseInt(parts.group(2));
+        require(InetAddresses.isInetAddress(host) && port >= 1 && port <= MAX_PORT, rule);
+        return new ListenAddress(host, port);
     }
 
     private static String folder(String typed) {

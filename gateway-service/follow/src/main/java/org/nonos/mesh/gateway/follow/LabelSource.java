@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.follow;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.ZoneAddress;

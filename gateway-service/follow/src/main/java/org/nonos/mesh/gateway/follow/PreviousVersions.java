@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutFailure;

@@ -13,6 +13,7 @@ import org.nonos.mesh.approval.ReleaseContent;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneAddress;

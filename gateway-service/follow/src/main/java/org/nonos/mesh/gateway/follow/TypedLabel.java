@@ -9,6 +9,7 @@ import org.nonos.mesh.gateway.zone.reader.LookupMode;
 import org.nonos.mesh.gateway.zone.reader.NameLookup;
 import org.nonos.mesh.gateway.zone.reader.ZoneResolver;
 import org.nonos.mesh.gateway.zone.remote.DirectChoice;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Resolution;

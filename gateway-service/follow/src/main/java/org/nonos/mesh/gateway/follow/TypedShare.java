@@ -7,6 +7,7 @@ import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.gateway.zone.reader.LookupMode;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
 import org.nonos.mesh.gateway.zone.remote.DirectChoice;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.rollout.Sighting;

@@ -19,6 +19,7 @@ import org.nonos.mesh.gateway.zone.node.VirtualMesh;
 import org.nonos.mesh.gateway.zone.node.VirtualNode;
 import org.nonos.mesh.gateway.zone.reader.PetnameTable;
 import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.platform.migration.Migration;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.zone.ZoneLink;

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.install.writer.FollowSpec;
+import org.nonos.mesh.install.writer.ListenAddress;
 import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.follow.FollowDelay;

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.admin.follow.NewFollowJson;
-import org.nonos.mesh.gateway.follow.FollowSpec;
 import org.nonos.mesh.gateway.follow.FollowSyntax;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.follow.FollowList;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.zone.follow.LabelName;
 
 /** Reads the names and options in requests about follows. */

@@ -1,4 +1,4 @@
-package org.nonos.mesh.gateway.follow;
+package org.nonos.mesh.install.writer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -42,15 +42,15 @@ public record FollowSpec(
      * @param listed whether versions are fetched and offered in public
      */
     public record Terms(boolean serves, boolean atNode, boolean listed, List<String> allowed, List<String> required) {
-        static final String OUTSIDE_LINKS = "outside-links";
+        public static final String OUTSIDE_LINKS = "outside-links";
 
         /** Returns whether the follow's folder may get symbolic links that lead to nothing within the release. */
-        boolean allowsOutsideLinks() {
+        public boolean allowsOutsideLinks() {
             return allowed.contains(OUTSIDE_LINKS);
         }
 
         /** Returns whether a version that is served under the earlier terms may stay at its address without being checked first. */
-        boolean admitsAllOf(Terms earlier) {
+        public boolean admitsAllOf(Terms earlier) {
             return serves == earlier.serves
                     && atNode == earlier.atNode
                     && allowed.containsAll(earlier.allowed)
@@ -58,7 +58,7 @@ public record FollowSpec(
         }
     }
 
-    FollowSpec requiring(List<String> required) {
+    public FollowSpec requiring(List<String> required) {
         return new FollowSpec(
                 name,
                 link,
@@ -73,7 +73,7 @@ public record FollowSpec(
                 folder);
     }
 
-    FollowSpec linked(Optional<ZoneLink> other) {
+    public FollowSpec linked(Optional<ZoneLink> other) {
         return new FollowSpec(name, other, terms, delay, probePath, live, reportAs, replica, direct, listen, folder);
     }
 
@@ -116,8 +116,8 @@ public record FollowSpec(
         return terms.serves() ? "start" : "seed";
     }
 
-    /** Returns the words from which {@link FollowSyntax#entry} makes the same follow. They include the link, but not the folder, which is read from the settings at each start. */
-    List<String> secretWords() {
+    /** Returns the words from which {@code FollowSyntax} makes the same follow. They include the link, but not the folder, which is read from the settings at each start. */
+    public List<String> secretWords() {
         List<String> words = new ArrayList<>(List.of(action(), name.text(), "delay=" + delay.text()));
         link.ifPresent(it -> words.add("link=" + it.secretText()));
         terms.allowed().forEach(it -> words.add("allow=" + it));
