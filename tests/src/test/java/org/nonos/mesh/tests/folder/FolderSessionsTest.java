@@ -7,10 +7,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.approval.ApprovalLedger;
 import org.nonos.mesh.ctl.follow.HookFailure;
+import org.nonos.mesh.gateway.follow.FollowSyntax;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.install.writer.WriterCodec;
 import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.zone.FollowerReport;
+import org.nonos.mesh.zone.rollout.RolloutState;
 
 /** The node and the folder's writer are separate processes, and either can end or overtake the other. */
 class FolderSessionsTest extends WithFakeReleases {
@@ -90,6 +94,21 @@ class FolderSessionsTest extends WithFakeReleases {
         assertThat(reports).map(FollowerReport::state).containsExactly(FollowerReport.State.CURRENT);
         assertThat(node.statuses()).isEmpty();
         assertThat(host.owners()).isEmpty();
+    }
+
+    @Test
+    void aWriterCannotGiveItsFollowAPortOrAFolderOnTheNode() {
+        FollowSpec site = FollowSyntax.list(List.of("start stable.app public listen=8080 folder=/srv/app"), it -> it)
+                .getFirst();
+        WriterRequest.Subject subject = new WriterRequest.Subject(
+                "0000f01d", "stable.app", Optional.empty(), Optional.empty(), true, false, false);
+
+        send(new WriterRequest.Attach(subject, site, 0, RolloutState.EMPTY, ApprovalLedger.EMPTY.encode()));
+
+        FollowSpec taken = node.statuses().getFirst().spec();
+        assertThat(taken.listen()).isEmpty();
+        assertThat(taken.folder()).isEmpty();
+        assertThat(taken.terms().serves()).isFalse();
     }
 
     @ParameterizedTest

@@ -305,14 +305,9 @@ abstract class WithFakeReleases {
                     "0000f01d",
                     "stable.app",
                     LabelName.parse("stable.app").asOptional(),
-                    followed,
                     Optional.empty(),
-                    false,
                     lasting,
-                    Optional.of("web"),
                     false,
-                    false,
-                    listed,
                     shared);
         }
 
@@ -336,9 +331,16 @@ abstract class WithFakeReleases {
             afterHook.run(run);
         };
         FolderTerms terms = new FolderTerms(
-                delay,
+                FollowSpec.ofFolder(
+                        followed.orElse(new Label("folder-0000f01d")),
+                        listed,
+                        required,
+                        delay,
+                        false,
+                        Optional.of("web"),
+                        false,
+                        false),
                 Duration.ZERO,
-                required,
                 drop,
                 unpack,
                 (path, _) -> path.equals("logs"),

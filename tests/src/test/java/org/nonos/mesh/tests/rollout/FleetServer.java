@@ -58,9 +58,8 @@ final class FleetServer extends Follower implements FolderRollout.Listener {
         openTable(new FollowTable.Settings(List.of(), false, false));
         HealthCheck health = new HealthCheck(_ -> probe(), Duration.ofSeconds(3), _ -> fleet.tick());
         FolderTerms terms = new FolderTerms(
-                FollowDelay.NONE,
+                FolderSource.spec(this, required, FollowDelay.NONE),
                 Duration.ZERO,
-                required,
                 false,
                 false,
                 (_, _) -> false,

@@ -80,9 +80,8 @@ final class FolderFollower extends Follower implements FolderRollout.Listener {
         close();
         Network network = machine.network;
         FolderTerms terms = new FolderTerms(
-                options.delay(),
+                FolderSource.spec(this, options.required(), options.delay()),
                 Duration.ZERO,
-                options.required(),
                 options.dropRequirement(),
                 false,
                 (_, _) -> false,

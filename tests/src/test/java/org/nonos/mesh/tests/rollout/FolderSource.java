@@ -29,6 +29,7 @@ import org.nonos.mesh.tests.model.Folders;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.ZoneSignals;
+import org.nonos.mesh.zone.follow.FollowDelay;
 import org.nonos.mesh.zone.rollout.RolloutFailure;
 import org.nonos.mesh.zone.rollout.Sighting;
 
@@ -155,15 +156,15 @@ record FolderSource(Follower follower, String sessionId) implements FollowSource
                 "0000f01d",
                 target,
                 Optional.of(Publisher.NAME),
-                label(),
                 Optional.empty(),
-                false,
                 true,
-                follower.rollsAs(),
-                false,
                 follower.rollsAs().isPresent(),
-                false,
                 false);
+    }
+
+    static FollowSpec spec(Follower follower, List<String> required, FollowDelay delay) {
+        return FollowSpec.ofFolder(
+                Publisher.NAME.label(), false, required, delay, false, follower.rollsAs(), false, false);
     }
 
     @Override

@@ -31,7 +31,10 @@ final class FakeFollow {
         Clocks now = Clocks.at(System.currentTimeMillis());
         if (request.orElse(null) instanceof WriterRequest.Attach attach) {
             core = new RolloutCore(
-                    attach.state(), new RolloutPolicy(attach.delay(), false, 60_000, 60_000), new Random(1), now);
+                    attach.state(),
+                    new RolloutPolicy(attach.spec().delay(), false, 60_000, 60_000),
+                    new Random(1),
+                    now);
             ledger = attach.ledger();
         }
         return request.filter(_ -> core != null)

@@ -158,6 +158,15 @@ class FollowCommandTest extends WithFakeZone {
     }
 
     @Test
+    void foldersAndSitesRefuseContradictoryOptionsAlike() {
+        String cause = "replica applies only with report";
+        assertFails(mesh("follow", "stable.shop", "-o", out().toString(), "--replica"), 64, cause);
+        assertFails(mesh("capsule", "start", "stable.shop", "--follow", "--replica"), 64, cause);
+        assertFails(mesh("capsule", "start", "stable.shop", "--follow", "--report"), 64, "hidden site cannot report");
+        assertThat(node.calls()).noneMatch(it -> it.method().equals("PUT"));
+    }
+
+    @Test
     void aJobThatLosesItsHookSaysSo() throws IOException {
         serveFolder(1, "a=1");
         done(mesh("follow", LINK, "-o", out().toString(), "--keep", "--exec", "true"));

@@ -11,12 +11,9 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.approval.ApprovalLedger;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.install.writer.WriterReply;
 import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.Label;
-import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.follow.LabelName;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutEffect;
@@ -66,34 +63,17 @@ final class FolderFollow extends LabelFollow {
         super(
                 parts,
                 FollowJson.folderName(attach.subject().jobId()),
-                specOf(attach),
+                attach.subject().shared()
+                        ? attach.spec().forSharedFolder()
+                        : attach.spec().forFolder(),
                 Optional.of(Duration.ofMillis(attach.everyMillis())).filter(Duration::isPositive),
                 attach.state(),
                 ZoneFailure.require(ApprovalLedger.decode(attach.ledger()), ZoneFailure.Reason.BAD_INPUT),
                 attach.subject().shared());
         this.subject = attach.subject();
         this.listed = subject.lasting();
-        this.claiming = subject.lasting() || subject.listed();
+        this.claiming = subject.lasting() || spec.terms().listed();
         this.turn = Optional.of(new RollingTurn(parts.context(), this::rollout)).filter(_ -> subject.rolling());
-    }
-
-    /** The zone's name is only a placeholder, because the folder's {@link LabelSource} reads the name that was typed. */
-    private static FollowSpec specOf(WriterRequest.Attach attach) {
-        WriterRequest.Subject subject = attach.subject();
-        return new FollowSpec(
-                new LabelName(
-                        subject.label().orElseGet(() -> new Label(FollowJson.folderName(subject.jobId()))),
-                        new Petname(FollowJson.FOLDER)),
-                Optional.empty(),
-                new FollowSpec.Terms(false, false, subject.listed(), List.of(), attach.required()),
-                attach.delay(),
-                "/",
-                subject.live(),
-                subject.reportAs(),
-                subject.replica(),
-                subject.listed() && subject.direct().orElse(false),
-                Optional.empty(),
-                Optional.empty());
     }
 
     FollowStatus status(boolean silent) {

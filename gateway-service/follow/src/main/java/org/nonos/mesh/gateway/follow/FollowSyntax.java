@@ -112,9 +112,6 @@ public final class FollowSyntax {
                 "probe must be a path like /health of at most 256 characters, percent-encoded as in a URL");
         Optional<ZoneLink> link = syntax.link(files);
         FollowSpec.Terms terms = syntax.terms(words.getFirst().equalsIgnoreCase("start"));
-        require(
-                terms.listed() || !syntax.has("direct"),
-                "a hidden site cannot fetch directly, because its sources would see its node; leave direct out, or make the site listed or public");
         return new FollowSpec(
                 name,
                 link,
@@ -122,7 +119,7 @@ public final class FollowSyntax {
                 syntax.one("delay").map(it -> valueOf(FollowDelay.parse(it))).orElse(FollowDelay.NONE),
                 probe,
                 syntax.has("live"),
-                syntax.reportAs(terms),
+                syntax.reportAs(),
                 syntax.has("replica"),
                 syntax.has("direct"),
                 syntax.one("listen").map(FollowSyntax::listen),
@@ -224,12 +221,8 @@ public final class FollowSyntax {
                 serves, has("public"), !serves || has("public") || has("listed"), allowed, required);
     }
 
-    private Optional<String> reportAs(FollowSpec.Terms terms) {
+    private Optional<String> reportAs() {
         require(has("report") || !has("report-as"), "report-as applies only with report");
-        require(has("report") || !has("replica"), "replica applies only with report");
-        require(
-                terms.listed() || !has("report"),
-                "a hidden site cannot report, because a report names its node; leave report out, or make the site listed or public");
         require(all("report-as").stream().allMatch(FollowerReport::isName), FollowerReport.NAME_RULE);
         return one("report-as").or(() -> one("report"));
     }

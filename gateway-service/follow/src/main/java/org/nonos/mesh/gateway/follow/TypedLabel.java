@@ -32,7 +32,7 @@ public final class TypedLabel implements LabelSource {
 
     @Override
     public Lookup lookUp(FollowSpec spec, boolean recheck) {
-        NameLookup lookup = new NameLookup(link -> subject.listed()
+        NameLookup lookup = new NameLookup(link -> spec.terms().listed()
                 ? ZoneLabels.find(roles, link, true, recheck)
                 : roles.lookup()
                         .find(
@@ -51,7 +51,7 @@ public final class TypedLabel implements LabelSource {
                 () -> ZoneLabels.heeding(
                         roles,
                         found,
-                        subject.listed()
+                        spec.terms().listed()
                                 ? roles.reads().awaitNews(found, found.isolation())
                                 : roles.reads().awaitNews(found)));
     }

@@ -6,14 +6,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.admin.follow.NewFollowJson;
 import org.nonos.mesh.protocol.text.Durations;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.follow.FollowDelay;
 import org.nonos.mesh.zone.follow.LabelName;
 
 /**
- * What the operator has asked of one follow. Nothing in it comes from the publisher.
+ * What the operator has asked of one follow. Nothing in it comes from the publisher. The settings, REST and the commands all make this
+ * record, and its constructor throws an {@link IllegalArgumentException} for options that contradict each other.
  *
  * @param link the zone's link; it is empty if the node knows the zone by its name
  * @param reportAs is present if the follow reports; an empty text stands for the machine's host name
@@ -38,7 +43,7 @@ public record FollowSpec(
     /**
      * The conditions under which a version runs. When they change, the running version is checked again.
      *
-     * @param serves true for {@code start}, and false for {@code seed}
+     * @param serves true for {@code start}, and false for a seed or a folder
      * @param listed whether versions are fetched and offered in public
      */
     public record Terms(boolean serves, boolean atNode, boolean listed, List<String> allowed, List<String> required) {
@@ -56,6 +61,56 @@ public record FollowSpec(
                     && allowed.containsAll(earlier.allowed)
                     && (required.isEmpty() || (!earlier.required.isEmpty() && required.containsAll(earlier.required)));
         }
+    }
+
+    public FollowSpec {
+        require(
+                terms.listed() || !direct,
+                "a hidden site cannot fetch directly, because its sources would see its node; leave direct out, or make the site listed or public");
+        require(
+                terms.listed() || !terms.serves() || reportAs.isEmpty(),
+                "a hidden site cannot report, because a report names its node; leave report out, or make the site listed or public");
+        require(reportAs.isPresent() || !replica, "replica applies only with report");
+    }
+
+    private static void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    /** Describes a folder that a command writes. The zone's name is only a placeholder, because the node reads what the user has typed. */
+    public static FollowSpec ofFolder(
+            Label label,
+            boolean listed,
+            List<String> required,
+            FollowDelay delay,
+            boolean live,
+            Optional<String> reportAs,
+            boolean replica,
+            boolean direct) {
+        return new FollowSpec(
+                new LabelName(label, new Petname(FollowJson.FOLDER)),
+                Optional.empty(),
+                new Terms(false, false, listed, List.of(), required),
+                delay,
+                "/",
+                live,
+                reportAs,
+                replica,
+                listed && direct,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Leaves out all that a command's folder cannot have, such as a port or a path on the node. */
+    public FollowSpec forFolder() {
+        return ofFolder(name.label(), terms.listed(), terms.required(), delay, live, reportAs, replica, direct);
+    }
+
+    /** Leaves out all that applies only to releases. */
+    public FollowSpec forSharedFolder() {
+        return ofFolder(name.label(), false, List.of(), delay, live, Optional.empty(), false, false);
     }
 
     public FollowSpec requiring(List<String> required) {
@@ -79,6 +134,11 @@ public record FollowSpec(
 
     /** Returns the request that repeats this follow. It has no link, which a follow keeps by itself. */
     public NewFollowJson options() {
+        return options(listen.map(ListenAddress::text).orElse(null), null);
+    }
+
+    /** Returns that request with a port as the user has typed it, and with her choice about an earlier requirement. */
+    public NewFollowJson options(@Nullable String typedListen, @Nullable Boolean dropRequire) {
         return new NewFollowJson(
                 action(),
                 null,
@@ -89,11 +149,11 @@ public record FollowSpec(
                 delay.equals(FollowDelay.NONE) ? null : typed(delay),
                 terms.serves() ? probePath : null,
                 live,
-                null,
+                dropRequire,
                 reportAs.isPresent(),
                 reportAs.filter(it -> !it.isEmpty()).orElse(null),
                 direct,
-                listen.map(ListenAddress::text).orElse(null),
+                typedListen,
                 replica);
     }
 

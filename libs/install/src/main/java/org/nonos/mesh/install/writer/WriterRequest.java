@@ -1,10 +1,7 @@
 package org.nonos.mesh.install.writer;
 
-import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.Label;
-import org.nonos.mesh.zone.follow.FollowDelay;
 import org.nonos.mesh.zone.follow.LabelName;
 import org.nonos.mesh.zone.rollout.Release;
 import org.nonos.mesh.zone.rollout.RolloutInput;
@@ -17,44 +14,23 @@ public sealed interface WriterRequest extends WriterMessage {
      *
      * @param target is the name or link as the user has typed it
      * @param name is present if the target is a name that may be shown
-     * @param label is the label that names the capsules, or empty if the writer does not know it
      * @param direct is the user's choice whether lookups skip the relays
      * @param lasting is false for a single round, which the node neither watches, lists nor keeps copies for
-     * @param reportAs is present if the publisher gets reports
-     * @param replica whether the folder's silence holds no rollout up
      * @param rolling whether the folder takes turns with the label's other servers
-     * @param listed whether releases are fetched in public and offered to other nodes, in which case {@code direct} applies to the fetches
      * @param shared whether the target is a shared folder, and not a label that names capsules
      */
     record Subject(
             String jobId,
             String target,
             Optional<LabelName> name,
-            Optional<Label> label,
             Optional<Boolean> direct,
-            boolean live,
             boolean lasting,
-            Optional<String> reportAs,
-            boolean replica,
             boolean rolling,
-            boolean listed,
             boolean shared) {
 
-        /** Returns the subject of a shared folder, which has no name that may be shown, and none of the options for releases. */
+        /** Returns the subject of a shared folder, whose name may not be shown. */
         public Subject asShared(String link) {
-            return new Subject(
-                    jobId,
-                    link,
-                    Optional.empty(),
-                    Optional.empty(),
-                    direct,
-                    live,
-                    lasting,
-                    Optional.empty(),
-                    false,
-                    false,
-                    false,
-                    true);
+            return new Subject(jobId, link, Optional.empty(), direct, lasting, false, true);
         }
 
         @Override
@@ -69,13 +45,7 @@ public sealed interface WriterRequest extends WriterMessage {
      * @param everyMillis is the mean time between lookups, or 0 if the pauses adapt
      * @param ledger is the stored ledger of approvals
      */
-    record Attach(
-            Subject subject,
-            List<String> required,
-            FollowDelay delay,
-            long everyMillis,
-            RolloutState state,
-            byte[] ledger)
+    record Attach(Subject subject, FollowSpec spec, long everyMillis, RolloutState state, byte[] ledger)
             implements WriterRequest {}
 
     /** Has the node take its next step, or hand that step to the writer. */

@@ -111,7 +111,7 @@ public final class FolderRollout {
                 .filter(it ->
                         LabelReads.installed(folder, state).filter(it::isSame).isEmpty())
                 .isPresent();
-        if (!switching && (release || parts.terms().delay().maxMillis() > 0) && folder.isAttached()) {
+        if (!switching && (release || parts.terms().spec().delay().maxMillis() > 0) && folder.isAttached()) {
             try {
                 remember(new FolderMemory(release, required, state));
             } catch (IOException _) {
@@ -308,14 +308,12 @@ public final class FolderRollout {
                     ExitCode.USAGE,
                     "--persist applies only to a label that names capsules; a shared folder keeps the files that you add");
         }
-        if (!release && parts.source().subject(false).listed()) {
+        if (!release && parts.terms().spec().terms().listed()) {
             throw new CtlFailure(
                     ExitCode.USAGE,
                     "--listed applies only to a label that names capsules; leave it out for a shared folder");
         }
-        if (!release
-                && newest.isEmpty()
-                && parts.source().subject(false).reportAs().isPresent()) {
+        if (!release && newest.isEmpty() && parts.terms().spec().reportAs().isPresent()) {
             parts.listener()
                     .note("--report applies only to a label that names capsules; leave it out for a shared folder");
         }
@@ -327,9 +325,7 @@ public final class FolderRollout {
         // The node goes on looking, and tells the publisher why this server waits. A mistyped label must change
         // nothing.
         boolean expectsRelease = host.release
-                || (!folder.hasVersion()
-                        && parts.source().subject(false).reportAs().isPresent()
-                        && folder.expectsVersion());
+                || (!folder.hasVersion() && parts.terms().spec().reportAs().isPresent() && folder.expectsVersion());
         if ((expectsRelease ? leftLabel().isEmpty() : folder.hasVersion())
                 && failure.exitCode() != ExitCode.UNREACHABLE
                 && !isAttached()) {

@@ -6,22 +6,21 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.nonos.mesh.zone.follow.FollowDelay;
+import org.nonos.mesh.install.writer.FollowSpec;
 
 /**
  * What the user has asked of a followed folder.
  *
+ * @param spec holds the options that the node applies; if it requires nothing, the folder keeps its earlier requirement
  * @param every how often the label is read, or zero if the pauses adapt
- * @param required the names of which one must prove each release; if there are none, the folder keeps its earlier requirement
  * @param dropRequirement whether the folder is to forget its earlier requirement
  * @param unpack whether each release is a ZIP file that is unpacked
  * @param ignored matches the paths that are not data, and that may lie beside a release although a proof is required
  * @param persisted holds the paths that the application keeps through all releases
  */
 public record FolderTerms(
-        FollowDelay delay,
+        FollowSpec spec,
         Duration every,
-        List<String> required,
         boolean dropRequirement,
         boolean unpack,
         BiPredicate<String, Boolean> ignored,
@@ -49,6 +48,10 @@ public record FolderTerms(
                     .map(UpdateHook::fingerprint)
                     .reduce(String::concat);
         }
+    }
+
+    public List<String> required() {
+        return spec.terms().required();
     }
 
     /** Returns whether {@link #ignored} matches the file, or a folder above it. */

@@ -62,8 +62,7 @@ final class NodeDriver {
         loss = Optional.empty();
         tell(new WriterRequest.Attach(
                 parts.source().subject(!host.release),
-                required,
-                parts.terms().delay(),
+                parts.terms().spec().requiring(required),
                 parts.terms().every().toMillis(),
                 status.state(),
                 storedLedger));

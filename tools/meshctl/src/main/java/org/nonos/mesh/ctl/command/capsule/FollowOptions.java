@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.command.capsule;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
@@ -18,6 +19,7 @@ import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDelay;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.RealmText;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.follow.FollowDelay;
 import org.nonos.mesh.zone.follow.LabelName;
@@ -68,8 +70,8 @@ public final class FollowOptions {
         if (!follow && (live || delay != null || drop.drop)) {
             throw new CtlFailure(ExitCode.USAGE, "--delay, --live and --drop-require apply only with --follow");
         }
-        if (report.isGiven() && !follow) {
-            throw new CtlFailure(ExitCode.USAGE, "--report applies only with --follow");
+        if ((report.isGiven() || report.replica) && !follow) {
+            throw new CtlFailure(ExitCode.USAGE, "--report and --replica apply only with --follow");
         }
         return follow;
     }
@@ -105,25 +107,8 @@ public final class FollowOptions {
     }
 
     public Answer<FollowJson> seed(NodeClient client, String typed, RequireOption required) {
-        return begin(
-                client,
-                typed,
-                new NewFollowJson(
-                        "seed",
-                        null,
-                        null,
-                        null,
-                        null,
-                        required.names(),
-                        delayText(),
-                        null,
-                        live,
-                        drop.isGiven(required),
-                        report.isGiven(),
-                        report.name,
-                        direct.isGiven(),
-                        null,
-                        report.replica));
+        FollowSpec spec = spec(typed, new FollowSpec.Terms(false, false, true, List.of(), required.names()), "/");
+        return begin(client, spec.name().text(), spec.options(null, drop.isGiven(required)));
     }
 
     Answer<FollowJson> start(
@@ -133,44 +118,40 @@ public final class FollowOptions {
             boolean listed,
             @Nullable String probe,
             @Nullable String listen) {
-        if (direct.isGiven() && !atNode && !listed) {
-            throw new CtlFailure(
-                    ExitCode.USAGE,
-                    "a hidden site cannot fetch directly, because its sources would see its node; leave --direct out, or add --listed or --public");
-        }
-        if (report.isGiven() && !atNode && !listed) {
-            throw new CtlFailure(
-                    ExitCode.USAGE,
-                    "a hidden site cannot report, because a report names its node; leave --report out, or add --listed or --public");
-        }
-        return begin(
-                client,
+        List<String> allowed = capsule.allowed.isBlank() ? List.of() : List.of(capsule.allowed);
+        FollowSpec spec = spec(
                 capsule.capsule,
-                new NewFollowJson(
-                        "start",
-                        null,
-                        atNode,
-                        atNode || listed,
-                        capsule.allowed.isBlank() ? null : capsule.allowed,
-                        capsule.required.names(),
-                        delayText(),
-                        probe,
-                        live,
-                        drop.isGiven(capsule.required),
-                        report.isGiven(),
-                        report.name,
-                        direct.isGiven(),
-                        listen,
-                        report.replica));
+                new FollowSpec.Terms(true, atNode, atNode || listed, allowed, capsule.required.names()),
+                Objects.requireNonNullElse(probe, "/"));
+        return begin(client, spec.name().text(), spec.options(listen, drop.isGiven(capsule.required)));
     }
 
-    private @Nullable String delayText() {
-        return delay == null ? null : delay.text();
+    private FollowSpec spec(String typed, FollowSpec.Terms terms, String probe) {
+        return checked(() -> new FollowSpec(
+                name("--follow", typed),
+                Optional.empty(),
+                terms,
+                Objects.requireNonNullElse(delay, FollowDelay.NONE),
+                probe,
+                live,
+                Optional.of(Objects.requireNonNullElse(report.name, "")).filter(_ -> report.isGiven()),
+                report.replica,
+                direct.isGiven(),
+                Optional.empty(),
+                Optional.empty()));
+    }
+
+    /** @throws CtlFailure if the options contradict each other */
+    public static FollowSpec checked(Supplier<FollowSpec> options) {
+        try {
+            return options.get();
+        } catch (IllegalArgumentException e) {
+            throw new CtlFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+        }
     }
 
     /** Returns once a version runs, or at once for a seed whose label has no release yet. */
-    private Answer<FollowJson> begin(NodeClient client, String typed, NewFollowJson request) {
-        String name = name("--follow", typed).text();
+    private Answer<FollowJson> begin(NodeClient client, String name, NewFollowJson request) {
         Optional<FollowJson> before = find(client, name);
         before.filter(it -> !it.declared() && !it.action().equals(request.action()))
                 .ifPresent(other -> {

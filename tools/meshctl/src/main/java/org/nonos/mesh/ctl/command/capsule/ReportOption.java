@@ -46,9 +46,6 @@ public final class ReportOption {
     public boolean replica;
 
     public boolean isGiven() {
-        if (replica && !report) {
-            throw new CtlFailure(ExitCode.USAGE, "--replica applies only with --report");
-        }
         if (name != null && !report) {
             throw new CtlFailure(ExitCode.USAGE, "--report-as applies only with --report");
         }

@@ -12,10 +12,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.RefusalCode;
+import org.nonos.mesh.ctl.command.capsule.FollowOptions;
 import org.nonos.mesh.ctl.command.capsule.ReportOption;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.file.TextInput;
@@ -35,6 +37,7 @@ import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.install.FollowedDisk;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.install.InstallFailure;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.zone.DialPolicy;
@@ -161,7 +164,7 @@ public final class FollowCommand implements Callable<Integer> {
                             ? ". With --direct, each source also sees its IP address, and the network sees who talks to whom"
                             : ""));
         }
-        FolderTerms terms = updates.terms(Objects.requireNonNullElse(every, Duration.ZERO), node.json);
+        FolderTerms terms = updates.terms(spec(target), Objects.requireNonNullElse(every, Duration.ZERO), node.json);
         requirement = terms.required();
         consent = dial.consent(job.supervised);
         if (isDelegated()) {
@@ -336,22 +339,31 @@ public final class FollowCommand implements Callable<Integer> {
         }
     }
 
+    private FollowSpec spec(ReadTarget target) {
+        Job asked = asJob(target);
+        Label label = target.onlyLabel()
+                .or(() -> target.name()
+                        .flatMap(it -> Label.parse(it.split("\\.", 2)[0]).asOptional()))
+                .orElseGet(() -> new Label(FollowJson.folderName(asked.id())));
+        return FollowOptions.checked(() -> FollowSpec.ofFolder(
+                label,
+                updates.listed,
+                updates.required.names(),
+                updates.delay,
+                live,
+                reporting.reportAs(asked),
+                reporting.replica,
+                Boolean.TRUE.equals(direct.chosen)));
+    }
+
     private WriterRequest.Subject subject(ReadTarget target, boolean lasting) {
         return new WriterRequest.Subject(
                 asJob(target).id(),
                 target.text(),
                 target.name().flatMap(it -> LabelName.parse(it).asOptional()),
-                target.onlyLabel()
-                        .or(() -> target.name()
-                                .flatMap(
-                                        it -> Label.parse(it.split("\\.", 2)[0]).asOptional())),
                 Optional.ofNullable(direct.chosen),
-                live,
                 lasting,
-                reporting.reportAs(asJob(target)),
-                reporting.replica,
                 updates.rolling,
-                updates.listed,
                 false);
     }
 

@@ -137,8 +137,8 @@ final class NodeFollowSource implements FollowSource {
     @Override
     public WriterReply ask(WriterRequest request) {
         if (request instanceof WriterRequest.Attach attach
-                && PolicyName.of(attach.required()).isEmpty()) {
-            required = attach.required();
+                && PolicyName.of(attach.spec().terms().required()).isEmpty()) {
+            required = attach.spec().terms().required();
         }
         return writer.ask(request);
     }

@@ -19,6 +19,7 @@ import org.nonos.mesh.ctl.option.TypedDelay;
 import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.install.PersistedPaths;
+import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.zone.follow.FollowDelay;
 import org.nonos.mesh.zone.selection.PatternException;
 import org.nonos.mesh.zone.selection.SelectionRules;
@@ -141,7 +142,7 @@ final class UpdateOptions {
     }
 
     /** @param quiet whether the hook's standard output is discarded */
-    FolderTerms terms(Duration every, boolean quiet) {
+    FolderTerms terms(FollowSpec spec, Duration every, boolean quiet) {
         if (retry && exec == null && health == null) {
             throw new CtlFailure(
                     ExitCode.USAGE,
@@ -161,9 +162,8 @@ final class UpdateOptions {
         try {
             SelectionRules rules = SelectionRules.of(ignored, true);
             return new FolderTerms(
-                    delay,
+                    spec,
                     every,
-                    required.names(),
                     drop.isGiven(required),
                     unpack,
                     (path, folder) -> !rules.matchingOptions(path, folder).stream()
