@@ -9,7 +9,7 @@ import org.nonos.mesh.admin.zone.EntryJson;
 /** The files of one version, for a {@link FollowedFolder}. */
 public interface VersionSource {
 
-    /** In path order; empty if the node is too old to list them. */
+    /** Returns the entries in path order, or nothing for a capsule, which is downloaded whole. */
     Optional<List<EntryJson>> entries() throws IOException, InterruptedException;
 
     /** Returns the result of {@link FileDigests#encode} for an archive that {@link #download} has fetched, or no bytes if that is unknown. */

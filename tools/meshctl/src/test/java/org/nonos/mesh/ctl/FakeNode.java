@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 
 /** Speaks the admin REST contract with fixed answers, and remembers what it was asked. */
 final class FakeNode implements AutoCloseable {
@@ -46,6 +47,7 @@ final class FakeNode implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final Map<String, Queue<Answer>> first = new ConcurrentHashMap<>();
+    private final Map<String, UnaryOperator<byte[]>> computed = new ConcurrentHashMap<>();
     private final List<Call> calls = new CopyOnWriteArrayList<>();
 
     private final AtomicLong rangeBytes = new AtomicLong();
@@ -94,6 +96,12 @@ final class FakeNode implements AutoCloseable {
 
     FakeNode onBytes(String target, byte[] bytes) {
         answers.put(target, new Answer(200, "application/octet-stream", bytes));
+        return this;
+    }
+
+    /** Makes each answer from the body of its request. */
+    FakeNode onRequest(String target, UnaryOperator<byte[]> answer) {
+        computed.put(target, answer);
         return this;
     }
 
@@ -165,6 +173,10 @@ final class FakeNode implements AutoCloseable {
             return follow.answer(body)
                     .map(it -> json(200, it))
                     .orElseGet(() -> problem(502, "{\"code\":\"link-unreachable\",\"detail\":\"no session\"}"));
+        }
+        if (computed.containsKey(target)) {
+            return new Answer(
+                    200, "application/octet-stream", computed.get(target).apply(body));
         }
         Answer next = first.getOrDefault(target, new ConcurrentLinkedQueue<>()).poll();
         return next != null ? next : answers.getOrDefault(target, usualAnswer(target));

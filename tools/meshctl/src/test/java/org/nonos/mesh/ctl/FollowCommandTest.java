@@ -69,7 +69,8 @@ class FollowCommandTest extends WithFakeZone {
     void neitherAnIncompleteNorAnOlderVersionChangesTheFolder() throws IOException {
         follow(10, "a=1", "b=1");
         serveFolder(11, "a=2", "b=2");
-        node.onBytes(ARCHIVE, tar("a=2"));
+        byte[] incomplete = tar("a=2");
+        node.onRequest("POST reads/r/archive", _ -> incomplete);
         assertFails(follow(), 1, "fewer");
         serveFolder(9, "a=0");
         assertFails(follow(), 75, "stays at 1.10");
@@ -191,6 +192,8 @@ class FollowCommandTest extends WithFakeZone {
             String open = verb.equals("get") ? "POST reads" : FOLLOW;
             node.once(open, 201, "{\"readId\":\"r\",\"kind\":\"folder\",\"entries\":1}")
                     .on(open, 410, problem("link-withdrawn"))
+                    .on("GET reads/r/entries", 200, "[{\"path\":\"a\"}]")
+                    .on("POST reads/r/archive", 502, problem("link-unreachable"))
                     .on(ARCHIVE, 502, problem("link-unreachable"));
 
             assertFails(mesh(verb, LINK, "-o", out().toString()), 66, "link-withdrawn");

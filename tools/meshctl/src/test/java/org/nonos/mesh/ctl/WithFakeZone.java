@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import tools.jackson.databind.json.JsonMapper;
@@ -78,7 +81,34 @@ abstract class WithFakeZone extends WithFakeNode {
         node.on("POST reads", 201, json)
                 .on(FOLLOW, 201, json)
                 .on("GET reads/r", 200, json)
+                .on(
+                        "GET reads/r/entries",
+                        200,
+                        JsonMapper.shared()
+                                .writeValueAsString(Stream.of(entries)
+                                        .map(WithFakeZone::listed)
+                                        .toList()))
+                .onRequest("POST reads/r/archive", only -> part(BitSet.valueOf(only), entries))
                 .onBytes(ARCHIVE, tar(entries));
+    }
+
+    private static EntryJson listed(String entry) {
+        String path = entry.replaceAll("^[*@]|=.*", "");
+        return new EntryJson(
+                path.replaceFirst("/$", ""),
+                path.endsWith("/"),
+                content(entry).length,
+                entry.startsWith("*") ? 0755 : 0644,
+                0,
+                "");
+    }
+
+    private static byte[] part(BitSet only, String... entries) {
+        try {
+            return tar(only.stream().mapToObj(it -> entries[it]).toArray(String[]::new));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static String problem(String code) {

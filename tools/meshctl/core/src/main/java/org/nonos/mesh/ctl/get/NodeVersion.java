@@ -8,9 +8,6 @@ import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
-import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.client.NodeRefusal;
-import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.install.BadArchive;
 import org.nonos.mesh.install.FileText;
 import org.nonos.mesh.install.Part;
@@ -29,9 +26,6 @@ public record NodeVersion(ReadSession session, ReadJson read, boolean terminal) 
         } catch (JacksonException | IllegalArgumentException e) {
             throw new BadArchive("the list of files is malformed");
         } catch (CtlFailure e) {
-            if (e.exitCode() == ExitCode.NOT_FOUND && NodeRefusal.hasCode(e, RefusalCode.OTHER)) {
-                return Optional.empty();
-            }
             throw Withdrawal.orElse(session, session.explain(read, e));
         }
     }
