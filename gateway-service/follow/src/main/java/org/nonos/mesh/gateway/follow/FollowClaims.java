@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.nonos.mesh.admin.follow.FollowJson;
 
 /** Names the follows as owners in the state layer, and removes what ended follows have left there. */
-public final class FollowClaims {
+final class FollowClaims {
     private static final String PREFIX = "follow:";
 
     private final CapsuleHost host;
@@ -19,7 +19,7 @@ public final class FollowClaims {
     }
 
     /** Returns the owner of a folder's copies. Several folders can follow one label, so it is named after the job. */
-    public static String folderOwner(String jobId) {
+    static String folderOwner(String jobId) {
         return owner(FollowJson.folderName(jobId));
     }
 
@@ -37,7 +37,7 @@ public final class FollowClaims {
     }
 
     /** The name of a site or seed always has a dot. */
-    public static boolean isFolder(String owner) {
+    static boolean isFolder(String owner) {
         return owner.startsWith(PREFIX) && !owner.contains(".");
     }
 }

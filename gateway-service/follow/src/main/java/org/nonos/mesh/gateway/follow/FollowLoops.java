@@ -59,7 +59,7 @@ final class FollowLoops<F extends LabelFollow> {
         this.pause = new FollowPause(
                 follow.every.orElse(null),
                 follow.spec().live(),
-                _ -> awaitNews(),
+                this::awaitNews,
                 context.steadyClock(),
                 watcher::forMillis,
                 context.random());
@@ -183,7 +183,7 @@ final class FollowLoops<F extends LabelFollow> {
         carrier.wake();
         try {
             pause.await(last.map(LabelSource.Lookup::sighting)
-                    .map(it -> new FollowPause.Round("", it.version().toString(), it.confirmed())));
+                    .map(it -> new FollowPause.Round(it.version().toString(), it.confirmed())));
         } catch (InterruptedException _) {
             throw ZoneFailure.interrupted();
         }

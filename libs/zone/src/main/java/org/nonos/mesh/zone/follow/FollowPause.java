@@ -2,8 +2,8 @@ package org.nonos.mesh.zone.follow;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ public final class FollowPause {
     private static final long MIN_WAIT_MILLIS = 1_000;
 
     /** @param confirmed whether another node has shown that version */
-    public record Round(String readId, String version, boolean confirmed) {}
+    public record Round(String version, boolean confirmed) {}
 
     /**
      * The end of one wait at a mirror.
@@ -40,7 +40,7 @@ public final class FollowPause {
 
     private final @Nullable Duration every;
     private final boolean live;
-    private final Function<String, News> mirror;
+    private final Supplier<News> mirror;
     private final LongSupplier clock;
     private final Sleeper sleeper;
     private final RandomGenerator random;
@@ -57,12 +57,12 @@ public final class FollowPause {
     /**
      * @param every the mean of all pauses; null: they adapt
      * @param live wait at a mirror however quiet the zone is
-     * @param mirror waits for news of the read with that id
+     * @param mirror waits for news of the last round
      */
     public FollowPause(
             @Nullable Duration every,
             boolean live,
-            Function<String, News> mirror,
+            Supplier<News> mirror,
             LongSupplier clock,
             Sleeper sleeper,
             RandomGenerator random) {
@@ -108,7 +108,7 @@ public final class FollowPause {
         if (!succeeded) {
             backOff();
         } else if (isActive()) {
-            waitAtMirror(round.orElseThrow().readId());
+            waitAtMirror();
         } else {
             retryMillis = FIRST_RETRY_MILLIS;
             sleeper.sleep(jitter(metered ? METERED_MILLIS : Math.min(USUAL_MILLIS, quietMillis() / QUIET_PER_PAUSE)));
@@ -123,11 +123,11 @@ public final class FollowPause {
         return live || isNewsExpected() || (!metered && quietMillis() < ACTIVE_MILLIS);
     }
 
-    private void waitAtMirror(String readId) throws InterruptedException {
+    private void waitAtMirror() throws InterruptedException {
         long endMillis = clock.getAsLong() + jitter(USUAL_MILLIS);
         while (isActive() && clock.getAsLong() < endMillis) {
             long askedAtMillis = clock.getAsLong();
-            News news = mirror.apply(readId);
+            News news = mirror.get();
             metered = news.metered() || (metered && !news.waited());
             if (news.newer()) {
                 announced = true;

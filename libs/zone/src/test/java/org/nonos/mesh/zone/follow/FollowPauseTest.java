@@ -20,7 +20,7 @@ class FollowPauseTest {
         return new FollowPause(
                 null,
                 live,
-                _ -> {
+                () -> {
                     waits++;
                     nowMillis += WAIT_MILLIS;
                     return answer;
@@ -31,7 +31,7 @@ class FollowPauseTest {
     }
 
     private static Optional<FollowPause.Round> at(String version) {
-        return Optional.of(new FollowPause.Round("read", version, true));
+        return Optional.of(new FollowPause.Round(version, true));
     }
 
     private int roundsPerDay(FollowPause pause) throws InterruptedException {

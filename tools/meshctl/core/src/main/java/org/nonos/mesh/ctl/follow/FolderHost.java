@@ -180,7 +180,9 @@ final class FolderHost {
      */
     void activate(Release running) {
         RolloutStatus status = node.status();
-        if ((release || !switched)
+        boolean maySkip = release || !switched;
+        switched = false;
+        if (maySkip
                 && hasSuccessor(Optional.of(running))
                 && status.lastFailure().isEmpty()
                 && (!folder.isAtomic() || hooks.wasSuperseded() || call(() -> starts.hasFailed(running)))) {
