@@ -14,6 +14,10 @@ import org.nonos.mesh.admin.follow.RolloutServerJson;
 import org.nonos.mesh.admin.follow.RolloutStatusJson;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.job.JobReport;
+import org.nonos.mesh.ctl.run.OwnNode;
+import org.nonos.mesh.install.writer.JobNotice;
 
 /** Node 1 publishes without a mirror. Node 2 is its only peer, and follows as a seed and into a folder. */
 class RolloutStatusIT {
@@ -45,6 +49,7 @@ class RolloutStatusIT {
 
             aFolderThatChangesItsLabelSignsOff();
             retiredServersLeaveTheList();
+            aJobThatCannotOpenItsFolderSaysWhy();
         }
     }
 
@@ -117,6 +122,13 @@ class RolloutStatusIT {
         assertThat(status().servers()).extracting(RolloutServerJson::name).containsExactly("seed-1");
         server.mesh("capsule", "stop", LABEL).done();
         await().atMost(TestMesh.LIMIT).until(() -> status().servers().isEmpty());
+    }
+
+    private void aJobThatCannotOpenItsFolderSaysWhy() {
+        OwnNode own = new OwnNode(server.folder(), true, () -> NodeClient.ofDataFolder(server.folder(), ""));
+        JobReport.send(own, "0000f01d", new JobNotice.CannotWork(LABEL, "web-2", "its disk is not mounted"));
+        await().atMost(TestMesh.LIMIT)
+                .until(() -> publisher.mesh("rollout", "status", LABEL).out().matches("(?s).*web-2.*not mounted.*"));
     }
 
     private void publish(String version) throws IOException {
