@@ -74,6 +74,25 @@ class SharedFollowIT {
     }
 
     @Test
+    void aKeptFollowGoesOnUntilItIsStoppedByItsListedName() throws Exception {
+        try (TestMesh mesh = TestMesh.of(2).processes(2).start()) {
+            mesh.awaitLinked();
+            TestNode reader = mesh.node(2);
+            reader.mesh("follow", share(mesh.node(1), "first"), "-o", work.resolve("copy"), "--keep")
+                    .done();
+            start("run-jobs", "--data=" + reader.folder());
+
+            share(mesh.node(1), "second");
+            awaitNote("second");
+            until(() -> job(reader).kept() && job(reader).version().equals("1.2"));
+
+            reader.mesh("capsule", "stop", follows(reader).getFirst().name()).done();
+            until(() -> follows(reader).isEmpty()
+                    && reader.client().list(JobApi.list()).findAny().isEmpty());
+        }
+    }
+
+    @Test
     void aTemporaryNodeFollowsALinkOfAnotherMeshUntilTheOwnNodeReachesIt() throws Exception {
         try (TestMesh theirs = TestMesh.of(1).settings("--mesh.realm=both").start();
                 TestMesh ours = TestMesh.of(1)
@@ -107,13 +126,12 @@ class SharedFollowIT {
     }
 
     private void follow(TestNode node, String target, String option) throws IOException {
+        start("follow", target, "--data=" + node.folder(), "--output=" + work.resolve("copy"), option);
+    }
+
+    private void start(String... words) throws IOException {
         command = Optional.of(new ProcessBuilder(
-                        "../mesh",
-                        "follow",
-                        target,
-                        "--data=" + node.folder(),
-                        "--output=" + work.resolve("copy"),
-                        option)
+                        Stream.concat(Stream.of("../mesh"), Stream.of(words)).toList())
                 .redirectErrorStream(true)
                 .redirectOutput(work.resolve("log").toFile())
                 .start());
