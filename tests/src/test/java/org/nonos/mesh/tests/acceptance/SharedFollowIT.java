@@ -75,7 +75,8 @@ class SharedFollowIT {
 
     @Test
     void aKeptFollowGoesOnUntilItIsStoppedByItsListedName() throws Exception {
-        try (TestMesh mesh = TestMesh.of(2).processes(2).start()) {
+        // A node in this JVM starts no process for its jobs, so the test does.
+        try (TestMesh mesh = TestMesh.of(2).start()) {
             mesh.awaitLinked();
             TestNode reader = mesh.node(2);
             reader.mesh("follow", share(mesh.node(1), "first"), "-o", work.resolve("copy"), "--keep")
