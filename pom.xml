@@ -29,10 +29,10 @@
     <module>libs/onion</module>
     <module>libs/rendezvous</module>
     <module>libs/zone</module>
+    <module>libs/rollout</module>
     <module>libs/proof</module>
     <module>libs/approval</module>
     <module>libs/archive</module>
-    <module>libs/unpack</module>
     <module>libs/capsule</module>
     <module>libs/local-api</module>
     <module>libs/admin-api</module>
@@ -42,7 +42,6 @@
     <module>trust-service</module>
     <module>routing-service</module>
     <module>gossip-service</module>
-    <module>state-service/diff</module>
     <module>state-service/core</module>
     <module>state-service</module>
     <module>gateway-service/core</module>
@@ -50,13 +49,9 @@
     <module>gateway-service/services</module>
     <module>gateway-service/overlay</module>
     <module>gateway-service/radio</module>
-    <module>gateway-service/sites</module>
-    <module>gateway-service/runtime</module>
-    <module>gateway-service/zones/core</module>
-    <module>gateway-service/zones</module>
-    <module>gateway-service/browser</module>
-    <module>gateway-service/follow</module>
-    <module>gateway-service/web-mirror</module>
+    <module>apps/sharing</module>
+    <module>apps/hosting</module>
+    <module>apps/releases</module>
     <module>gateway-service</module>
     <module>node</module>
     <module>tools/meshctl/core</module>
@@ -182,6 +177,11 @@
       </dependency>
       <dependency>
         <groupId>org.nonos.mesh</groupId>
+        <artifactId>mesh-rollout</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
         <artifactId>mesh-proof</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -222,11 +222,6 @@
       </dependency>
       <dependency>
         <groupId>org.nonos.mesh</groupId>
-        <artifactId>state-diff</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.nonos.mesh</groupId>
         <artifactId>state-core</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -262,37 +257,17 @@
       </dependency>
       <dependency>
         <groupId>org.nonos.mesh</groupId>
-        <artifactId>gateway-runtime</artifactId>
+        <artifactId>mesh-hosting</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.nonos.mesh</groupId>
-        <artifactId>gateway-zones-core</artifactId>
+        <artifactId>mesh-sharing</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.nonos.mesh</groupId>
-        <artifactId>gateway-zones</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.nonos.mesh</groupId>
-        <artifactId>gateway-sites</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.nonos.mesh</groupId>
-        <artifactId>gateway-browser</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.nonos.mesh</groupId>
-        <artifactId>gateway-follow</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.nonos.mesh</groupId>
-        <artifactId>gateway-web-mirror</artifactId>
+        <artifactId>mesh-releases</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -414,11 +389,6 @@
       <dependency>
         <groupId>org.nonos.mesh</groupId>
         <artifactId>mesh-archive</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.nonos.mesh</groupId>
-        <artifactId>mesh-unpack</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -33,25 +33,21 @@
       <groupId>org.nonos.mesh</groupId>
       <artifactId>gateway-radio</artifactId>
     </dependency>
+    <!-- The applications run in this process, but no class of the gateway can import them. -->
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>gateway-runtime</artifactId>
+      <artifactId>mesh-hosting</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>gateway-zones</artifactId>
+      <artifactId>mesh-sharing</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>gateway-browser</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.nonos.mesh</groupId>
-      <artifactId>gateway-follow</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.nonos.mesh</groupId>
-      <artifactId>gateway-web-mirror</artifactId>
+      <artifactId>mesh-releases</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

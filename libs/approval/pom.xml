@@ -21,5 +21,9 @@
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-zone</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-rollout</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -15,10 +15,6 @@
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-unpack</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-platform</artifactId>
     </dependency>
     <dependency>
@@ -32,6 +28,14 @@
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-archive</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-rollout</artifactId>
     </dependency>
   </dependencies>
 </project>

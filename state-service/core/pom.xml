@@ -23,11 +23,11 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>state-diff</artifactId>
+      <artifactId>mesh-proof</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-proof</artifactId>
+      <groupId>org.tukaani</groupId>
+      <artifactId>xz</artifactId>
     </dependency>
     <!-- Keys that are worth nothing. -->
     <dependency>

@@ -47,6 +47,18 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-sharing</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-hosting</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-releases</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-zone</artifactId>
     </dependency>
     <!-- Runs the campaign; the tests do without. -->

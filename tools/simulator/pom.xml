@@ -38,6 +38,10 @@
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-zone</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-rollout</artifactId>
+    </dependency>
     <!-- Of the services their protocol code alone: no Spring runs here. -->
     <dependency>
       <groupId>org.nonos.mesh</groupId>
@@ -71,7 +75,7 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>gateway-zones-core</artifactId>
+      <artifactId>mesh-sharing</artifactId>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -132,18 +136,7 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>gateway-zones</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.nonos.mesh</groupId>
-      <artifactId>gateway-zones</artifactId>
+      <artifactId>mesh-sharing</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

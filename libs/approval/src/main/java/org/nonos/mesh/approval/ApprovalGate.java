@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutState;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.ZoneAddress;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutState;
 
 /**
  * Decides for one follow which releases are approved. What it has verified is stored before it is used, so the running release needs

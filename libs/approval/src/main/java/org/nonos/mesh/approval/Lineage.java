@@ -8,10 +8,10 @@ import java.util.stream.Collectors;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutState;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.ZoneVersion;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutState;
 
 /**
  * Holds what a follower has verified for one label under one chain of policies.

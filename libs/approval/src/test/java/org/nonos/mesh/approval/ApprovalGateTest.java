@@ -16,16 +16,16 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutCore;
+import org.nonos.mesh.rollout.RolloutInput;
+import org.nonos.mesh.rollout.RolloutPolicy;
+import org.nonos.mesh.rollout.RolloutState;
+import org.nonos.mesh.rollout.Sighting;
+import org.nonos.mesh.rollout.follow.FollowDelay;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.ZoneAddress;
 import org.nonos.mesh.zone.ZoneVersion;
-import org.nonos.mesh.zone.follow.FollowDelay;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutCore;
-import org.nonos.mesh.zone.rollout.RolloutInput;
-import org.nonos.mesh.zone.rollout.RolloutPolicy;
-import org.nonos.mesh.zone.rollout.RolloutState;
-import org.nonos.mesh.zone.rollout.Sighting;
 
 /** Plays whoever has the zone's key. Each question goes to a new gate, which has only what the earlier ones have stored. */
 class ApprovalGateTest extends WithMaintainers implements ApprovalGate.Host {

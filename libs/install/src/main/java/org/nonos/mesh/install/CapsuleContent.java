@@ -10,11 +10,11 @@ import java.util.Optional;
 import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.capsule.zip.ZipIndex;
+import org.nonos.mesh.install.unpack.Unpacking;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.platform.name.NameMapping;
 import org.nonos.mesh.protocol.text.ByteSizes;
-import org.nonos.mesh.unpack.Unpacking;
-import org.nonos.mesh.zone.follow.ArchiveNames;
+import org.nonos.mesh.rollout.follow.ArchiveNames;
 
 /**
  * Turns a capsule into files. A ZIP file is unpacked unless programs use it as it is, and any other capsule becomes one file.

@@ -16,7 +16,7 @@ import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import org.nonos.mesh.install.migration.UnlistedVersions;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.follow.ArchiveNames;
+import org.nonos.mesh.rollout.follow.ArchiveNames;
 
 /**
  * Keeps an {@link AtomicFolder} named {@code current} in a folder that a node's settings declare. Other users read that folder, and nobody

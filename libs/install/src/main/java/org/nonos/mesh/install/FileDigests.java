@@ -13,9 +13,9 @@ import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.capsule.zip.ZipIndex;
 import org.nonos.mesh.capsule.zip.ZipLimits;
 import org.nonos.mesh.capsule.zip.ZipMember;
+import org.nonos.mesh.install.unpack.Unpacking;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
-import org.nonos.mesh.unpack.Unpacking;
 
 /** Holds the SHA-256 of each file in a capsule's archive. The node computes the digests, so a folder's writer need not read the unchanged files. */
 public final class FileDigests {

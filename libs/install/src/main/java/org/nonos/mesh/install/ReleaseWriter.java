@@ -23,13 +23,13 @@ import java.util.function.Supplier;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.capsule.zip.ZipMember;
+import org.nonos.mesh.install.unpack.Unpacking;
 import org.nonos.mesh.platform.file.FileSync;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.platform.file.UnixInode;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.unpack.Unpacking;
 
 /**
  * Fills the folder of a new release, and lists it without reading it again. The installed release is the donor of each file that has exactly

@@ -23,6 +23,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.install.unpack.Unpacking;
 import org.nonos.mesh.platform.file.DiskProbe;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.FileLocks;
@@ -33,7 +34,6 @@ import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.platform.file.UnixGroups;
 import org.nonos.mesh.platform.name.NameRules;
 import org.nonos.mesh.protocol.wire.Hashes;
-import org.nonos.mesh.unpack.Unpacking;
 import org.nonos.mesh.zone.ZoneEntry;
 
 /** The private folder in which a download grows, on the target's file system. It outlives its process, and one process at a time has it. */

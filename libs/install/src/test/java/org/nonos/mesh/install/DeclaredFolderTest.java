@@ -21,10 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
+import org.nonos.mesh.install.unpack.BufferedArchive;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
-import org.nonos.mesh.unpack.BufferedArchive;
 
 @DisabledOnOs(OS.WINDOWS)
 class DeclaredFolderTest {

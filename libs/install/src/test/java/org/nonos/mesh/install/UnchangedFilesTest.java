@@ -26,10 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.admin.zone.ReadJsonBuilder;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
+import org.nonos.mesh.install.unpack.BufferedArchive;
 import org.nonos.mesh.platform.file.UnixModes;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
-import org.nonos.mesh.unpack.BufferedArchive;
 
 /** Installs real archives. Each file is given as {@code path=content}. */
 @DisabledOnOs(OS.WINDOWS)

@@ -19,7 +19,7 @@ final class BrowserReader {
 
     private static Process start() {
         try {
-            Process build = new ProcessBuilder("../../gateway-service/web-mirror/reader/build", "target/reader")
+            Process build = new ProcessBuilder("../../apps/sharing/reader/build", "target/reader")
                     .redirectErrorStream(true)
                     .start();
             String output = new String(build.getInputStream().readAllBytes(), UTF_8);

@@ -25,8 +25,8 @@ import org.nonos.mesh.admin.rollout.RolloutApi;
 import org.nonos.mesh.admin.zone.MirrorApi;
 import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
+import org.nonos.mesh.apps.sharing.zone.reader.ReadLookups;
 import org.nonos.mesh.ctl.run.FreePorts;
-import org.nonos.mesh.gateway.zone.reader.ReadLookups;
 
 /**
  * Checks that a form keeps its input and does only what it says, that a question names what will be lost, and that Cancel tells the truth.

@@ -17,7 +17,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.run.OwnNode;
-import org.nonos.mesh.install.writer.JobNotice;
+import org.nonos.mesh.rollout.writer.JobNotice;
 
 /** Node 1 publishes without a mirror. Node 2 is its only peer, and follows as a seed and into a folder. */
 class RolloutStatusIT {

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.zone.MirrorApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
+import org.nonos.mesh.apps.hosting.service.runtime.RunningTree;
 import org.nonos.mesh.ctl.run.FreePorts;
-import org.nonos.mesh.gateway.service.runtime.RunningTree;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.springframework.web.util.UriUtils;
 

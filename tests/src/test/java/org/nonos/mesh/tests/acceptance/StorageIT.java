@@ -23,8 +23,8 @@ import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
+import org.nonos.mesh.apps.hosting.service.runtime.CapsuleClient;
 import org.nonos.mesh.gateway.service.call.CallFailure;
-import org.nonos.mesh.gateway.service.runtime.CapsuleClient;
 import org.nonos.mesh.local.state.FetchRequest;
 import org.nonos.mesh.protocol.wire.Bytes32;
 

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 final class ConcurrencyRules {
     /** These wait only for computations that they have handed to a given executor, which a simulation finishes at once. */
     private static final Pattern FORK_JOIN = Pattern.compile(
-            "org\\.nonos\\.mesh\\.(gateway\\.zone\\.owner\\.PackEncoder|proof\\..*\\.(Workers|Share))(\\$.*)?");
+            "org\\.nonos\\.mesh\\.(apps\\.sharing\\.zone\\.owner\\.PackEncoder|proof\\..*\\.(Workers|Share))(\\$.*)?");
 
     private static final Pattern BLOCKING =
             Pattern.compile("sleep|park.*|await.*|arriveAndAwait.*|acquire.*|timed.*|exchange");

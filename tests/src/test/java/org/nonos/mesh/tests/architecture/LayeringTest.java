@@ -16,6 +16,7 @@ import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The rules of docs/internals/architecture.md, on the compiled classes. */
 @AnalyzeClasses(
@@ -33,20 +34,29 @@ class LayeringTest {
 
     private static final List<String> LAYERS = List.of("discovery", "trust", "routing", "gossip", "state", "gateway");
 
-    /** Protocol code: the layers without their shells, and the plain libraries. */
+    /** Protocol code: the layers and applications without their shells, and the plain libraries. */
     static final DescribedPredicate<JavaClass> PLAIN = describe("protocol code", type -> {
         String name = type.getPackageName();
         boolean library = name.startsWith("org.nonos.mesh.protocol")
                 || name.startsWith("org.nonos.mesh.onion")
                 || name.startsWith("org.nonos.mesh.rendezvous")
                 || name.startsWith("org.nonos.mesh.zone")
+                || name.startsWith("org.nonos.mesh.rollout")
                 || name.startsWith("org.nonos.mesh.approval")
                 || name.matches("org\\.nonos\\.mesh\\.capsule(\\.was[mi])?")
                 || name.startsWith("org.nonos.mesh.proof");
         boolean layer = LAYERS.stream().anyMatch(l -> isWithin(name, "org.nonos.mesh." + l))
                 && LAYERS.stream().noneMatch(l -> isWithin(name, "org.nonos.mesh." + l + ".service"));
-        return library || layer;
+        boolean application = isWithin(name, "org.nonos.mesh.apps") && !name.matches(".*\\.service(\\..*)?");
+        return library || layer || application;
     });
+
+    /** The applications run in the gateway's process, so they reach the other layers as the gateway does. */
+    private static String[] packagesOf(String layer) {
+        return (layer.equals("gateway") ? Stream.of(layer, "apps") : Stream.of(layer))
+                .map(name -> "org.nonos.mesh." + name + "..")
+                .toArray(String[]::new);
+    }
 
     private static boolean isWithin(String name, String root) {
         return name.equals(root) || name.startsWith(root + ".");
@@ -138,7 +148,7 @@ class LayeringTest {
     static final ArchRule LAYERS_MEET_ONLY_AT_THE_LOCAL_API = CompositeArchRule.of(LAYERS.stream()
             .map(layer -> (ArchRule) noClasses()
                     .that()
-                    .resideInAPackage("org.nonos.mesh." + layer + "..")
+                    .resideInAnyPackage(packagesOf(layer))
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage(LAYERS.stream()
@@ -147,24 +157,32 @@ class LayeringTest {
                             .toArray(String[]::new)))
             .toList());
 
+    @ArchTest
+    static final ArchRule NO_LAYER_OR_LIBRARY_IMPORTS_AN_APPLICATION = noClasses()
+            .that()
+            .resideOutsideOfPackage("org.nonos.mesh.apps..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.nonos.mesh.apps..");
+
     /** The server for sites answers over HTTP too, with the same statuses. */
     @ArchTest
     static final ArchRule ONLY_ENDPOINTS_KNOW_THE_REST_SERVER = noClasses()
             .that()
-            .resideOutsideOfPackages("..gateway.service.web..", "..gateway.service.admin")
+            .resideOutsideOfPackages("..service.web..", "..gateway.service.admin")
             .and()
             .haveNameNotMatching(".*\\.(SiteServer|LocalWebServer)")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("..gateway.service.web..");
+            .resideInAPackage("org.nonos..service.web..");
 
     @ArchTest
     static final ArchRule ENDPOINTS_REACH_ZONES_ONLY_THROUGH_THEIR_SERVICES = noClasses()
             .that()
-            .resideInAPackage("..gateway.service.web..")
+            .resideInAPackage("org.nonos..service.web..")
             .should()
             .dependOnClassesThat()
-            .haveNameMatching(".*\\.gateway\\.zone\\..*\\.(NodeRoles|OwnerStore|ZoneOwner|MirrorStore|ZoneResolver)");
+            .haveNameMatching(".*\\.sharing\\.zone\\..*\\.(NodeRoles|OwnerStore|ZoneOwner|MirrorStore|ZoneResolver)");
 
     @ArchTest
     static final ArchRule NO_PACKAGE_CYCLES =

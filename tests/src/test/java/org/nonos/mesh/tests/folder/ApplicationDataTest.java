@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.install.PersistedPaths;
-import org.nonos.mesh.zone.FollowerReport;
-import org.nonos.mesh.zone.follow.FollowDelay;
+import org.nonos.mesh.rollout.follow.FollowDelay;
+import org.nonos.mesh.rollout.report.FollowerReport;
 
 /** An application writes into its release. The hook fails for every release that contains the word "bad". */
 @DisabledOnOs(OS.WINDOWS)

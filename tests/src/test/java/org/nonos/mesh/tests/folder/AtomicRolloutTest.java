@@ -18,7 +18,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.platform.file.UnixModes;
-import org.nonos.mesh.zone.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.RolloutStatus;
 
 /** Tests {@code follow --atomic} on a real disk. The hook fails for every release that contains the word "bad". */
 class AtomicRolloutTest extends WithFakeReleases {

@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.approval.ReleaseContent;
-import org.nonos.mesh.gateway.follow.CapsuleHost;
-import org.nonos.mesh.install.writer.FollowSpec;
+import org.nonos.mesh.apps.releases.follow.CapsuleHost;
 import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.follow.LabelName;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutFailure;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutFailure;
+import org.nonos.mesh.rollout.follow.LabelName;
+import org.nonos.mesh.rollout.writer.FollowSpec;
 
 /** Stands in for the state layer of a node that follows labels only for folders. */
 final class FakeCapsules implements CapsuleHost {

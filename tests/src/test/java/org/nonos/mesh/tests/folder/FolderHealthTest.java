@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.ctl.follow.HealthCheck;
 import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.ctl.follow.UpdateHook;
-import org.nonos.mesh.zone.FollowerReport;
+import org.nonos.mesh.rollout.report.FollowerReport;
 
 /** Tests {@code --health} in virtual time, with and without a requirement. */
 @ParameterizedClass

@@ -9,8 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.ctl.follow.UpdateHook;
-import org.nonos.mesh.zone.follow.FollowDelay;
-import org.nonos.mesh.zone.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.follow.FollowDelay;
 
 /** Tests the rules for hooks that hold with and without {@code --atomic}. Time is virtual. */
 class FolderHooksTest extends WithFakeReleases {

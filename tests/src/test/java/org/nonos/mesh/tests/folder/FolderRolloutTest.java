@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.ctl.follow.HookFailure;
+import org.nonos.mesh.rollout.follow.FollowDelay;
 import org.nonos.mesh.zone.Label;
-import org.nonos.mesh.zone.follow.FollowDelay;
 
 /** Installs releases into a real folder. Each call of {@link #follow} is one run of {@code mesh follow --once}. */
 class FolderRolloutTest extends WithFakeReleases {

@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.approval.ApprovalLedger;
+import org.nonos.mesh.apps.releases.follow.FollowSyntax;
 import org.nonos.mesh.ctl.follow.HookFailure;
-import org.nonos.mesh.gateway.follow.FollowSyntax;
-import org.nonos.mesh.install.writer.FollowSpec;
-import org.nonos.mesh.install.writer.WriterCodec;
-import org.nonos.mesh.install.writer.WriterRequest;
-import org.nonos.mesh.zone.FollowerReport;
-import org.nonos.mesh.zone.rollout.RolloutState;
+import org.nonos.mesh.rollout.RolloutState;
+import org.nonos.mesh.rollout.report.FollowerReport;
+import org.nonos.mesh.rollout.writer.FollowSpec;
+import org.nonos.mesh.rollout.writer.WriterCodec;
+import org.nonos.mesh.rollout.writer.WriterRequest;
 
 /** The node and the folder's writer are separate processes, and either can end or overtake the other. */
 class FolderSessionsTest extends WithFakeReleases {

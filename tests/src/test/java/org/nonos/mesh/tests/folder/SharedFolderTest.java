@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.nonos.mesh.gateway.follow.FollowStatus;
-import org.nonos.mesh.install.writer.WriterRequest;
-import org.nonos.mesh.zone.follow.FollowDelay;
+import org.nonos.mesh.apps.releases.follow.FollowStatus;
+import org.nonos.mesh.rollout.follow.FollowDelay;
+import org.nonos.mesh.rollout.writer.WriterRequest;
 
 /** The node goes on looking a shared folder up while its writer downloads. */
 class SharedFolderTest extends WithFakeReleases {

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nonos.mesh.gateway.zone.store.RowFormat;
+import org.nonos.mesh.apps.sharing.zone.store.RowFormat;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.util.FileSystemUtils;

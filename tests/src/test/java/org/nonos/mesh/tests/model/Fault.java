@@ -5,7 +5,7 @@ import org.nonos.mesh.tests.planting.Mutation;
 
 /** A fault that {@link PlantedFaultsTest} plants: it replaces the guard, which occurs once in the file. */
 record Fault(String effect, Theme theme, String file, String guard, String replacement) {
-    private static final String ZONES = "gateway-service/zones/core/src/main/java/org/nonos/mesh/gateway/zone/";
+    private static final String ZONES = "apps/sharing/src/main/java/org/nonos/mesh/apps/sharing/zone/";
     private static final String INSTALLER = "libs/install/src/main/java/org/nonos/mesh/install/";
     private static final String COMMAND = "tools/meshctl/core/src/main/java/org/nonos/mesh/ctl/";
 

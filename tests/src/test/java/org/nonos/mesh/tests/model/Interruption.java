@@ -2,10 +2,10 @@ package org.nonos.mesh.tests.model;
 
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.message.ZoneRequest;
-import org.nonos.mesh.gateway.zone.owner.FileSource;
-import org.nonos.mesh.gateway.zone.owner.ShareAttempt;
+import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
+import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
+import org.nonos.mesh.apps.sharing.zone.owner.FileSource;
+import org.nonos.mesh.apps.sharing.zone.owner.ShareAttempt;
 
 /** Presses Ctrl-C at one moment of a share: while its files are read, or before one of the owner's requests. */
 final class Interruption implements Consumer<ZoneRequest> {

@@ -7,12 +7,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.nonos.mesh.apps.sharing.zone.owner.OwnedZone;
+import org.nonos.mesh.apps.sharing.zone.owner.ZoneStatus;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.job.Watch;
 import org.nonos.mesh.ctl.publish.ShareSource;
-import org.nonos.mesh.gateway.zone.owner.OwnedZone;
-import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** The kept watches. Each round starts from the job's file, as after a restart, and the real {@link Watch} decides it. */

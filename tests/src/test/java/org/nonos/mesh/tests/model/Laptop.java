@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.admin.zone.SourceJson;
-import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.node.VirtualMesh;
-import org.nonos.mesh.gateway.zone.node.VirtualNode;
-import org.nonos.mesh.gateway.zone.owner.OwnedZone;
-import org.nonos.mesh.gateway.zone.owner.ZoneSource;
-import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
+import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
+import org.nonos.mesh.apps.sharing.zone.node.VirtualMesh;
+import org.nonos.mesh.apps.sharing.zone.node.VirtualNode;
+import org.nonos.mesh.apps.sharing.zone.owner.OwnedZone;
+import org.nonos.mesh.apps.sharing.zone.owner.ZoneSource;
+import org.nonos.mesh.apps.sharing.zone.owner.ZoneStatus;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Petname;
 

@@ -1,15 +1,15 @@
 package org.nonos.mesh.tests.model;
 
 import java.util.Optional;
-import org.nonos.mesh.gateway.zone.message.ChunkId;
-import org.nonos.mesh.gateway.zone.message.PackChunk;
-import org.nonos.mesh.gateway.zone.message.ZoneReply;
-import org.nonos.mesh.gateway.zone.message.ZoneRequest;
-import org.nonos.mesh.gateway.zone.mirror.Grant;
-import org.nonos.mesh.gateway.zone.mirror.GrantTable;
-import org.nonos.mesh.gateway.zone.mirror.MirroredZone;
-import org.nonos.mesh.gateway.zone.mirror.WebContent;
-import org.nonos.mesh.gateway.zone.node.VirtualNode;
+import org.nonos.mesh.apps.sharing.zone.message.ChunkId;
+import org.nonos.mesh.apps.sharing.zone.message.PackChunk;
+import org.nonos.mesh.apps.sharing.zone.message.ZoneReply;
+import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
+import org.nonos.mesh.apps.sharing.zone.mirror.Grant;
+import org.nonos.mesh.apps.sharing.zone.mirror.GrantTable;
+import org.nonos.mesh.apps.sharing.zone.mirror.MirroredZone;
+import org.nonos.mesh.apps.sharing.zone.mirror.WebContent;
+import org.nonos.mesh.apps.sharing.zone.node.VirtualNode;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.WebAddress;

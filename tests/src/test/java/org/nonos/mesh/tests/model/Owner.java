@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.nonos.mesh.gateway.zone.node.VirtualNode;
-import org.nonos.mesh.gateway.zone.owner.OwnedZone;
-import org.nonos.mesh.gateway.zone.owner.ZoneHistory;
-import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
+import org.nonos.mesh.apps.sharing.zone.node.VirtualNode;
+import org.nonos.mesh.apps.sharing.zone.owner.OwnedZone;
+import org.nonos.mesh.apps.sharing.zone.owner.ZoneHistory;
+import org.nonos.mesh.apps.sharing.zone.owner.ZoneRecovery;
 import org.nonos.mesh.zone.ZoneContent;
 
 /** The owner's commands that upload nothing. Each records what it has told the user. */

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class PlantedFaultsTest {
     private static final String QUICK_FAULTS = "an exclusion is forgotten|Ctrl-C does not cancel";
-    private static final List<String> RELOADED = List.of("gateway", "install", "ctl", "zone.selection", "tests");
+    private static final List<String> RELOADED =
+            List.of("gateway", "apps", "install", "ctl", "zone.selection", "tests");
 
     @ParameterizedTest
     @MethodSource("org.nonos.mesh.tests.model.Fault#all")

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.message.ChunkId;
-import org.nonos.mesh.gateway.zone.node.VirtualMesh;
-import org.nonos.mesh.gateway.zone.node.VirtualNode;
+import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
+import org.nonos.mesh.apps.sharing.zone.message.ChunkId;
+import org.nonos.mesh.apps.sharing.zone.node.VirtualMesh;
+import org.nonos.mesh.apps.sharing.zone.node.VirtualNode;
 import org.nonos.mesh.zone.NamedKey;
 import org.springframework.util.FileSystemUtils;
 

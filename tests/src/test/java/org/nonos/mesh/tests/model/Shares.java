@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.nonos.mesh.apps.sharing.zone.node.VirtualNode;
+import org.nonos.mesh.apps.sharing.zone.owner.OwnedZone;
+import org.nonos.mesh.apps.sharing.zone.owner.ShareAttempt;
+import org.nonos.mesh.apps.sharing.zone.owner.ZoneStatus;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.publish.ShareSource;
-import org.nonos.mesh.gateway.zone.node.VirtualNode;
-import org.nonos.mesh.gateway.zone.owner.OwnedZone;
-import org.nonos.mesh.gateway.zone.owner.ShareAttempt;
-import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.zone.ZoneHead;
 
 /** Shares files from the command, from REST or for a watch, and records what the user was told. */

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nonos.mesh.gateway.zone.Intervals;
-import org.nonos.mesh.gateway.zone.owner.ShareRequest;
-import org.nonos.mesh.gateway.zone.remote.DirectChoice;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
+import org.nonos.mesh.apps.sharing.zone.owner.ShareRequest;
+import org.nonos.mesh.apps.sharing.zone.remote.DirectChoice;
 import org.nonos.mesh.zone.Petname;
 
 /**

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.nonos.mesh.apps.sharing.zone.EntrySink;
+import org.nonos.mesh.apps.sharing.zone.owner.FileSource;
+import org.nonos.mesh.apps.sharing.zone.owner.ZoneSource;
 import org.nonos.mesh.ctl.publish.FolderSelection;
 import org.nonos.mesh.ctl.publish.ShareSource;
-import org.nonos.mesh.gateway.zone.EntrySink;
-import org.nonos.mesh.gateway.zone.owner.FileSource;
-import org.nonos.mesh.gateway.zone.owner.ZoneSource;
 import org.nonos.mesh.zone.ZoneEntry;
 
 /** An upload holds what a client sends to the node for one share, without HTTP and tar. */

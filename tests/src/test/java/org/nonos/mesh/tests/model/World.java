@@ -8,12 +8,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
+import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
+import org.nonos.mesh.apps.sharing.zone.node.VirtualMesh;
+import org.nonos.mesh.apps.sharing.zone.node.VirtualNode;
+import org.nonos.mesh.apps.sharing.zone.owner.ZoneRecovery;
 import org.nonos.mesh.ctl.publish.ShareSource;
-import org.nonos.mesh.gateway.zone.Intervals;
-import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.node.VirtualMesh;
-import org.nonos.mesh.gateway.zone.node.VirtualNode;
-import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
 
 /**
  * An owner, two invited mirrors and a reader in virtual time. The small mirror also serves browsers and stores zones for strangers.

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.admin.Page;
@@ -50,7 +51,8 @@ class ApiReferenceTest {
     private static List<Method> endpoints() {
         ClassPathScanningCandidateComponentProvider scan = new ClassPathScanningCandidateComponentProvider(false);
         scan.addIncludeFilter(new AnnotationTypeFilter(ApiEndpoint.class));
-        return scan.findCandidateComponents(ApiEndpoint.class.getPackageName()).stream()
+        return Stream.of(ApiEndpoint.GATEWAY_PACKAGE, ApiEndpoint.APPLICATIONS_PACKAGE)
+                .flatMap(name -> scan.findCandidateComponents(name).stream())
                 .map(found -> ClassUtils.resolveClassName(String.valueOf(found.getBeanClassName()), null))
                 .map(ApiReferenceTest::endpoint)
                 .toList();

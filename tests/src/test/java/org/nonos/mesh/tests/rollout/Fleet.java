@@ -2,7 +2,7 @@ package org.nonos.mesh.tests.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.nonos.mesh.gateway.zone.node.VirtualReports.reportsOf;
+import static org.nonos.mesh.apps.releases.node.VirtualReports.reportsOf;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,21 +18,21 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.nonos.mesh.gateway.signal.FreshReports;
-import org.nonos.mesh.gateway.signal.HolderClient;
-import org.nonos.mesh.gateway.signal.SignalInbox;
-import org.nonos.mesh.gateway.signal.SignalSender;
-import org.nonos.mesh.gateway.zone.Intervals;
-import org.nonos.mesh.gateway.zone.node.ReportService;
-import org.nonos.mesh.gateway.zone.node.VirtualNodeAccess;
-import org.nonos.mesh.gateway.zone.report.ReportedLabel;
-import org.nonos.mesh.gateway.zone.report.RolloutSummary;
+import org.nonos.mesh.apps.releases.node.ReportService;
+import org.nonos.mesh.apps.releases.report.ReportedLabel;
+import org.nonos.mesh.apps.releases.report.RolloutSummary;
+import org.nonos.mesh.apps.releases.signal.FreshReports;
+import org.nonos.mesh.apps.releases.signal.HolderClient;
+import org.nonos.mesh.apps.releases.signal.SignalInbox;
+import org.nonos.mesh.apps.releases.signal.SignalSender;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
+import org.nonos.mesh.apps.sharing.zone.node.VirtualNodeAccess;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.rollout.report.FollowerReport;
 import org.nonos.mesh.tests.model.Folders;
-import org.nonos.mesh.zone.FollowerReport;
 import org.springframework.util.FileSystemUtils;
 
 /**

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.apps.releases.follow.FollowTable;
+import org.nonos.mesh.apps.releases.follow.FollowTableAccess;
 import org.nonos.mesh.ctl.follow.FolderRollout;
 import org.nonos.mesh.ctl.follow.FolderTerms;
 import org.nonos.mesh.ctl.follow.HealthCheck;
 import org.nonos.mesh.ctl.follow.HookFailure;
 import org.nonos.mesh.ctl.follow.UpdateHook;
-import org.nonos.mesh.gateway.follow.FollowTable;
-import org.nonos.mesh.gateway.follow.FollowTableAccess;
 import org.nonos.mesh.install.FollowOutcome;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.follow.FollowDelay;
-import org.nonos.mesh.zone.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.follow.FollowDelay;
 
 /** A server that follows with {@code --atomic --exec --health --report --rolling}, and whose service the {@link Fleet} can see. */
 final class FleetServer extends Follower implements FolderRollout.Listener {

@@ -14,17 +14,17 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.apps.releases.follow.FollowTable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.follow.FolderRollout;
 import org.nonos.mesh.ctl.follow.FolderTerms;
 import org.nonos.mesh.ctl.follow.HookFailure;
-import org.nonos.mesh.gateway.follow.FollowTable;
 import org.nonos.mesh.install.FollowOutcome;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.rollout.RolloutStatus;
 import org.nonos.mesh.tests.model.Folders;
-import org.nonos.mesh.zone.rollout.RolloutStatus;
 
 /** A real folder that a {@link FolderRollout} writes, with a hook that checks what it is given. */
 final class FolderFollower extends Follower implements FolderRollout.Listener {

@@ -11,27 +11,27 @@ import org.nonos.mesh.admin.capsule.CapsuleJsonBuilder;
 import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.admin.zone.ReadJsonBuilder;
+import org.nonos.mesh.apps.releases.follow.LabelSource;
+import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeRefusalAccess;
 import org.nonos.mesh.ctl.follow.FollowSource;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
-import org.nonos.mesh.gateway.follow.LabelSource;
-import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.install.Part;
 import org.nonos.mesh.install.Staging;
 import org.nonos.mesh.install.VersionSource;
-import org.nonos.mesh.install.writer.FollowSpec;
-import org.nonos.mesh.install.writer.WriterReply;
-import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.rollout.RolloutFailure;
+import org.nonos.mesh.rollout.Sighting;
+import org.nonos.mesh.rollout.follow.FollowDelay;
+import org.nonos.mesh.rollout.signal.ZoneSignals;
+import org.nonos.mesh.rollout.writer.FollowSpec;
+import org.nonos.mesh.rollout.writer.WriterReply;
+import org.nonos.mesh.rollout.writer.WriterRequest;
 import org.nonos.mesh.tests.model.Folders;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.ZoneAddress;
-import org.nonos.mesh.zone.ZoneSignals;
-import org.nonos.mesh.zone.follow.FollowDelay;
-import org.nonos.mesh.zone.rollout.RolloutFailure;
-import org.nonos.mesh.zone.rollout.Sighting;
 
 /** Gives a followed folder what the command gets through REST, from the zones and the state core of the follower's machine. */
 record FolderSource(Follower follower, String sessionId) implements FollowSource {

@@ -1,28 +1,28 @@
 package org.nonos.mesh.tests.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nonos.mesh.gateway.zone.node.VirtualReports.reportsOf;
+import static org.nonos.mesh.apps.releases.node.VirtualReports.reportsOf;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
-import org.nonos.mesh.gateway.follow.FolderTable;
-import org.nonos.mesh.gateway.follow.FollowSyntax;
-import org.nonos.mesh.gateway.follow.FollowTable;
-import org.nonos.mesh.gateway.follow.LabelSource;
-import org.nonos.mesh.gateway.follow.ReportBoard;
-import org.nonos.mesh.gateway.follow.TypedLabel;
-import org.nonos.mesh.gateway.follow.ZoneLabels;
-import org.nonos.mesh.gateway.service.follow.FollowListAccess;
-import org.nonos.mesh.gateway.service.zone.FollowedLabels;
-import org.nonos.mesh.gateway.zone.Intervals;
-import org.nonos.mesh.gateway.zone.ZoneContext;
-import org.nonos.mesh.gateway.zone.node.VirtualNode;
-import org.nonos.mesh.install.writer.FollowSpec;
+import org.nonos.mesh.apps.releases.follow.FolderTable;
+import org.nonos.mesh.apps.releases.follow.FollowSyntax;
+import org.nonos.mesh.apps.releases.follow.FollowTable;
+import org.nonos.mesh.apps.releases.follow.LabelSource;
+import org.nonos.mesh.apps.releases.follow.ReportBoard;
+import org.nonos.mesh.apps.releases.follow.TypedLabel;
+import org.nonos.mesh.apps.releases.follow.ZoneLabels;
+import org.nonos.mesh.apps.releases.service.follow.FollowListAccess;
+import org.nonos.mesh.apps.sharing.service.zone.FollowedLabels;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
+import org.nonos.mesh.apps.sharing.zone.ZoneContext;
+import org.nonos.mesh.apps.sharing.zone.node.VirtualNode;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.writer.FollowSpec;
 
 /** One follower on its own machine. This class starts the node's follows, takes their rounds, and checks their lag and disk use. */
 abstract class Follower {

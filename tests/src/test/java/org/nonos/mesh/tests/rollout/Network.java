@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.nonos.mesh.gateway.zone.Intervals;
-import org.nonos.mesh.gateway.zone.node.VirtualMesh;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
+import org.nonos.mesh.apps.sharing.zone.node.VirtualMesh;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.api.StateInput;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.random.RandomGenerator;
-import org.nonos.mesh.gateway.zone.Intervals;
-import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
+import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.springframework.util.FileSystemUtils;
 
 /** Starts a hidden site with the default options on a node that has an empty disk, and checks that any failure was announced. */

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.random.RandomGenerator;
-import org.nonos.mesh.gateway.follow.FollowTable;
-import org.nonos.mesh.gateway.follow.FollowTableAccess;
-import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.install.writer.FollowSpec;
-import org.nonos.mesh.zone.rollout.RolloutStatus;
+import org.nonos.mesh.apps.releases.follow.FollowTable;
+import org.nonos.mesh.apps.releases.follow.FollowTableAccess;
+import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
+import org.nonos.mesh.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.writer.FollowSpec;
 
 /** A site or a seed in the node's real {@link FollowTable}. */
 final class NodeFollower extends Follower {

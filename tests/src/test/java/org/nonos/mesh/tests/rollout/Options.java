@@ -1,7 +1,7 @@
 package org.nonos.mesh.tests.rollout;
 
 import java.util.List;
-import org.nonos.mesh.zone.follow.FollowDelay;
+import org.nonos.mesh.rollout.follow.FollowDelay;
 
 /**
  * The options of one command that an operator gives.

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
+import org.nonos.mesh.rollout.follow.FollowDelay;
 import org.nonos.mesh.zone.ZoneVersion;
-import org.nonos.mesh.zone.follow.FollowDelay;
 
 /**
  * Says what one follower may run and what it must run. It knows only what the operator has asked and what the follower's lookups have

@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
+import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
+import org.nonos.mesh.apps.sharing.zone.owner.ZoneOwner;
+import org.nonos.mesh.apps.sharing.zone.owner.ZoneRecovery;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
-import org.nonos.mesh.gateway.zone.Intervals;
-import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.owner.ZoneOwner;
-import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.rollout.follow.LabelName;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.zone.LabelTarget;
 import org.nonos.mesh.zone.ZoneLink;
-import org.nonos.mesh.zone.follow.LabelName;
 
 /** The publisher's node, and the record of what she has done. She prunes all but her last few releases. */
 final class Publisher {

@@ -10,9 +10,9 @@ import org.nonos.mesh.tests.planting.Mutation;
  * @param complaint is part of the message of the invariant that must notice the fault
  */
 record RolloutFault(String effect, String complaint, Mutation mutation) {
-    private static final String CORE = "libs/zone/src/main/java/org/nonos/mesh/zone/rollout/";
+    private static final String CORE = "libs/rollout/src/main/java/org/nonos/mesh/rollout/";
     private static final String APPROVAL = "libs/approval/src/main/java/org/nonos/mesh/approval/";
-    private static final String GATEWAY = "gateway-service/follow/src/main/java/org/nonos/mesh/gateway/";
+    private static final String RELEASES = "apps/releases/src/main/java/org/nonos/mesh/apps/releases/";
     private static final String INSTALLER = "libs/install/src/main/java/org/nonos/mesh/install/";
     private static final String COMMAND = "tools/meshctl/core/src/main/java/org/nonos/mesh/ctl/";
     private static final String STATE = "state-service/core/src/main/java/org/nonos/mesh/state/";
@@ -35,7 +35,7 @@ record RolloutFault(String effect, String complaint, Mutation mutation) {
                 new RolloutFault(
                         "browsers get a release that the follow has not accepted",
                         "browsers get",
-                        new Mutation(GATEWAY + "service/follow/FollowList", ".accepted()", ".state().wanted()")),
+                        new Mutation(RELEASES + "service/follow/FollowList", ".accepted()", ".state().wanted()")),
                 new RolloutFault(
                         "replaced releases stay on the node",
                         "the bytes of the running and",
@@ -81,7 +81,7 @@ record RolloutFault(String effect, String complaint, Mutation mutation) {
                 new RolloutFault(
                         "a repeated command drops a site's requirement",
                         "meets the requirement",
-                        new Mutation(GATEWAY + "follow/FollowTable", "_ -> !dropRequirement &&", "_ -> false &&")),
+                        new Mutation(RELEASES + "follow/FollowTable", "_ -> !dropRequirement &&", "_ -> false &&")),
                 new RolloutFault(
                         "a repeated command drops a folder's requirement",
                         "meets the requirement",
@@ -117,26 +117,19 @@ record RolloutFault(String effect, String complaint, Mutation mutation) {
                         "a command's own node erases a declared follow",
                         "DECLARED_SITE",
                         new Mutation(
-                                GATEWAY + "follow/FollowTable", "stored.declared() && !dormant", "stored.declared()")),
+                                RELEASES + "follow/FollowTable", "stored.declared() && !dormant", "stored.declared()")),
                 new RolloutFault(
                         "a label expires without a warning",
                         "has warned",
                         new Mutation(
-                                GATEWAY + "service/follow/FollowFindings", "FollowJson::expiresSoon", "_ -> false")));
+                                RELEASES + "service/follow/FollowFindings", "FollowJson::expiresSoon", "_ -> false")));
     }
 
     /** Returns the packages that must be loaded anew. All others keep the code that the JVM has compiled for the earlier faults. */
     List<String> packages() {
         return mutation.file().startsWith(STATE)
                 ? List.of("state", "tests")
-                : List.of(
-                        "zone.rollout",
-                        "approval",
-                        "gateway.follow",
-                        "gateway.service.follow",
-                        "install",
-                        "ctl",
-                        "tests");
+                : List.of("rollout", "approval", "apps", "install", "ctl", "tests");
     }
 
     boolean needsThief() {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
-import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.tests.model.Folders;
 import org.springframework.util.FileSystemUtils;
 

@@ -11,14 +11,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.approval.ReleaseContent;
-import org.nonos.mesh.gateway.follow.CapsuleHost;
-import org.nonos.mesh.gateway.zone.Intervals;
-import org.nonos.mesh.install.writer.FollowSpec;
+import org.nonos.mesh.apps.releases.follow.CapsuleHost;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutFailure;
+import org.nonos.mesh.rollout.follow.LabelName;
+import org.nonos.mesh.rollout.writer.FollowSpec;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.FetchOptions;
@@ -27,9 +30,6 @@ import org.nonos.mesh.state.api.Running;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferState;
-import org.nonos.mesh.zone.follow.LabelName;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutFailure;
 
 /**
  * Does with a real state core what {@code NodeCapsules} does through gRPC. It stands in for the runtime and for the proof policy: a

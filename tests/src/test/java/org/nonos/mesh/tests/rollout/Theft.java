@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
 
 /** Lists what a thief of the zone's key tries. The {@link Oracle} fails if a follower that requires approvals falls for it. */
 enum Theft {

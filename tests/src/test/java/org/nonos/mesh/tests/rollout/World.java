@@ -8,11 +8,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.apps.sharing.zone.Intervals;
+import org.nonos.mesh.rollout.follow.FollowDelay;
 import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.StateInput;
-import org.nonos.mesh.zone.follow.FollowDelay;
 
 /** Holds the publisher and the followers, and applies events to them. */
 final class World implements AutoCloseable {

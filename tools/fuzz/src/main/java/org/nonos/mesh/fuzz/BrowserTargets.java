@@ -15,10 +15,12 @@ final class BrowserTargets {
     private BrowserTargets() {}
 
     static List<Target<?>> all() {
-        HiddenParser path = HiddenParser.of("site.RequestPath", "of", String.class);
-        HiddenParser range = HiddenParser.of("site.FileRange", "requested", String.class, long.class);
-        HiddenParser charset = HiddenParser.of("site.MediaTypes", "withCharset", String.class, ByteSource.class);
-        HiddenParser start = HiddenParser.of("socks.FirstBytes", "of", String.class, boolean.class);
+        HiddenParser path = HiddenParser.of("apps.hosting.service.site.RequestPath", "of", String.class);
+        HiddenParser range =
+                HiddenParser.of("apps.hosting.service.site.FileRange", "requested", String.class, long.class);
+        HiddenParser charset =
+                HiddenParser.of("apps.hosting.service.site.MediaTypes", "withCharset", String.class, ByteSource.class);
+        HiddenParser start = HiddenParser.of("gateway.service.socks.FirstBytes", "of", String.class, boolean.class);
         return List.of(
                 target("site-path", "RequestPath.of", "/a/../caf%C3%A9/?b=1", text -> path.parse(text)),
                 target("site-range", "FileRange.requested", "bytes=0-9,-5,990-", text -> range.parse(text, 1_000L)),

@@ -6,13 +6,12 @@ import java.util.Optional;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.wire.Decoded;
 
-/** A static method that is private to its package in the gateway, and should not become public only to be fuzzed. */
+/** A static method that is private to its package , and should not become public only to be fuzzed. */
 record HiddenParser(Method method) {
-    /** @param type below {@code gateway.service} */
+    /** @param type is the class's name below {@code org.nonos.mesh} */
     static HiddenParser of(String type, String name, Class<?>... parameters) {
         try {
-            Method method =
-                    Class.forName("org.nonos.mesh.gateway.service." + type).getDeclaredMethod(name, parameters);
+            Method method = Class.forName("org.nonos.mesh." + type).getDeclaredMethod(name, parameters);
             method.setAccessible(true);
             return new HiddenParser(method);
         } catch (ReflectiveOperationException e) {

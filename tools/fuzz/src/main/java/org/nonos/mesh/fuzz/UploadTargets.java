@@ -14,9 +14,9 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.archivers.tar.TarUtils;
 import org.apache.commons.compress.archivers.zip.Zip64Mode;
-import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.archive.TarSelection;
-import org.nonos.mesh.gateway.zone.archive.TarSource;
+import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
+import org.nonos.mesh.apps.sharing.zone.archive.TarSelection;
+import org.nonos.mesh.apps.sharing.zone.archive.TarSource;
 import org.nonos.mesh.protocol.secret.FoundSecret;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.nonos.mesh.protocol.secret.SecretScanner;
@@ -40,7 +40,7 @@ final class UploadTargets {
     private UploadTargets() {}
 
     static List<Target<?>> all() {
-        HiddenParser inputs = HiddenParser.of("web.run.InputArchive", "read", byte[].class);
+        HiddenParser inputs = HiddenParser.of("apps.hosting.service.web.run.InputArchive", "read", byte[].class);
         byte[] tar = tar();
         return List.of(
                 ofTar("upload-share", "TarSource.writeTo", UploadTargets::share).seededWith(tar),

@@ -11,6 +11,8 @@ import org.nonos.mesh.protocol.discovery.Invitation;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.rollout.follow.FollowDelay;
+import org.nonos.mesh.rollout.follow.LabelName;
 import org.nonos.mesh.zone.HeadSettings;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.LabelTarget;
@@ -23,8 +25,6 @@ import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneId;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.ZoneVersion;
-import org.nonos.mesh.zone.follow.FollowDelay;
-import org.nonos.mesh.zone.follow.LabelName;
 
 /** Links, names, keys and heads of zones. */
 final class ZoneTargets {

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.nonos.mesh.admin.follow.WriterMessageJson;
-import org.nonos.mesh.install.writer.WriterCodec;
-import org.nonos.mesh.install.writer.WriterReply;
-import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.protocol.core.Clocks;
-import org.nonos.mesh.zone.rollout.RolloutCore;
-import org.nonos.mesh.zone.rollout.RolloutInput;
-import org.nonos.mesh.zone.rollout.RolloutPolicy;
-import org.nonos.mesh.zone.rollout.Work;
+import org.nonos.mesh.rollout.RolloutCore;
+import org.nonos.mesh.rollout.RolloutInput;
+import org.nonos.mesh.rollout.RolloutPolicy;
+import org.nonos.mesh.rollout.Work;
+import org.nonos.mesh.rollout.writer.WriterCodec;
+import org.nonos.mesh.rollout.writer.WriterReply;
+import org.nonos.mesh.rollout.writer.WriterRequest;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Answers the writer of a shared folder for a {@link FakeNode}. It runs the real rollout core, but makes no lookups of its own. */

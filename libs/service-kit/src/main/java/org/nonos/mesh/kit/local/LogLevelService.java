@@ -42,6 +42,10 @@ public final class LogLevelService extends LogsGrpc.LogsImplBase {
         LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
         LogLevel level = LogLevel.valueOf(request.getLevel().toUpperCase(Locale.ROOT));
         chosen.forEach(id -> logging.setLogLevel("org.nonos.mesh." + id, level));
+        if (chosen.contains(Layer.GATEWAY.id())) {
+            // The applications run in the gateway's process, and users know them as a part of that layer.
+            logging.setLogLevel("org.nonos.mesh.apps", level);
+        }
         if (chosen.size() == here.size()) {
             // The code that the layers share follows when the whole process is meant.
             logging.setLogLevel("org.nonos.mesh", level);

@@ -1,7 +1,7 @@
 package org.nonos.mesh.ctl.option;
 
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.zone.follow.FollowDelay;
+import org.nonos.mesh.rollout.follow.FollowDelay;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

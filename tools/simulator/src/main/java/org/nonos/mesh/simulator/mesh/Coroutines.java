@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.gateway.zone.Mailbox;
-import org.nonos.mesh.gateway.zone.ZoneExecutor;
-import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.apps.sharing.zone.Mailbox;
+import org.nonos.mesh.apps.sharing.zone.ZoneExecutor;
+import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.simulation.SimulatedProcess;
 
 /**

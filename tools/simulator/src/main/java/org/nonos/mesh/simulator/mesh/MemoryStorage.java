@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.nonos.mesh.gateway.zone.message.ChunkId;
-import org.nonos.mesh.gateway.zone.message.PackChunk;
-import org.nonos.mesh.gateway.zone.node.ZoneStorage;
-import org.nonos.mesh.gateway.zone.store.ChunkCache;
-import org.nonos.mesh.gateway.zone.store.PackStore;
-import org.nonos.mesh.gateway.zone.store.RowFormat;
-import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.apps.sharing.zone.message.ChunkId;
+import org.nonos.mesh.apps.sharing.zone.message.PackChunk;
+import org.nonos.mesh.apps.sharing.zone.node.ZoneStorage;
+import org.nonos.mesh.apps.sharing.zone.store.ChunkCache;
+import org.nonos.mesh.apps.sharing.zone.store.PackStore;
+import org.nonos.mesh.apps.sharing.zone.store.RowFormat;
+import org.nonos.mesh.apps.sharing.zone.store.RowTable;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Tables and packs in memory. Nothing is cached, so every read fetches. */

@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.nonos.mesh.gateway.zone.message.ReplyCodec;
-import org.nonos.mesh.gateway.zone.message.RequestCodec;
-import org.nonos.mesh.gateway.zone.message.ZoneReply;
-import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.apps.sharing.zone.message.ReplyCodec;
+import org.nonos.mesh.apps.sharing.zone.message.RequestCodec;
+import org.nonos.mesh.apps.sharing.zone.message.ZoneReply;
+import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.wire.Decoded;
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.nonos.mesh.gateway.zone.owner.OwnedZone;
-import org.nonos.mesh.gateway.zone.reader.LookupMode;
+import org.nonos.mesh.apps.sharing.zone.owner.OwnedZone;
+import org.nonos.mesh.apps.sharing.zone.reader.LookupMode;
 import org.nonos.mesh.simulator.mesh.TappedMesh.Circuit;
 
 /** A mirror that runs a relay too finds a guard when that relay is the second hop of a circuit to the mirror. */

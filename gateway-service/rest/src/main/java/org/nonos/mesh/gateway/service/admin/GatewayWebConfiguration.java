@@ -59,7 +59,7 @@ import reactor.core.publisher.Mono;
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
 @ComponentScan(
-        basePackageClasses = ApiEndpoint.class,
+        basePackages = {ApiEndpoint.GATEWAY_PACKAGE, ApiEndpoint.APPLICATIONS_PACKAGE},
         useDefaultFilters = false,
         includeFilters = @ComponentScan.Filter(ApiEndpoint.class),
         nameGenerator = FullyQualifiedAnnotationBeanNameGenerator.class)

@@ -18,6 +18,12 @@ public @interface ApiEndpoint {
     /** What every path of the admin API begins with. */
     String ROOT = "/api/v1";
 
+    /** The gateway's own endpoints are in this package and below it. */
+    String GATEWAY_PACKAGE = "org.nonos.mesh.gateway.service.web";
+
+    /** The endpoints of applications are below this package. */
+    String APPLICATIONS_PACKAGE = "org.nonos.mesh.apps";
+
     /** What it does or answers, in the words of docs/reference/rest.md and of OpenAPI. */
     String summary();
 

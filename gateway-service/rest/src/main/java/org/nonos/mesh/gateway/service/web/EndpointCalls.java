@@ -47,9 +47,10 @@ final class EndpointCalls extends RequestMappingHandlerAdapter {
         return noBody.then(Mono.defer(() -> super.handle(exchange, handler)));
     }
 
-    /** Endpoints are in this package and those below it. */
+    /** Returns whether a type lies in one of the packages that have endpoints. */
     static boolean isOurs(Class<?> type) {
-        return (type.getPackageName() + ".").startsWith(EndpointCalls.class.getPackageName() + ".");
+        return type.getName().startsWith(ApiEndpoint.GATEWAY_PACKAGE + ".")
+                || type.getName().startsWith(ApiEndpoint.APPLICATIONS_PACKAGE + ".");
     }
 
     private static void refuse(byte[] body, EndpointSignature endpoint) {

@@ -20,11 +20,11 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.commons.compress.archivers.zip.ZipShort;
 import org.nonos.mesh.capsule.zip.ZipLinks;
 import org.nonos.mesh.install.ScratchFolder;
+import org.nonos.mesh.install.unpack.BufferedArchive;
+import org.nonos.mesh.install.unpack.Unpacking;
 import org.nonos.mesh.platform.file.DiskProbe;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.UnixModes;
-import org.nonos.mesh.unpack.BufferedArchive;
-import org.nonos.mesh.unpack.Unpacking;
 
 /** A ZIP of files and folders. It has no times and no owners, so the same files give the same bytes. */
 public final class Archive implements AutoCloseable {

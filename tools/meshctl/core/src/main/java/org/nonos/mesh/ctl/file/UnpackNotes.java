@@ -4,7 +4,7 @@ import java.util.zip.ZipException;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.install.FileText;
-import org.nonos.mesh.unpack.Unpacking;
+import org.nonos.mesh.install.unpack.Unpacking;
 
 /** Tells the user how an {@link Unpacking} has ended. */
 public final class UnpackNotes {

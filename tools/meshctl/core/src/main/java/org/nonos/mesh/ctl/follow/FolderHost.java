@@ -14,13 +14,13 @@ import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.install.InstallFailure;
-import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutFailure;
-import org.nonos.mesh.zone.rollout.RolloutInput;
-import org.nonos.mesh.zone.rollout.RolloutState;
-import org.nonos.mesh.zone.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutFailure;
+import org.nonos.mesh.rollout.RolloutInput;
+import org.nonos.mesh.rollout.RolloutState;
+import org.nonos.mesh.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.writer.WriterRequest;
 
 /** Takes the steps of a {@link NodeDriver} with an {@link Installer} and the user's hooks, and translates the failures. */
 final class FolderHost {

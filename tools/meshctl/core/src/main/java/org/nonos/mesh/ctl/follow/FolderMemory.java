@@ -10,8 +10,8 @@ import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
-import org.nonos.mesh.zone.rollout.RolloutCodec;
-import org.nonos.mesh.zone.rollout.RolloutState;
+import org.nonos.mesh.rollout.RolloutCodec;
+import org.nonos.mesh.rollout.RolloutState;
 
 /**
  * What a followed folder remembers between runs of the command, besides its files.

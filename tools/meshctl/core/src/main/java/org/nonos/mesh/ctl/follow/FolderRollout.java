@@ -17,16 +17,16 @@ import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.install.FollowOutcome;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.install.InstallFailure;
-import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.core.Clocks;
-import org.nonos.mesh.zone.rollout.Backlog;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutFailure;
-import org.nonos.mesh.zone.rollout.RolloutInput;
-import org.nonos.mesh.zone.rollout.RolloutState;
-import org.nonos.mesh.zone.rollout.RolloutStatus;
-import org.nonos.mesh.zone.rollout.Sighting;
+import org.nonos.mesh.rollout.Backlog;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutFailure;
+import org.nonos.mesh.rollout.RolloutInput;
+import org.nonos.mesh.rollout.RolloutState;
+import org.nonos.mesh.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.Sighting;
+import org.nonos.mesh.rollout.writer.WriterRequest;
 
 /**
  * Finds out what a name stands for, and attaches one folder to the node, which then runs its follow. One thread uses it, and any thread

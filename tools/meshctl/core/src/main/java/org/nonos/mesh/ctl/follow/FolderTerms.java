@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.nonos.mesh.install.writer.FollowSpec;
+import org.nonos.mesh.rollout.writer.FollowSpec;
 
 /**
  * What the user has asked of a followed folder.

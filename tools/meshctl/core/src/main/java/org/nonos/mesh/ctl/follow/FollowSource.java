@@ -6,8 +6,8 @@ import java.util.function.BooleanSupplier;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.install.VersionSource;
-import org.nonos.mesh.install.writer.WriterReply;
-import org.nonos.mesh.install.writer.WriterRequest;
+import org.nonos.mesh.rollout.writer.WriterReply;
+import org.nonos.mesh.rollout.writer.WriterRequest;
 import org.nonos.mesh.zone.Label;
 
 /** What a followed folder needs from a node. Calls block, and fail with a {@link CtlFailure}. */

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.platform.process.UserShell;
-import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.rollout.Release;
 
 /** Runs a folder's hooks, and keeps reading the label meanwhile, so that a hook which hangs cannot keep a newer version out. */
 final class HookRunner {

@@ -10,8 +10,8 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.install.FollowOutcome;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutHost;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutHost;
 
 /** Does a rollout's work on the files of a folder. The methods have the meaning that they have in {@link RolloutHost}. */
 interface Installer {

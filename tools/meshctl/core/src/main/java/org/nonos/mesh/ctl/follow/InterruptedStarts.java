@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.platform.file.DurableFiles;
-import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.rollout.Release;
 
 /**
  * Counts the runs of {@code --exec} whose end the follow has not seen. A release that kills its follower or reboots the server would

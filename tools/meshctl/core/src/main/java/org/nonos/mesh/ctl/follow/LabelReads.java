@@ -12,11 +12,11 @@ import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutState;
+import org.nonos.mesh.rollout.Sighting;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.ZoneVersion;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutState;
-import org.nonos.mesh.zone.rollout.Sighting;
 
 /** Translates between the node's reads of a label and the rollout core's releases. */
 final class LabelReads {

@@ -12,15 +12,15 @@ import org.nonos.mesh.approval.ApprovalLedger;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.view.PeerText;
-import org.nonos.mesh.install.writer.WriterReply;
-import org.nonos.mesh.install.writer.WriterRequest;
 import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutFailure;
-import org.nonos.mesh.zone.rollout.RolloutInput;
-import org.nonos.mesh.zone.rollout.RolloutStatus;
-import org.nonos.mesh.zone.rollout.Work;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutFailure;
+import org.nonos.mesh.rollout.RolloutInput;
+import org.nonos.mesh.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.Work;
+import org.nonos.mesh.rollout.writer.WriterReply;
+import org.nonos.mesh.rollout.writer.WriterRequest;
 
 /**
  * Takes the steps that the node's follow hands to its folder, and stores what the folder must remember. After a failed call

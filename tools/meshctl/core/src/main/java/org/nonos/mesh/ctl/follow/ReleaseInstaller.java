@@ -21,9 +21,9 @@ import org.nonos.mesh.install.ReleaseFiles;
 import org.nonos.mesh.install.ReleaseFolder;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.follow.ArchiveNames;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutState;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutState;
+import org.nonos.mesh.rollout.follow.ArchiveNames;
 
 /** Installs the capsules that a label names. The folder holds exactly one of them, or the work fails and says why. */
 final class ReleaseInstaller implements Installer {

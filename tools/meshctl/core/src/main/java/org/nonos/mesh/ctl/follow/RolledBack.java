@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.platform.file.DurableFiles;
-import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.rollout.Release;
 
 /**
  * Remembers the release that was rolled back because its hook failed. Every new attempt would interrupt the service, so the release

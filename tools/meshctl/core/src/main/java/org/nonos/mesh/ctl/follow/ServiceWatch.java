@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.view.PeerText;
-import org.nonos.mesh.install.writer.WriterRequest;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutInput;
-import org.nonos.mesh.zone.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutInput;
+import org.nonos.mesh.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.writer.WriterRequest;
 
 /**
  * Looks at a release that has settled, at intervals with {@code --health} and whenever a publisher asks for a fresh report. The node answers

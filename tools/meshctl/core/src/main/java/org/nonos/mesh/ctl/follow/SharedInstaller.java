@@ -9,7 +9,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.install.FollowOutcome;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.rollout.Release;
+import org.nonos.mesh.rollout.Release;
 
 /**
  * Installs the versions of a shared folder, which keeps the user's edits. Its download is a part of its switch, so a folder that changes

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.install.InstallFailure;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutFailure;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutFailure;
 
 /** Fetches and checks a newer release while {@code --exec} still runs, so that a release which would be refused interrupts nothing. */
 final class SuccessorTrial {

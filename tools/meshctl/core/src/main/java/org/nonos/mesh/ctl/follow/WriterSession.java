@@ -12,10 +12,10 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
-import org.nonos.mesh.install.writer.WriterCodec;
-import org.nonos.mesh.install.writer.WriterReply;
-import org.nonos.mesh.install.writer.WriterRequest;
-import org.nonos.mesh.zone.rollout.RolloutFailure;
+import org.nonos.mesh.rollout.RolloutFailure;
+import org.nonos.mesh.rollout.writer.WriterCodec;
+import org.nonos.mesh.rollout.writer.WriterReply;
+import org.nonos.mesh.rollout.writer.WriterRequest;
 
 /** Carries a folder's requests to its node over REST, shows the node that the command is alive, and tells it when the command ends. */
 public final class WriterSession {

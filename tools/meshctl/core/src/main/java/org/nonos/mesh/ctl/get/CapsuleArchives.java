@@ -5,7 +5,7 @@ import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.unpack.BufferedArchive;
+import org.nonos.mesh.install.unpack.BufferedArchive;
 
 /** Reads a capsule from a node as an archive. */
 public final class CapsuleArchives {

@@ -11,7 +11,7 @@ import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.file.UnpackNotes;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.install.Staging;
-import org.nonos.mesh.unpack.Unpacking;
+import org.nonos.mesh.install.unpack.Unpacking;
 
 /**
  * Unpacks a capsule for {@code get} and {@code follow}. It reads ranges of the node's copy, so the disk needs no second copy of the archive.

@@ -18,7 +18,7 @@ import org.nonos.mesh.install.Destination;
 import org.nonos.mesh.install.Part;
 import org.nonos.mesh.install.Staging;
 import org.nonos.mesh.install.VersionSource;
-import org.nonos.mesh.zone.follow.ArchiveNames;
+import org.nonos.mesh.rollout.follow.ArchiveNames;
 
 /**
  * The capsule that a followed label names, as one version of a folder. A published folder is always unpacked, and another ZIP file

@@ -10,12 +10,12 @@ import org.nonos.mesh.protocol.text.TypedId;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.rollout.follow.LabelName;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.Resolution;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.ZoneRefusal;
-import org.nonos.mesh.zone.follow.LabelName;
 
 /** What the user asked to read: a link, a name or a capsule id. Its text may be a secret. */
 public final class ReadTarget {

@@ -17,9 +17,9 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.Target;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.install.unpack.BufferedArchive;
+import org.nonos.mesh.install.unpack.Unpacking;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.unpack.BufferedArchive;
-import org.nonos.mesh.unpack.Unpacking;
 
 /** Reads one file of a ZIP capsule. The node fetches only the directory at the capsule's end, and that file. */
 public final class ZippedFile {

@@ -10,8 +10,8 @@ import org.nonos.mesh.admin.zone.JobJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.run.OwnNode;
-import org.nonos.mesh.install.writer.JobNotice;
-import org.nonos.mesh.install.writer.WriterCodec;
+import org.nonos.mesh.rollout.writer.JobNotice;
+import org.nonos.mesh.rollout.writer.WriterCodec;
 
 /** Tells the node how a job stands, for {@code mesh status} and the page. The job goes on whether or not a node listens. */
 public final class JobReport implements AutoCloseable {

@@ -11,7 +11,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
-import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.rollout.follow.LabelName;
 
 /** Waits until another node serves a release. It shows the progress, and says what to do if no node fetches the release. */
 public final class CopyWait {

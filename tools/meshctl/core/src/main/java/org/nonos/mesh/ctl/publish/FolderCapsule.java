@@ -18,7 +18,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.file.Archive;
-import org.nonos.mesh.zone.follow.ArchiveNames;
+import org.nonos.mesh.rollout.follow.ArchiveNames;
 
 /** A folder as one capsule: an {@link Archive}, known by the ending of the capsule's name. It is packed as it is read. */
 public final class FolderCapsule extends BlockInputStream {

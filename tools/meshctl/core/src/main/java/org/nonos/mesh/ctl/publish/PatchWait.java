@@ -10,7 +10,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.view.ProgressBar;
-import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.rollout.follow.LabelName;
 
 /** Shows the progress of the patches that a node makes before it moves a label. */
 public record PatchWait(NodeClient client, boolean showsBars) {

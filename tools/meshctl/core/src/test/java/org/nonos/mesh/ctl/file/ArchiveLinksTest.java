@@ -19,9 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.install.CapsuleContent;
 import org.nonos.mesh.install.DeclaredFolder;
+import org.nonos.mesh.install.unpack.Unpacking;
 import org.nonos.mesh.platform.file.DiskProbe;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.unpack.Unpacking;
 
 class ArchiveLinksTest {
     @TempDir

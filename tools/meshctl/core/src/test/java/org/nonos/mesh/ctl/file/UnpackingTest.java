@@ -16,7 +16,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
-import org.nonos.mesh.unpack.Unpacking;
+import org.nonos.mesh.install.unpack.Unpacking;
 
 /** Every refusal here comes from the plan, before anything is written. */
 class UnpackingTest {

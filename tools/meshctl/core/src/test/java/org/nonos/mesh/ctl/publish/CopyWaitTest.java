@@ -17,7 +17,7 @@ import org.nonos.mesh.admin.follow.CandidateJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.view.ProgressBar;
-import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.rollout.follow.LabelName;
 
 class CopyWaitTest {
 

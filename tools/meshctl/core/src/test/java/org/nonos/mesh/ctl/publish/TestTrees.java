@@ -14,9 +14,9 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.ctl.file.Archive;
 import org.nonos.mesh.ctl.file.UnpackNotes;
+import org.nonos.mesh.install.unpack.Unpacking;
 import org.nonos.mesh.platform.file.DiskProbe;
 import org.nonos.mesh.platform.file.SystemPaths;
-import org.nonos.mesh.unpack.Unpacking;
 
 /** Builds, packs and describes small trees. In their notation {@code a=1} is a file, {@code b>a} is a link, and spaces separate them. */
 public final class TestTrees {

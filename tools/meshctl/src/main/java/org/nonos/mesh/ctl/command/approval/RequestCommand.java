@@ -35,7 +35,7 @@ import org.nonos.mesh.ctl.publish.Source;
 import org.nonos.mesh.ctl.view.ZoneText;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.rollout.follow.LabelName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -21,7 +21,7 @@ import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.protocol.text.TypedText;
-import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.rollout.follow.LabelName;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Connects the folders in the list of follows with the jobs that write them. */

@@ -19,10 +19,10 @@ import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDelay;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.RealmText;
-import org.nonos.mesh.install.writer.FollowSpec;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.zone.follow.FollowDelay;
-import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.rollout.follow.FollowDelay;
+import org.nonos.mesh.rollout.follow.LabelName;
+import org.nonos.mesh.rollout.writer.FollowSpec;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -27,7 +27,7 @@ import org.nonos.mesh.ctl.publish.PatchWait;
 import org.nonos.mesh.ctl.publish.Source;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.protocol.text.Durations;
-import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.rollout.follow.LabelName;
 
 /** Publishes with the calls below {@code /rollouts/LABEL.ZONE}, which a token for that label may make. */
 record GuardedLabel(NodeClient client, LabelName name, LabelOptions options, PublishTicketJson begun) {

@@ -6,7 +6,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.option.ApprovalOption;
 import org.nonos.mesh.ctl.option.ReleaseOptions;
-import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.rollout.follow.LabelName;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

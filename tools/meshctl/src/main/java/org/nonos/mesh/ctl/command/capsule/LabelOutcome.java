@@ -9,7 +9,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.LoneNode;
 import org.nonos.mesh.ctl.view.ReleaseText;
 import org.nonos.mesh.ctl.view.ZoneText;
-import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.rollout.follow.LabelName;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

@@ -12,10 +12,10 @@ import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.run.OwnNode;
-import org.nonos.mesh.install.writer.JobNotice;
 import org.nonos.mesh.platform.HostName;
-import org.nonos.mesh.zone.FollowerReport;
-import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.rollout.follow.LabelName;
+import org.nonos.mesh.rollout.report.FollowerReport;
+import org.nonos.mesh.rollout.writer.JobNotice;
 import picocli.CommandLine.Option;
 
 /** These options have a follower tell the publisher how it stands. */

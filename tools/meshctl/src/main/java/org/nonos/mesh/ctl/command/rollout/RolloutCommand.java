@@ -14,7 +14,7 @@ import org.nonos.mesh.ctl.publish.PatchWait;
 import org.nonos.mesh.ctl.view.ReleaseText;
 import org.nonos.mesh.ctl.view.ZoneText;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.zone.follow.LabelName;
+import org.nonos.mesh.rollout.follow.LabelName;
 import picocli.CommandLine.Command;
 
 /** Groups the commands that a publisher runs on the node that owns a label. */

@@ -20,10 +20,10 @@ import org.nonos.mesh.install.FollowOutcome;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.protocol.text.Durations;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.rollout.Backlog;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutState;
-import org.nonos.mesh.zone.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.Backlog;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutState;
+import org.nonos.mesh.rollout.RolloutStatus;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Prints what {@code mesh follow} has done to its folder. */

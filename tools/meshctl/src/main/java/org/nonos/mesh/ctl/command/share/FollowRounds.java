@@ -19,9 +19,9 @@ import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.rollout.Release;
-import org.nonos.mesh.zone.rollout.RolloutFailure;
-import org.nonos.mesh.zone.rollout.RolloutStatus;
+import org.nonos.mesh.rollout.Release;
+import org.nonos.mesh.rollout.RolloutFailure;
+import org.nonos.mesh.rollout.RolloutStatus;
 
 /** Gives a {@link FolderRollout} its time, and decides which failures end the command. */
 final class FollowRounds {

@@ -14,8 +14,8 @@ import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.run.NodeSetup;
-import org.nonos.mesh.install.writer.JobNotice;
 import org.nonos.mesh.platform.login.SystemService;
+import org.nonos.mesh.rollout.writer.JobNotice;
 import picocli.CommandLine.Option;
 
 /** Hands a watch or a follow over to the node's service. */

@@ -41,7 +41,7 @@ import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
-import org.nonos.mesh.install.writer.JobNotice;
+import org.nonos.mesh.rollout.writer.JobNotice;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,0 +1,40 @@
+package org.nonos.mesh.apps.hosting.service.web.run.state;
+
+import java.util.Objects;
+import org.nonos.mesh.admin.run.RunningReport;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.local.state.RunningCapsule;
+import org.nonos.mesh.local.state.StateGrpc;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary = "Records that an external runtime is running this capsule. Such a report cannot be used"
+                + " for a receipt.")
+final class ReportRunning {
+
+    private final LayerCalls layers;
+
+    ReportRunning(LayerCalls layers) {
+        this.layers = layers;
+    }
+
+    @PutMapping("/runtime/capsules/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> report(@PathVariable String id, @RequestBody RunningReport report) {
+        Long since = report.sinceMillis();
+        RunningCapsule running = RunningCapsule.newBuilder()
+                .setCapsuleId(Params.id(id, "capsule"))
+                .setDigest(Params.id(Objects.requireNonNullElse(report.digest(), ""), "running capsule's digest"))
+                .setSinceMillis(since != null && since > 0 ? since : System.currentTimeMillis())
+                .build();
+        return layers.state(StateGrpc.StateStub::reportRunning, running, LayerCalls.LONG)
+                .then();
+    }
+}

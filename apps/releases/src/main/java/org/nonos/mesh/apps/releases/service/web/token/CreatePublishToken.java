@@ -1,0 +1,30 @@
+package org.nonos.mesh.apps.releases.service.web.token;
+
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.token.CreatedTokenJson;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
+import org.nonos.mesh.gateway.service.web.PublishTokens;
+import org.nonos.mesh.rollout.follow.LabelName;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "Creates a token that can only publish under `label`, which is written `LABEL.ZONE`, undo its own release, and read that label's status. Only this response contains the secret.")
+record CreatePublishToken(PublishTokens tokens) {
+
+    @PostMapping("/publish-tokens")
+    @ResponseStatus(HttpStatus.CREATED)
+    Mono<CreatedTokenJson> create(@RequestParam String label, @RequestParam(defaultValue = "") String description) {
+        LabelName name = LabelName.parse(label)
+                .asOptional()
+                .orElseThrow(() -> CallFailure.badRequest(
+                        ErrorCodes.BAD_REQUEST, "Write the label as LABEL.ZONE, as in stable.shop."));
+        return Blocking.call(() -> tokens.create(name.text(), description));
+    }
+}

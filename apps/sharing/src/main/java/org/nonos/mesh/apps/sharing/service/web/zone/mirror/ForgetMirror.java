@@ -1,0 +1,21 @@
+package org.nonos.mesh.apps.sharing.service.web.zone.mirror;
+
+import org.nonos.mesh.apps.sharing.service.web.zone.ZoneCalls;
+import org.nonos.mesh.apps.sharing.zone.node.OwnerService;
+import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "Forgets a mirror's ticket. The mirror keeps the zones that it already has.")
+record ForgetMirror(OwnerService owner) {
+
+    @DeleteMapping("/mirrors/{node}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> forgetMirror(@PathVariable String node) {
+        return ZoneCalls.run(() -> owner.forgetMirror(Params.node(node)));
+    }
+}

@@ -1,0 +1,5 @@
+/** What the endpoints for zones share. */
+@NullMarked
+package org.nonos.mesh.apps.sharing.service.web.zone;
+
+import org.jspecify.annotations.NullMarked;

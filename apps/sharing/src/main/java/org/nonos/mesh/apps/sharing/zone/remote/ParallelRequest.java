@@ -1,0 +1,75 @@
+package org.nonos.mesh.apps.sharing.zone.remote;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.nonos.mesh.apps.sharing.zone.Mailbox;
+import org.nonos.mesh.apps.sharing.zone.ZoneContext;
+import org.nonos.mesh.apps.sharing.zone.message.ZoneReply;
+import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
+import org.nonos.mesh.protocol.identity.NodeId;
+
+/** One request to several nodes at once, always over circuits. What is unanswered when the caller stops waiting goes on by itself. */
+final class ParallelRequest {
+
+    record Outcome(NodeId node, Optional<ZoneReply> reply) {}
+
+    private final ZoneContext context;
+    private final ZoneNetwork network;
+    private final Isolation isolation;
+    private final ZoneRequest request;
+    private final long startMillis;
+    private final Mailbox<Outcome> outcomes;
+    private final Set<NodeId> asked = new HashSet<>();
+    private final Set<NodeId> awaited = new HashSet<>();
+    private long endMillis = Long.MAX_VALUE;
+
+    ParallelRequest(ZoneContext context, ZoneNetwork network, Isolation isolation, ZoneRequest request) {
+        this.context = context;
+        this.network = network;
+        this.outcomes = context.executor().newMailbox();
+        this.isolation = isolation.directTo(Set.of());
+        this.request = request;
+        this.startMillis = context.steadyMillis();
+    }
+
+    /** Each node is asked once. */
+    void ask(Collection<NodeId> nodes, Function<NodeId, Destination> as) {
+        for (NodeId node : nodes) {
+            if (asked.add(node)) {
+                awaited.add(node);
+                context.executor()
+                        .execute(
+                                () -> outcomes.put(new Outcome(node, network.ask(as.apply(node), isolation, request))));
+            }
+        }
+    }
+
+    /** Waiting ends at the latest so long after the start. */
+    void endAfter(long millis) {
+        endMillis = Math.min(endMillis, startMillis + millis);
+    }
+
+    /** Likewise, from now. */
+    void endIn(long millis) {
+        endMillis = Math.min(endMillis, context.steadyMillis() + millis);
+    }
+
+    boolean awaitsAny(Collection<NodeId> nodes) {
+        return !Collections.disjoint(awaited, nodes);
+    }
+
+    /** Empty once all have ended, or so much time has passed since the start. */
+    Optional<Outcome> next(long timeoutMillis) {
+        if (awaited.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Outcome> next =
+                outcomes.take(Math.min(endMillis, startMillis + timeoutMillis) - context.steadyMillis());
+        next.ifPresent(it -> awaited.remove(it.node()));
+        return next;
+    }
+}

@@ -1,5 +1,0 @@
-/** The endpoint that opens a site in a browser. */
-@NullMarked
-package org.nonos.mesh.gateway.service.web.browser;
-
-import org.jspecify.annotations.NullMarked;

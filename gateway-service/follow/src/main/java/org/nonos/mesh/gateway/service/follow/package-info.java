@@ -1,5 +1,0 @@
-/** Connects follows to the settings, the state layer, the runtime, findings and metrics. */
-@NullMarked
-package org.nonos.mesh.gateway.service.follow;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Serves the browser's reader and ciphertext to the public, behind a proxy; docs/spec/web.md has the rules. */
-@NullMarked
-package org.nonos.mesh.gateway.service.webmirror;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A directory: keeps heads and holder records, so that readers find them. */
-@NullMarked
-package org.nonos.mesh.gateway.zone.directory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The messages of the stream service {@code zone}, and tickets. */
-@NullMarked
-package org.nonos.mesh.gateway.zone.message;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What all roles in the zone protocol (docs/spec/mirrors.md) share. */
-@NullMarked
-package org.nonos.mesh.gateway.zone;
-
-import org.jspecify.annotations.NullMarked;

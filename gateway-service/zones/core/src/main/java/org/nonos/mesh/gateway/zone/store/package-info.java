@@ -1,5 +1,0 @@
-/** What the roles need of a disk. A write that fails throws a {@code ZoneFailure}. */
-@NullMarked
-package org.nonos.mesh.gateway.zone.store;
-
-import org.jspecify.annotations.NullMarked;

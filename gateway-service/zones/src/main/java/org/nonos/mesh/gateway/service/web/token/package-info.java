@@ -1,5 +1,0 @@
-/** These endpoints create, list and revoke the tokens with which CI jobs publish. */
-@NullMarked
-package org.nonos.mesh.gateway.service.web.token;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The endpoints for being a mirror, using mirrors, seeding and denying. */
-@NullMarked
-package org.nonos.mesh.gateway.service.web.zone.mirror;
-
-import org.jspecify.annotations.NullMarked;

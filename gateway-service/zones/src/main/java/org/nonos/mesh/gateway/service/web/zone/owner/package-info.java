@@ -1,5 +1,0 @@
-/** The endpoints for the zones that this node owns. */
-@NullMarked
-package org.nonos.mesh.gateway.service.web.zone.owner;
-
-import org.jspecify.annotations.NullMarked;

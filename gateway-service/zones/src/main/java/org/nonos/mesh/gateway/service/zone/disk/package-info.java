@@ -1,5 +1,0 @@
-/** The files in which the gateway keeps zones. */
-@NullMarked
-package org.nonos.mesh.gateway.service.zone.disk;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Gives the zone roles their circuits, threads, settings and metrics. */
-@NullMarked
-package org.nonos.mesh.gateway.service.zone;
-
-import org.jspecify.annotations.NullMarked;
