@@ -15,7 +15,7 @@ updates:
   - package-ecosystem: npm
     directories:
       - /examples/ecash-wallet
-      - /gateway-service/web-mirror/reader
+      - /apps/sharing/reader
       - /libs/proof/src/test/resources/snarkjs
       - /tests/src/test/resources/vite-app
     schedule:
