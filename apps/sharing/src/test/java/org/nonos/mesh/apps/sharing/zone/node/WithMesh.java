@@ -16,9 +16,9 @@ import org.nonos.mesh.apps.sharing.zone.remote.MirrorClient;
 /** An owner, a mirror that has invited nobody yet, and a reader, each with a real folder. */
 public abstract class WithMesh {
     public static final int MB = 1_000_000;
-    public static final byte[] FIRST = {1};
-    public static final byte[] SECOND = {2};
-    public static final byte[] THIRD = {3};
+    protected static final byte[] FIRST = {1};
+    protected static final byte[] SECOND = {2};
+    protected static final byte[] THIRD = {3};
 
     @TempDir
     public Path temp;
