@@ -113,7 +113,14 @@ class EveryDecoderTest {
                         // These read rows of the state layer's own store.
                         "AccessTable",
                         "CacheTable",
-                        "ClaimTable");
+                        "ClaimTable",
+                        // These migrations read rows that an earlier release has stored.
+                        "CompleteLabelHistories",
+                        "CompleteOwnedZones",
+                        "CompleteReportRows",
+                        "ConvertFollowRows",
+                        "StoreBorrowedLinks",
+                        "UnboundRings");
     }
 
     @Test
