@@ -8,6 +8,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Fixed points, prepared once for sums over them. Up to {@link #MAX_MULTIPLIED_POINTS} come with multiples of theirs, which
@@ -39,11 +40,19 @@ public final class G1Table {
     private static final MethodHandle SUM =
             Blst.action("blst_p1s_mult_wbits", ADDRESS, ADDRESS, JAVA_LONG, JAVA_LONG, ADDRESS, JAVA_LONG, ADDRESS);
 
+    /** A pair's factors are cut into so many pieces. */
+    private static final int PAIR_PIECES = 8;
+
+    private static final long PAIR_WINDOW_BITS = 6;
+    private static final int PIECE_BITS = Byte.SIZE * Blst.SCALAR_BYTES / PAIR_PIECES;
+
     private final int count;
+    private final int pieces;
     private final long windowBits;
     private final MemorySegment multiples;
 
-    private G1Table(int count, long windowBits, MemorySegment multiples) {
+    private G1Table(int count, int pieces, long windowBits, MemorySegment multiples) {
+        this.pieces = pieces;
         this.count = count;
         this.windowBits = windowBits;
         this.multiples = multiples;
@@ -61,15 +70,43 @@ public final class G1Table {
             if (count > MAX_MULTIPLIED_POINTS) {
                 MemorySegment kept = Blst.allocate(Arena.ofAuto(), affine.byteSize());
                 return new G1Table(
-                        count, WITHOUT_MULTIPLES, kept.copyFrom(affine).asReadOnly());
+                        count, 1, WITHOUT_MULTIPLES, kept.copyFrom(affine).asReadOnly());
             }
             long windowBits = windowBits(count);
-            MemorySegment multiples = Blst.allocate(Arena.ofAuto(), bytes(windowBits, count));
-            PRECOMPUTE.invokeExact(multiples, windowBits, Blst.contiguous(arena, affine), (long) count);
-            return new G1Table(count, windowBits, multiples.asReadOnly());
+            return new G1Table(count, 1, windowBits, multiples(arena, affine, windowBits, count));
         } catch (Throwable failure) {
             throw Blst.failed(failure);
         }
+    }
+
+    /**
+     * Prepares two points, neither of them the identity, in 48 KiB. Doublings would dominate so short a sum. The table therefore has each
+     * point times 2^0, 2^32 and so on, and a factor's little-endian bytes are read as eight short factors.
+     */
+    public static G1Table ofPair(G1Point first, G1Point second) {
+        if (first.isIdentity() || second.isIdentity()) {
+            throw new IllegalArgumentException("takes points other than the identity");
+        }
+        Scalar shift = Scalar.ONE.plus(Scalar.ONE).power(PIECE_BITS);
+        List<byte[]> shifted = Stream.of(first, second)
+                .flatMap(point ->
+                        Stream.iterate(point, lower -> lower.timesShort(shift)).limit(PAIR_PIECES))
+                .map(G1Point::jacobian)
+                .toList();
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment affine = BlstGroup.G1.affine(arena, shifted);
+            return new G1Table(
+                    2, PAIR_PIECES, PAIR_WINDOW_BITS, multiples(arena, affine, PAIR_WINDOW_BITS, shifted.size()));
+        } catch (Throwable failure) {
+            throw Blst.failed(failure);
+        }
+    }
+
+    private static MemorySegment multiples(Arena arena, MemorySegment affine, long windowBits, long points)
+            throws Throwable {
+        MemorySegment multiples = Blst.allocate(Arena.ofAuto(), bytes(windowBits, points));
+        PRECOMPUTE.invokeExact(multiples, windowBits, Blst.contiguous(arena, affine), points);
+        return multiples.asReadOnly();
     }
 
     /** Σ factor · point; one factor for each point, in order. */
@@ -82,14 +119,16 @@ public final class G1Table {
                 return G1Point.of(BlstGroup.G1.sum(arena, multiples, factors));
             }
             MemorySegment out = Blst.allocate(arena, BlstGroup.G1.jacobianBytes);
-            MemorySegment scratch = Blst.allocate(arena, (long) SCRATCH_BYTES.invokeExact((long) count));
+            long points = (long) count * pieces;
+            long factorBits = pieces == 1 ? Blst.SCALAR_BITS : PIECE_BITS;
+            MemorySegment scratch = Blst.allocate(arena, (long) SCRATCH_BYTES.invokeExact(points));
             SUM.invokeExact(
                     out,
                     multiples,
                     windowBits,
-                    (long) count,
+                    points,
                     Blst.contiguous(arena, Blst.copyIn(arena, factors)),
-                    (long) Blst.SCALAR_BITS,
+                    factorBits,
                     scratch);
             return G1Point.of(Blst.copyOut(out));
         } catch (Throwable failure) {

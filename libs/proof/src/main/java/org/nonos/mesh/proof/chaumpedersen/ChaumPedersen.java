@@ -1,6 +1,8 @@
 package org.nonos.mesh.proof.chaumpedersen;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.proof.Attestation;
@@ -12,10 +14,12 @@ import org.nonos.mesh.proof.ProofVerdict;
 import org.nonos.mesh.proof.ProofVerdict.Flaw;
 import org.nonos.mesh.proof.ProverKey;
 import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.Statement;
 import org.nonos.mesh.proof.bls.DomainTag;
 import org.nonos.mesh.proof.bls.G1Point;
 import org.nonos.mesh.proof.bls.Scalar;
+import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -44,6 +48,13 @@ public final class ChaumPedersen implements ProofSystem<BoundKey> {
     private static final DomainTag CHALLENGE = new DomainTag("NONOS-MESH-V1-PROOF-CHALLENGE-BLS12381FR_XMD:SHA-256");
     private static final String NONCE_PURPOSE = "nonos-mesh-v1/proof-nonce";
 
+    /** Each may have 96 KiB of tables. */
+    private static final int MAX_KNOWN_PROVERS = 32;
+
+    /** Holds every byte on which the checks of the binding and of the points depend. */
+    private record Shared(RealmTag realm, long cycle, NamedProver inputs, PublicBytes binding) {}
+
+    private final Map<Shared, KnownProver> provers = Collections.synchronizedMap(new BoundedMap<>(MAX_KNOWN_PROVERS));
     private final TagBases tagBases = new TagBases();
     private final G1Point generator = G1Point.generator();
 
@@ -95,26 +106,52 @@ public final class ChaumPedersen implements ProofSystem<BoundKey> {
         if (parsed.isEmpty()) {
             return ProofVerdict.refuted(Flaw.PROOF_MALFORMED);
         }
-        if (!isBound(statement.attestation(), inputs.get(), parsed.get().binding())) {
+        Attestation attestation = statement.attestation();
+        Shared shared = new Shared(
+                attestation.realm(),
+                attestation.cycle(),
+                inputs.get(),
+                parsed.get().binding());
+        KnownProver known = provers.get(shared);
+        return known == null
+                ? verifyFirst(statement, shared, parsed.get())
+                : verify(statement, shared, known, parsed.get());
+    }
+
+    private ProofVerdict verifyFirst(Statement statement, Shared shared, ChaumPedersenProof proof) {
+        if (!isBound(statement.attestation(), shared.inputs(), shared.binding())) {
             return ProofVerdict.refuted(Flaw.BINDING_FALSE);
         }
         Optional<G1Point> commitment =
-                G1Point.decode(inputs.get().commitment().toArray()).asOptional();
+                G1Point.decode(shared.inputs().commitment().toArray()).asOptional();
         if (commitment.isEmpty()) {
             return ProofVerdict.refuted(Flaw.COMMITMENT_INVALID);
         }
-        Optional<G1Point> tag = G1Point.decode(inputs.get().tag().toArray()).asOptional();
+        Optional<G1Point> tag = G1Point.decode(shared.inputs().tag().toArray()).asOptional();
         if (tag.isEmpty()) {
             return ProofVerdict.refuted(Flaw.TAG_INVALID);
         }
-        return holds(statement, inputs.get(), commitment.get(), tag.get(), parsed.get())
-                ? ProofVerdict.proven()
-                : ProofVerdict.refuted(Flaw.PROOF_FALSE);
+        G1Point base = tagBases.of(shared.realm(), shared.cycle());
+        return verify(statement, shared, new KnownProver(commitment.get(), base, tag.get()), proof);
+    }
+
+    /** Only a valid proof makes its prover known, so false ones evict nobody. */
+    private ProofVerdict verify(Statement statement, Shared shared, KnownProver prover, ChaumPedersenProof proof) {
+        Scalar minusChallenge = proof.challenge().negate();
+        G1Point first = prover.first(proof.response(), minusChallenge);
+        G1Point second = prover.second(proof.response(), minusChallenge);
+        if (!challenge(statementDigest(statement), prover.base(), shared.inputs(), first, second)
+                .equals(proof.challenge())) {
+            return ProofVerdict.refuted(Flaw.PROOF_FALSE);
+        }
+        provers.putIfAbsent(shared, prover);
+        prover.countValidProof();
+        return ProofVerdict.proven();
     }
 
     /**
      * Each on its own. A proof of challenge and response must be hashed again one by one, so there is no linear
-     * combination to gain from; claims of one cycle share their tag base.
+     * combination to gain from; claims of one prover and cycle share a {@link KnownProver}.
      */
     @Override
     public List<ProofVerdict> verifyBatch(List<Claim> claims) {
@@ -146,17 +183,6 @@ public final class ChaumPedersen implements ProofSystem<BoundKey> {
 
     private static boolean isBound(Attestation attestation, NamedProver inputs, PublicBytes binding) {
         return CommitmentBinding.holds(inputs.prover(), attestation.realm(), inputs.commitment(), binding);
-    }
-
-    private boolean holds(
-            Statement statement, NamedProver inputs, G1Point commitment, G1Point tag, ChaumPedersenProof proof) {
-        Attestation attestation = statement.attestation();
-        G1Point base = tagBases.of(attestation.realm(), attestation.cycle());
-        Scalar minusChallenge = proof.challenge().negate();
-        G1Point first = generator.times(proof.response()).plus(commitment.times(minusChallenge));
-        G1Point second = base.times(proof.response()).plus(tag.times(minusChallenge));
-        return challenge(statementDigest(statement), base, inputs, first, second)
-                .equals(proof.challenge());
     }
 
     static Scalar challenge(Bytes32 digest, G1Point base, NamedProver inputs, G1Point first, G1Point second) {

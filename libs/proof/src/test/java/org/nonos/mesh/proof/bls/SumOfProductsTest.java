@@ -48,6 +48,24 @@ class SumOfProductsTest {
     }
 
     @Test
+    void aPairAgreesAlsoWhereItsPiecesAreEqualOrOppositePoints() {
+        G1Point point = points(1).getFirst();
+        Scalar piece = Scalar.ONE.plus(Scalar.ONE).power(32);
+        List<Scalar> edges = new ArrayList<>(factors(4));
+        edges.addAll(List.of(Scalar.ZERO, Scalar.ONE, Scalar.ONE.negate(), piece, piece.minus(Scalar.ONE)));
+        for (G1Point other : List.of(G1Point.generator(), point, point.negate(), point.times(piece))) {
+            G1Table pair = G1Table.ofPair(point, other);
+            assertThat(pair.bytes()).isEqualTo(48 * 1024);
+            for (Scalar a : edges) {
+                for (Scalar b : edges) {
+                    assertThat(pair.sumOfProducts(List.of(a, b)).encode())
+                            .isEqualTo(point.times(a).plus(other.times(b)).encode());
+                }
+            }
+        }
+    }
+
+    @Test
     void identitiesAddNothing() {
         List<G1Point> points = new ArrayList<>(points(3));
         List<Scalar> factors = new ArrayList<>(factors(3));

@@ -122,6 +122,22 @@ class ChaumPedersenTest {
     }
 
     @Test
+    void aProverThatIsKnownFromManyProofsIsCheckedAsStrictly() {
+        for (int i = 0; i < KnownProver.PROOFS_BEFORE_TABLES + 20; i++) {
+            Attestation next =
+                    new Attestation(REALM, ReceiptKind.RELAYED, Bytes32.of(filled(i)), 100, 900, Bytes32.ZERO);
+            Statement said = system.state(next, PROVER, KEY);
+            assertThat(system.verify(said, system.prove(said, bound(KEY), STUCK)))
+                    .isEqualTo(ProofVerdict.proven());
+            assertThat(system.verify(said, proof)).isEqualTo(ProofVerdict.refuted(Flaw.PROOF_FALSE));
+        }
+
+        theProofServesNoOtherAttestation();
+        theProofServesNoOtherProverCommitmentOrTag();
+        theCommitmentMustBeBoundByWhoeverIsNamed();
+    }
+
+    @Test
     void namesItsProverAndNeedsNoSlot() {
         assertThat(system.proverOf(statement)).contains(PROVER);
         assertThat(system.slotOf(statement)).isEmpty();
