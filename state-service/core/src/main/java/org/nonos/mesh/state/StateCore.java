@@ -61,6 +61,7 @@ import org.nonos.mesh.state.offer.OwnReceipts;
 import org.nonos.mesh.state.offer.ReceiptOutbox;
 import org.nonos.mesh.state.receipt.ReceiptChecker;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
+import org.nonos.mesh.state.reconcile.MissingHolders;
 import org.nonos.mesh.state.reconcile.MissingProofs;
 import org.nonos.mesh.state.reconcile.Neighbourhood;
 import org.nonos.mesh.state.reconcile.RootExchange;
@@ -115,6 +116,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private final BindingChecks bindings;
     private final ProofLookups proofLookups;
     private final MissingProofs missingProofs;
+    private final MissingHolders missingHolders;
     private final Restorer restorer;
     private boolean hasBegun;
 
@@ -179,6 +181,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.proofLookups = new ProofLookups(parts, questions);
         this.missingProofs =
                 new MissingProofs(self, catalogue, intake.proofs(), sessions, neighbourhood.linked(), random);
+        this.missingHolders = new MissingHolders(self, catalogue, intake, sessions, neighbourhood.linked(), random);
         this.restorer = new Restorer(catalogue, cycles, checker, transfers, foundContent, outbox);
     }
 
@@ -326,8 +329,13 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             }
             case StateInput.MoreVerifies() -> intake.declined().forgetAll();
             case StateInput.ReceiptIssued(ReceiptFacts receipt) -> ownReceipts.issued(receipt, out);
-            case StateInput.Attest(ReceiptFacts receipt, var ask) ->
+            case StateInput.Attest(ReceiptFacts receipt, var ask) -> {
                 out.add(new Answer<>(ask, ownReceipts.attest(receipt, out)));
+                if (receipt.prover().isEmpty()) {
+                    // Somebody waits for this receipt, and the wait for the next tick would hide nothing.
+                    outbox.tick(cycles.current(), nowMillis, out);
+                }
+            }
             case StateInput.ImportReceipt(byte[] encoded, var ask) ->
                 out.add(new Answer<>(ask, ownReceipts.bring(encoded, out)));
             case StateInput.SwarmOfferSigned(String id, var offer) ->
@@ -359,6 +367,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                         Math.min(intake.declined().dueMillis(), outbox.dueMillis()))
                 : nowMillis;
         dueMillis = Math.min(dueMillis, Math.min(missingProofs.dueMillis(), retention.dueMillis()));
+        dueMillis = Math.min(dueMillis, missingHolders.dueMillis());
         return Math.clamp(dueMillis, nowMillis, nowMillis + cycles.millisLeft(clocks.wallMillis())) - nowMillis;
     }
 
@@ -419,6 +428,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         offers.tick(nowMillis, out);
         ownReceipts.tick(nowMillis, out);
         missingProofs.tick(cycles.current(), nowMillis, out);
+        missingHolders.tick(nowMillis, out);
     }
 
     private void afterLookup(StateInput.NeedsManifest<?> request, long nowMillis, Effects<StateEffect> out) {

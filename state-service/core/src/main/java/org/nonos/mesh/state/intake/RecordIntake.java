@@ -42,6 +42,7 @@ public final class RecordIntake {
     private final ReceiptChecker checker;
     private final TimeOfDay time;
     private final DeclinedRecords declined = new DeclinedRecords(DeclinedRecords.MOST);
+    private final HolderlessCapsules holderless = new HolderlessCapsules();
     private final PrivateIntake privately;
 
     public RecordIntake(Catalogue catalogue, AnchorChain cycles, ReceiptChecker checker, TimeOfDay time) {
@@ -91,13 +92,27 @@ public final class RecordIntake {
     public Result gossipedManifest(byte[] encoded, Effects<StateEffect> out) {
         Decoded<Manifest> decoded = Manifest.decode(encoded);
         Result result = manifest(decoded, out);
+        if (result == Result.NEW) {
+            decoded.asOptional().ifPresent(this::expectHolder);
+        }
         decoded.asOptional()
                 .filter(it -> !it.isPrivate())
                 .ifPresent(it -> event("capsule-announced", it).ifPresent(out::add));
         return result;
     }
 
-    private Result manifest(Decoded<Manifest> decoded, Effects<StateEffect> out) {
+    /** Notes a manifest that all nodes get, so that its holder record is asked for if it does not follow. */
+    public void expectHolder(Manifest manifest) {
+        if (catalogue.holders().of(manifest.capsuleId()).isEmpty()) {
+            holderless.add(manifest.capsuleId(), time.steadyMillis());
+        }
+    }
+
+    public HolderlessCapsules holderless() {
+        return holderless;
+    }
+
+    public Result manifest(Decoded<Manifest> decoded, Effects<StateEffect> out) {
         return switch (decoded) {
             case Decoded.Refused<Manifest>(String code, String ignored) -> refuse(code, isFalse(code), out);
             case Decoded.Ok<Manifest>(Manifest manifest) -> manifest(manifest, out);
@@ -293,6 +308,7 @@ public final class RecordIntake {
                 if (outcome == Outcome.NEW) {
                     out.add(new Persist(writes));
                     declined.forget(holder.capsuleId());
+                    holderless.remove(holder.capsuleId());
                 }
                 yield result(outcome, "holder", out);
             }

@@ -76,6 +76,7 @@ public final class StreamCodec {
     private static final int GET_RING = 12;
     private static final int GET_INDEX = 13;
     private static final int GET_HAVE = 14;
+    private static final int GET_ONE_HOLDER = 15;
     private static final int TREE_NODES = 129;
     private static final int MANIFESTS = 130;
     private static final int RECEIPTS = 131;
@@ -123,8 +124,14 @@ public final class StreamCodec {
                         .u8(starts.size());
                 starts.forEach(writer::i64);
             }
-            case GetRecords(int request, Records records, List<Bytes32> ids) ->
-                writeHashes(head(writer, records == Records.MANIFESTS ? GET_MANIFESTS : GET_RECEIPTS, request), ids);
+            case GetRecords(int request, Records records, List<Bytes32> ids) -> {
+                int type = switch (records) {
+                    case MANIFESTS -> GET_MANIFESTS;
+                    case RECEIPTS -> GET_RECEIPTS;
+                    case HOLDERS -> GET_ONE_HOLDER;
+                };
+                writeHashes(head(writer, type, request), ids);
+            }
             case GetAbout(int request, Records records, Bytes32 capsule) ->
                 head(writer, records == Records.HOLDERS ? GET_HOLDERS : GET_CAPSULE_RECEIPTS, request)
                         .bytes32(capsule);
@@ -203,6 +210,7 @@ public final class StreamCodec {
             case GET_MANIFESTS ->
                 new GetRecords(request, Records.MANIFESTS, readHashes(reader, Records.MANIFESTS.most()));
             case GET_RECEIPTS -> new GetRecords(request, Records.RECEIPTS, readHashes(reader, Records.RECEIPTS.most()));
+            case GET_ONE_HOLDER -> new GetRecords(request, Records.HOLDERS, readHashes(reader, Records.HOLDERS.most()));
             case GET_HOLDERS -> new GetAbout(request, Records.HOLDERS, reader.bytes32());
             case GET_CAPSULE_RECEIPTS -> new GetAbout(request, Records.RECEIPTS, reader.bytes32());
             case MANIFESTS -> new RecordsReply(request, Records.MANIFESTS, readRecords(reader, Records.MANIFESTS));

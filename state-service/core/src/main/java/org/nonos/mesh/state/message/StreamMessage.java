@@ -102,7 +102,7 @@ public sealed interface StreamMessage {
      */
     record GetStarting(int request, Records records, List<Long> starts) implements StreamMessage {}
 
-    /** Asks for manifests or receipts by id: 1 to {@link Records#most()}. */
+    /** Asks for manifests or receipts by id, or for one holder record of each capsule: 1 to {@link Records#most()}. */
     record GetRecords(int request, Records records, List<Bytes32> ids) implements StreamMessage {}
 
     /** Asks for a capsule's holder records, or for its receipts. */

@@ -134,7 +134,7 @@ public final class ReceiptOutbox {
         return true;
     }
 
-    void tick(long cycle, long nowMillis, Effects<StateEffect> out) {
+    public void tick(long cycle, long nowMillis, Effects<StateEffect> out) {
         if (nowMillis < dueMillis()) {
             return;
         }

@@ -12,6 +12,7 @@ import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.intake.RecordIntake;
@@ -31,7 +32,7 @@ import org.nonos.mesh.state.receipt.ReceiptFacts;
  */
 final class MissingRecords {
 
-    /** Publishers are known from manifests; other holders are asked for while it costs little. */
+    /** All holders are asked for of this many new capsules, one request each. Of the others, one holder is enough. */
     private static final int MOST_HOLDER_QUESTIONS = 32;
 
     private final NodeId peer;
@@ -41,6 +42,7 @@ final class MissingRecords {
     private final int most;
     private final Map<Records, Wanted> wanted = Map.of(Records.MANIFESTS, new Wanted(), Records.RECEIPTS, new Wanted());
     private final Deque<Bytes32> holdersWanted = new ArrayDeque<>();
+    private final Set<Bytes32> oneHolderWanted = new LinkedHashSet<>();
     private final Map<Bytes32, Manifest> unoffered = new LinkedHashMap<>();
     private final MissingRings rings = new MissingRings();
     private int learned;
@@ -98,7 +100,12 @@ final class MissingRecords {
     @Nullable
     StreamMessage next(int request, Records records) {
         if (records == Records.HOLDERS) {
-            return holdersWanted.isEmpty() ? null : new GetAbout(request, records, holdersWanted.removeFirst());
+            if (!holdersWanted.isEmpty()) {
+                return new GetAbout(request, records, holdersWanted.removeFirst());
+            }
+            return oneHolderWanted.isEmpty()
+                    ? null
+                    : new GetRecords(request, records, take(oneHolderWanted, records.most()));
         }
         Wanted missing = wanted(records);
         if (!rings.isEmpty() && (rings.isFull() || missing.size() == 0)) {
@@ -159,17 +166,25 @@ final class MissingRecords {
     }
 
     private boolean takeManifest(byte[] record, Effects<StateEffect> out) {
-        Result result = intake.manifest(record, out);
-        boolean isUnoffered = result == Result.UNOFFERED;
-        if (isUnoffered || (result == Result.NEW && holdersWanted.size() < MOST_HOLDER_QUESTIONS)) {
-            Manifest.decode(record).asOptional().ifPresent(manifest -> {
-                holdersWanted.add(manifest.capsuleId());
-                if (isUnoffered) {
-                    unoffered.put(manifest.capsuleId(), manifest);
-                }
-            });
-        }
+        Decoded<Manifest> decoded = Manifest.decode(record);
+        Result result = intake.manifest(decoded, out);
+        decoded.asOptional().ifPresent(manifest -> wantHolders(manifest, result));
         return learn(result);
+    }
+
+    private void wantHolders(Manifest manifest, Result result) {
+        Bytes32 capsuleId = manifest.capsuleId();
+        if (result == Result.UNOFFERED) {
+            holdersWanted.add(capsuleId);
+            unoffered.put(capsuleId, manifest);
+        } else if (result == Result.NEW) {
+            intake.expectHolder(manifest);
+            if (holdersWanted.size() < MOST_HOLDER_QUESTIONS) {
+                holdersWanted.add(capsuleId);
+            } else if (catalogue.holders().of(capsuleId).isEmpty()) {
+                oneHolderWanted.add(capsuleId);
+            }
+        }
     }
 
     private void takeIfOffered(Bytes32 capsuleId, Effects<StateEffect> out) {

@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.serve;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.state.api.StateEffect;
@@ -245,8 +247,23 @@ public final class Responder {
                         .filter(Objects::nonNull)
                         .map(ReceiptFacts::encoded)
                         .toList();
-            case HOLDERS -> List.of();
+            case HOLDERS ->
+                ids.stream()
+                        .map(catalogue.manifests()::get)
+                        .filter(Objects::nonNull)
+                        .flatMap(stored -> oneHolder(stored.manifest()).stream())
+                        .map(Holder::encode)
+                        .toList();
         };
+    }
+
+    /** Prefers an offer to a withdrawal, and the publisher to other holders. */
+    private Optional<Holder> oneHolder(Manifest manifest) {
+        NodeId publisher = manifest.description().publisher();
+        return catalogue.holders().of(manifest.capsuleId()).stream()
+                .max(Comparator.comparing((Holder record) -> !record.isWithdrawal())
+                        .thenComparing(record -> record.holder().equals(publisher))
+                        .thenComparingLong(Holder::untilCycle));
     }
 
     private List<byte[]> about(Records records, Bytes32 capsuleId) {

@@ -52,6 +52,7 @@ class StreamCodecTest {
                 new StreamMessage.GetRecords(3, Records.MANIFESTS, List.of(A, B)),
                 new StreamMessage.GetRecords(4, Records.RECEIPTS, List.of(A)),
                 new StreamMessage.GetAbout(5, Records.HOLDERS, A),
+                new StreamMessage.GetRecords(5, Records.HOLDERS, List.of(A)),
                 new StreamMessage.GetAbout(6, Records.RECEIPTS, A),
                 new StreamMessage.GetShard(8, A, 4_194_303, 7),
                 new StreamMessage.GetPadding(9, B),

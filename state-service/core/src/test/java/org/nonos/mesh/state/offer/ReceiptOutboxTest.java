@@ -52,6 +52,17 @@ class ReceiptOutboxTest {
     }
 
     @Test
+    void aReceiptThatTheOperatorAskedForIsOfferedWithoutWaitingForATick() {
+        mesh.linkAll();
+
+        attest(receipt);
+        mesh.time.passMillis(150);
+
+        assertThat(others).anyMatch(node -> node.roots().receipts() == 1);
+        assertThat(gossiped(prover)).isFalse();
+    }
+
+    @Test
     void onlyTheOperatorSeesItUntilItComesBackAndARestartDoesNotLoseIt() {
         mesh.linkAll();
         prover.circuitsAtOnce = 0;
