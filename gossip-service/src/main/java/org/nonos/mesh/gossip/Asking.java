@@ -52,8 +52,9 @@ final class Asking {
             out.add(new Refused("muted"));
             return;
         }
+        Pacer.Rate rate = scaled(ANNOUNCED_IDS, peer);
         for (long salted : announce.saltedIds()) {
-            if (peer.announcePacer.reserve(now, ANNOUNCED_IDS, 0) == Pacer.TOO_LONG) {
+            if (!peer.announcePacer.take(now, rate)) {
                 out.add(new Refused("announce-rate"));
                 return;
             }
@@ -62,8 +63,9 @@ final class Asking {
     }
 
     void pulled(PeerState peer, GossipFrame.Pull pull, long now, Effects<GossipEffect> out) {
+        Pacer.Rate rate = scaled(PULLED_IDS, peer);
         for (long salted : pull.saltedIds()) {
-            if (peer.pullPacer.reserve(now, PULLED_IDS, 0) == Pacer.TOO_LONG) {
+            if (!peer.pullPacer.take(now, rate)) {
                 out.add(new Refused("pull-rate"));
                 return;
             }
@@ -75,6 +77,10 @@ final class Asking {
                 serve(peer, salted, announced.get(), now, out);
             }
         }
+    }
+
+    private static Pacer.Rate scaled(Pacer.Rate rate, PeerState peer) {
+        return peer.member ? new Pacer.Rate(PeerState.MEMBER_FACTOR * rate.perSecond(), rate.burst()) : rate;
     }
 
     /** The same item goes to the same peer at most three times, each time later: eight bytes must not buy many. */

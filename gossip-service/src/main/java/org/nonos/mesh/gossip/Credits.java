@@ -1,5 +1,7 @@
 package org.nonos.mesh.gossip;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Effects;
@@ -12,10 +14,19 @@ final class Credits {
     private static final long FIRST_MILLIS = 5_000;
     private static final long LONGEST_MILLIS = 1_800_000;
 
+    /** Each report costs the trust layer a commit, so receipts that follow each other are summed up for this long. */
+    private static final long RECEIPTS_MILLIS = 1_000;
+
+    private static final int MAX_PROVERS = 64;
+
     private final Peers peers;
     private final TrustView trust;
     private final Choking choking;
     private final Agenda.Alarm due;
+    private final Agenda.Alarm receiptsDue;
+    private final Map<NodeId, Integer> receiptsBrought = new LinkedHashMap<>();
+    private final Map<NodeId, Integer> receiptsProved = new LinkedHashMap<>();
+    private long nextReceiptsMillis = Long.MIN_VALUE;
     private long intervalMillis = FIRST_MILLIS;
 
     Credits(Agenda agenda, Peers peers, TrustView trust, Choking choking) {
@@ -23,6 +34,7 @@ final class Credits {
         this.trust = trust;
         this.choking = choking;
         this.due = agenda.alarm((_, out) -> settleAll(out));
+        this.receiptsDue = agenda.alarm(this::settleReceipts);
     }
 
     void broughtFirst(PeerState peer, long now, Effects<GossipEffect> out) {
@@ -31,16 +43,33 @@ final class Credits {
         choking.broughtFirst(peer, now, out);
     }
 
-    /** A receipt speaks for its prover; where the prover has no name, for the peer that brought it first. */
-    void receiptVerified(Optional<NodeId> prover, @Nullable PeerState source, Effects<GossipEffect> out) {
-        Optional<NodeId> bringer = Optional.ofNullable(source).map(peer -> peer.id);
-        bringer.ifPresent(peer -> out.add(new GossipEffect.BroughtReceipt(peer)));
-        prover.or(() -> bringer).ifPresent(credited -> {
-            trust.provedItself(credited);
-            if (source != null) {
-                out.add(new GossipEffect.Observe(credited, EvidenceClass.PROOF, 1, 0, "verified-receipt"));
-            }
-        });
+    /**
+     * A receipt opens the fast lane for its prover, and for the peer that brought it first. As evidence it speaks for its prover; where the
+     * prover has no name, for that peer.
+     */
+    void receiptVerified(Optional<NodeId> prover, @Nullable PeerState source, long now, Effects<GossipEffect> out) {
+        prover.ifPresent(node -> trust.provedItself(node, now));
+        if (source == null) {
+            return;
+        }
+        trust.provedItself(source.id, now);
+        receiptsBrought.merge(source.id, 1, Integer::sum);
+        receiptsProved.merge(prover.orElse(source.id), 1, Integer::sum);
+        if (now >= nextReceiptsMillis || receiptsProved.size() >= MAX_PROVERS) {
+            settleReceipts(now, out);
+        } else {
+            receiptsDue.setBy(nextReceiptsMillis);
+        }
+    }
+
+    private void settleReceipts(long now, Effects<GossipEffect> out) {
+        receiptsDue.cancel();
+        nextReceiptsMillis = now + RECEIPTS_MILLIS;
+        receiptsBrought.forEach((peer, count) -> out.add(new GossipEffect.BroughtReceipts(peer, count)));
+        receiptsProved.forEach((node, count) ->
+                out.add(new GossipEffect.Observe(node, EvidenceClass.PROOF, count, 0, "verified-receipt")));
+        receiptsBrought.clear();
+        receiptsProved.clear();
     }
 
     /** Tells trust what has been summed up. */

@@ -58,7 +58,7 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
         this.peers = new Peers(limits);
         this.view = new MeshView(limits, peers, trust, salts);
         this.known = new KnownIds(limits);
-        this.recent = new RecentItems(limits);
+        this.recent = new RecentItems(limits, trust);
         this.pending = new PendingItems(limits, known, costUnits);
         this.choking = new Choking(limits, peers);
         this.credits = new Credits(agenda, peers, trust, choking);
@@ -108,12 +108,14 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
                                 state -> frame(state, message, payload, now, out),
                                 () -> out.add(new Refused("not-linked")));
             case GossipInput.Publish(GossipItem item, var ask) -> own.publish(item, ask, now, out);
+            case GossipInput.PublishTogether(var items) -> own.publishTogether(items, now, out);
             case GossipInput.Verdicts(long batch, var verdicts) -> verification.finished(batch, verdicts, now, out);
             case GossipInput.Tier(NodeId node, int tier) -> trust.setTier(node, tier);
             case GossipInput.StorersChanged(Storers storers) -> {
                 spread.storers(storers);
                 pacing.reserved().reserveFor(storers.established());
             }
+            case GossipInput.MeshClosed(boolean closed) -> trust.setClosed(closed);
             case GossipInput.TrustLost _ -> trust.forgetTiers();
             case GossipInput.AskSnapshot(var ask) ->
                 out.add(new GossipEffect.SnapshotAnswer(ask, GossipSnapshot.of(peers, trust, pending, wants, now)));
@@ -150,7 +152,7 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
 
     private void linkUp(NodeId id, long rttMicros, Effects<GossipEffect> out) {
         linkDown(id, out);
-        Optional<PeerState> added = peers.add(id, rtt(rttMicros));
+        Optional<PeerState> added = peers.add(id, rtt(rttMicros), trust.isClosed());
         if (added.isEmpty()) {
             out.add(new Refused("too-many-links"));
             return;
@@ -184,7 +186,9 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
                 peers.count(),
                 view.size(),
                 choking.eagerCount(),
-                (int) peers.all().stream().filter(peer -> trust.isFast(peer.id)).count(),
+                (int) peers.all().stream()
+                        .filter(peer -> trust.hasFastLane(peer.id))
+                        .count(),
                 pending.count(),
                 pending.bytes(),
                 verification.verifying(),

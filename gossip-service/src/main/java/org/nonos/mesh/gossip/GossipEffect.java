@@ -84,8 +84,8 @@ public sealed interface GossipEffect {
         PULLED
     }
 
-    /** To trust, which pays for it: the peer was the first with a receipt that verified. */
-    record BroughtReceipt(NodeId peer) implements GossipEffect {}
+    /** To trust, which pays for it: the peer was the first with so many receipts that verified. */
+    record BroughtReceipts(NodeId peer, int count) implements GossipEffect {}
 
     record SnapshotAnswer(Ask<GossipSnapshot> to, GossipSnapshot answer)
             implements GossipEffect, Answered<GossipSnapshot> {}

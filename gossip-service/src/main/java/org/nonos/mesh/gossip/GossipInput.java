@@ -25,6 +25,13 @@ public sealed interface GossipInput {
     /** A layer of this node wants an item spread; the answer is its id. */
     record Publish(GossipItem item, Ask<Decoded<Bytes32>> ask) implements GossipInput {}
 
+    /** These items are verified in one batch, so that they leave in one frame, as the records of a capsule should. */
+    record PublishTogether(List<Publish> items) implements GossipInput {
+        public PublishTogether {
+            items = List.copyOf(items);
+        }
+    }
+
     /** The answer to {@link GossipEffect.Verify}: one verdict per task, in order. */
     record Verdicts(long batch, List<ItemVerdict> verdicts) implements GossipInput {
         public Verdicts {
@@ -37,6 +44,9 @@ public sealed interface GossipInput {
 
     /** Above radius 0, the records of a capsule go to its storers alone. */
     record StorersChanged(Storers storers) implements GossipInput {}
+
+    /** In a closed mesh every link has proved a realm key, and members get larger budgets. This comes before the links. */
+    record MeshClosed(boolean closed) implements GossipInput {}
 
     /** The trust service is gone: every node counts as unknown until it is back. */
     record TrustLost() implements GossipInput {}

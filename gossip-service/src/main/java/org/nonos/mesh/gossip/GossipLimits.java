@@ -14,7 +14,7 @@ import org.nonos.mesh.protocol.gossip.GossipItem;
  * @param seenPerLane ids remembered per lane, about 150 bytes each
  * @param seenMillis how long an id is remembered after it was last heard of
  * @param invalidIds ids of invalid items remembered
- * @param recentPerLane items kept per lane for pulls and for peers that join
+ * @param recentPerLane items kept per lane for pulls and for peers that join; a closed mesh also keeps those of the last minute
  * @param recentBytesPerLane their payload bytes
  * @param recentMillis how long an item is kept; at most a quarter of {@code seenMillis}
  * @param pendingPerPeer items of one peer that wait for release, verdict or tokens

@@ -47,8 +47,8 @@ public record GossipSnapshot(
                         .map(it -> new Peer(
                                 it.id,
                                 trust.tier(it.id),
-                                trust.isFast(it.id),
-                                trust.delayMillis(it.id),
+                                trust.hasFastLane(it.id),
+                                trust.hasFastLane(it.id) ? 0 : trust.delayMillis(it.id),
                                 trust.reasonForDelay(it.id, nowMillis),
                                 !it.chokedByUs,
                                 it.queue.bytes(),

@@ -58,6 +58,7 @@ final class ItemIntake {
             long salted = salts.ours(id);
             Optional<Wants.Want> want = wants.arrived(salted, peer, now);
             if (known.isInvalid(id)) {
+                trust.disproved(peer.id, now);
                 Conduct.knownInvalidItem(peer, item.kind(), out);
             } else if (leavesSlowLane(peer, id, now)) {
                 broughtFirst(peer, item, id, salted, want, now, out);
@@ -134,9 +135,24 @@ final class ItemIntake {
         }
         item.ifPresent(tracked -> {
             tracked.broughtBy(peer);
+            hurryFor(peer, tracked, now);
             hasIt(peer, tracked, now);
             raiseFor(peer, tracked, now);
         });
+    }
+
+    /** A slow peer must not keep an item out of the fast lane by bringing it first. */
+    private void hurryFor(PeerState peer, TrackedItem item, long now) {
+        if (item.phase == TrackedItem.Phase.HELD
+                && !item.fast
+                && peer != item.source
+                && item.bringers.contains(peer)
+                && pacing.workWaitMillis(peer.id, item.costUnits, now) == 0
+                && pacing.fastLane().admit(peer.id, item.item.kind(), now)) {
+            pacing.chargeWork(peer.id, item.costUnits, now);
+            item.fast = true;
+            verification.add(item, Optional.of(peer.id), trust.standing(peer.id, now));
+        }
     }
 
     /** Whoever raises an item has brought it, so it answers for it too, and the work is charged to it. */
@@ -178,7 +194,8 @@ final class ItemIntake {
             out.addAll(Refused.item("pending-full", item.kind()));
             return;
         }
-        long tokens = reserved ? 0 : pacing.reserveSource(peer.id, TrackedItem.bestLane(item), now);
+        boolean admitted = pacing.fastLane().admit(peer.id, item.kind(), now);
+        long tokens = reserved || admitted ? 0 : pacing.reserveSource(peer.id, TrackedItem.bestLane(item), now);
         if (tokens == Pacer.TOO_LONG) {
             out.addAll(Refused.item("source-rate", item.kind()));
             return;
@@ -189,7 +206,9 @@ final class ItemIntake {
             return;
         }
         long heard = want.map(wanted -> wanted.firstMillis).orElse(now);
-        hold(pending.track(item, id, salted, heard, peer), peer, want, Math.max(tokens, work), now);
+        TrackedItem tracked = pending.track(item, id, salted, heard, peer);
+        tracked.fast = admitted || trust.isFast(peer.id);
+        hold(tracked, peer, want, Math.max(tokens, work), now);
     }
 
     private void hold(TrackedItem tracked, PeerState peer, Optional<Wants.Want> want, long waitMillis, long now) {
@@ -197,7 +216,8 @@ final class ItemIntake {
         tracked.earlierMinutes = want.filter(wanted -> wanted.heardFrom.contains(peer))
                 .map(wanted -> wanted.ageMinutes)
                 .orElse(0);
-        long bestDelay = pacing.takePrompt(peer.id, tracked.item.kind(), now) ? 0 : trust.delayMillis(peer.id);
+        boolean prompt = tracked.fast || pacing.fastLane().skipsDelay(peer.id, tracked.item.kind(), now);
+        long bestDelay = prompt ? 0 : trust.delayMillis(peer.id);
         tracked.releaseMillis = now + Math.max(bestDelay, waitMillis);
         if (tracked.releaseMillis == now) {
             queue(tracked, now);

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gossip;
 
+import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Effects;
@@ -31,6 +32,17 @@ final class OwnItems {
 
     /** No delay, no tokens, but our own verification all the same. */
     void publish(GossipItem item, Ask<Decoded<Bytes32>> ask, long now, Effects<GossipEffect> out) {
+        publish(item, ask, false, now, out);
+    }
+
+    /** If a proof is among the items, the signatures join its batch, so that all have their verdicts in the same step. */
+    void publishTogether(List<GossipInput.Publish> items, long now, Effects<GossipEffect> out) {
+        boolean withProof = items.stream().anyMatch(each -> pending.costUnits(each.item()) > 0);
+        items.forEach(each -> publish(each.item(), each.ask(), withProof, now, out));
+    }
+
+    private void publish(
+            GossipItem item, Ask<Decoded<Bytes32>> ask, boolean withProof, long now, Effects<GossipEffect> out) {
         Bytes32 id = item.id();
         if (known.heardAgain(item, id, now)) {
             out.add(new GossipEffect.Published(ask, Decoded.ok(id)));
@@ -51,7 +63,10 @@ final class OwnItems {
             return;
         }
         switch (tracked.phase) {
-            case HELD -> verification.add(tracked, Optional.empty(), SourceClass.SELF);
+            case HELD -> {
+                tracked.withProof = withProof;
+                verification.add(tracked, Optional.empty(), SourceClass.SELF);
+            }
             case QUEUED -> verification.raise(tracked, Optional.empty(), SourceClass.SELF);
             case WAITING -> verdicts.accept(tracked, now, out);
             case VERIFYING, DROPPED, ACCEPTED -> {}

@@ -4,24 +4,20 @@ import java.util.Map;
 import org.nonos.mesh.proof.budget.WorkBudget;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.layer.GossipKind;
 
 /**
- * Token buckets by who brings an item (per lane, and by the work that verifying it is), by who signed it, and by who
+ * Token buckets by who brings an item (per lane, and by the work that verifying it is), by who signed it (per lane), and by who
  * first brought that signer. They outlive a link, so that coming back empties no bucket; the least recently used are
  * forgotten.
  */
 final class Pacing {
 
-    /** A release consists of about five prompt items, so this rate covers a few releases at once. */
-    private static final Pacer.Rate PROMPT_RATE = new Pacer.Rate(2, 32);
-
     private final GossipLimits limits;
     private final TrustView trust;
     private final Map<NodeId, Pacer[]> sources;
-    private final Map<NodeId, Pacer> origins;
+    private final Map<NodeId, Pacer[]> origins;
     private final Map<NodeId, Pacer> introducers;
-    private final Map<NodeId, Pacer> prompt;
+    private final FastLane fastLane;
     private final WorkBudget work;
     private final ReservedRate reserved;
     private final PublisherBudgets publishers;
@@ -32,7 +28,7 @@ final class Pacing {
         this.sources = new BoundedMap<>(limits.origins());
         this.origins = new BoundedMap<>(limits.origins());
         this.introducers = new BoundedMap<>(limits.origins());
-        this.prompt = new BoundedMap<>(limits.origins());
+        this.fastLane = new FastLane(limits, trust);
         this.work = new WorkBudget(limits.origins());
         this.reserved = new ReservedRate(limits);
         this.publishers = new PublisherBudgets(limits, trust);
@@ -42,6 +38,10 @@ final class Pacing {
         return publishers;
     }
 
+    FastLane fastLane() {
+        return fastLane;
+    }
+
     ReservedRate reserved() {
         return reserved;
     }
@@ -49,18 +49,8 @@ final class Pacing {
     /** Milliseconds until the source may bring one more item of the lane, or {@link Pacer#TOO_LONG}. */
     long reserveSource(NodeId source, int lane, long nowMillis) {
         Pacer pacer = sources.computeIfAbsent(source, _ -> lanes())[lane];
-        return pacer.reserve(nowMillis, Pacer.Rate.ofSource(tier(source)), limits.maxWaitMillis());
-    }
-
-    /**
-     * Returns whether this item skips the delay of its source's tier. A rollout waits for manifests and holder records, and each costs only one
-     * signature to verify. A source that has misbehaved, or that brings many, still waits.
-     */
-    boolean takePrompt(NodeId source, GossipKind kind, long nowMillis) {
-        return (kind == GossipKind.MANIFEST || kind == GossipKind.HOLDER)
-                && trust.tier(source) <= limits.unknownTier()
-                && !trust.isDisproved(source, nowMillis)
-                && prompt.computeIfAbsent(source, _ -> new Pacer()).reserve(nowMillis, PROMPT_RATE, 0) == 0;
+        Pacer.Rate rate = trust.isFastMember(source) ? Pacer.Rate.MEMBER : Pacer.Rate.ofSource(tier(source));
+        return pacer.reserve(nowMillis, rate, limits.maxWaitMillis());
     }
 
     /** Milliseconds until the source may cause so much work, or {@link Pacer#TOO_LONG}. */
@@ -88,8 +78,11 @@ final class Pacing {
         return limits.verification().workOf(tier(source));
     }
 
-    /** The same for the signer; a signer that is new to us draws on its introducer as well. */
-    long reserveOrigin(NodeId origin, NodeId introducer, long nowMillis) {
+    /**
+     * Returns the milliseconds until the signer may have one more valid item in this item's lane, or {@link Pacer#TOO_LONG}. A signer that
+     * is new to this node draws on its introducer as well.
+     */
+    long reserveOrigin(NodeId origin, NodeId introducer, TrackedItem item, long nowMillis) {
         long introduction = 0;
         if (!origins.containsKey(origin) && !origin.equals(introducer) && !reserved.covers(origin)) {
             introduction = introducers
@@ -99,8 +92,14 @@ final class Pacing {
                 return Pacer.TOO_LONG;
             }
         }
-        long own = origins.computeIfAbsent(origin, _ -> new Pacer())
-                .reserve(nowMillis, Pacer.Rate.ofOrigin(tier(origin)), limits.maxWaitMillis());
+        Pacer pacer = origins.computeIfAbsent(origin, _ -> lanes())[item.lane()];
+        if (fastLane.admitSigner(origin, item.item.kind(), nowMillis) && item.fast) {
+            return introduction;
+        }
+        // Only linked members have a starting tier, so the member that brought the item speaks for the others.
+        boolean ofMember = trust.isFastMember(introducer) && trust.isBlameless(origin, nowMillis);
+        Pacer.Rate rate = ofMember ? Pacer.Rate.MEMBER : Pacer.Rate.ofOrigin(tier(origin));
+        long own = pacer.reserve(nowMillis, rate, limits.maxWaitMillis());
         return own == Pacer.TOO_LONG ? Pacer.TOO_LONG : Math.max(introduction, own);
     }
 

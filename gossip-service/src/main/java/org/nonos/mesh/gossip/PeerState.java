@@ -15,6 +15,9 @@ final class PeerState {
     /** An item on its way out; one that the peer asked for goes even if it seems to have it. */
     record Outgoing(TrackedItem item, boolean asked) {}
 
+    /** A member of a closed mesh hears of more items, so it may announce and pull so many times more. */
+    static final int MEMBER_FACTOR = 4;
+
     private static final int QUANTUM_BYTES = 4096;
     private static final int FIRST_PULL_WINDOW = 16;
     private static final int MAX_PULL_WINDOW = 64;
@@ -23,6 +26,9 @@ final class PeerState {
 
     /** The peer's place in {@link TrackedItem#knownBy}. */
     final int slot;
+
+    /** Whether the link belongs to a closed mesh. */
+    final boolean member;
 
     long rttMillis;
     boolean linked = true;
@@ -101,11 +107,12 @@ final class PeerState {
     /** Items that it brought first, halved whenever eager links are chosen. */
     int lead;
 
-    PeerState(NodeId id, int slot, long rttMillis, GossipLimits limits) {
+    PeerState(NodeId id, int slot, long rttMillis, boolean member, GossipLimits limits) {
         this.id = id;
         this.slot = slot;
         this.rttMillis = rttMillis;
-        this.announced = new AnnouncedIds(limits.announcedPerPeer());
+        this.member = member;
+        this.announced = new AnnouncedIds(limits.announcedPerPeer() * (member ? MEMBER_FACTOR : 1));
         this.overduePulls = new BoundedMap<>(limits.wantedPerPeer());
         this.budget = new ByteBudget(limits.sendBytesPerSecond());
     }

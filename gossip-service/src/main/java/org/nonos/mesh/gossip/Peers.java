@@ -27,11 +27,11 @@ final class Peers {
     }
 
     /** Empty when there is no room for another. */
-    Optional<PeerState> add(NodeId id, long rttMillis) {
+    Optional<PeerState> add(NodeId id, long rttMillis, boolean member) {
         if (byId.size() >= limits.peers()) {
             return Optional.empty();
         }
-        PeerState peer = new PeerState(id, slots.nextClearBit(0), rttMillis, limits);
+        PeerState peer = new PeerState(id, slots.nextClearBit(0), rttMillis, member, limits);
         slots.set(peer.slot);
         byId.put(id, peer);
         changes++;

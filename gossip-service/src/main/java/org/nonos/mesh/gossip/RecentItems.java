@@ -12,13 +12,18 @@ import java.util.Optional;
 /** Accepted items whose bytes are still at hand: for announcements, for pulls, and for a joining peer to catch up with. */
 final class RecentItems {
 
+    /** A slow member pulls and relays this late. It would blame this node for an item that is gone, or be blamed for repeating it. */
+    private static final long MEMBER_LAG_MILLIS = 60_000;
+
     private final GossipLimits limits;
+    private final TrustView trust;
     private final List<ArrayDeque<TrackedItem>> lanes = new ArrayList<>();
     private final Map<Long, TrackedItem> bySalted = new HashMap<>();
     private final long[] bytes = new long[WeightedLanes.LANES];
     private long sequence;
 
-    RecentItems(GossipLimits limits) {
+    RecentItems(GossipLimits limits, TrustView trust) {
+        this.trust = trust;
         this.limits = limits;
         for (int lane = 0; lane < WeightedLanes.LANES; lane++) {
             lanes.add(new ArrayDeque<>());
@@ -32,9 +37,18 @@ final class RecentItems {
         lanes.get(lane).addLast(item);
         bySalted.put(item.salted, item);
         bytes[lane] += item.bytes();
-        while (lanes.get(lane).size() > limits.keptPerLane() || bytes[lane] > limits.recentBytesPerLane()) {
+        while (hasTooMany(lanes.get(lane), nowMillis) || bytes[lane] > limits.recentBytesPerLane()) {
             removeEldest(lane);
         }
+    }
+
+    private boolean hasTooMany(ArrayDeque<TrackedItem> lane, long nowMillis) {
+        if (lane.size() <= limits.keptPerLane()) {
+            return false;
+        }
+        return !trust.isClosed()
+                || lane.size() > limits.seenPerLane()
+                || nowMillis - lane.getFirst().acceptedMillis >= MEMBER_LAG_MILLIS;
     }
 
     /** By its id under our own salt. */

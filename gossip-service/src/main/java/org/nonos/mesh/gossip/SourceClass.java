@@ -4,7 +4,7 @@ package org.nonos.mesh.gossip;
 public enum SourceClass {
     /** A layer of this node published it. */
     SELF,
-    /** Trusted, and a receipt of its own has passed our verifier. */
+    /** Trusted, and a receipt that it made or brought has passed our verifier. */
     PROVEN,
     /** Of tier 3 or better. */
     TRUSTED,

@@ -65,6 +65,12 @@ final class TrackedItem {
     /** Whether it is an attached proof that waits among the {@link SlowProofs}. */
     boolean slowProof;
 
+    /** Whether this node has published it together with a proof, whose batch it joins. */
+    boolean withProof;
+
+    /** Whether a peer has brought it in the fast lane. */
+    boolean fast;
+
     long releaseMillis;
     long acceptedMillis;
 

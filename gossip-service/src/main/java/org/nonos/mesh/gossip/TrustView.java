@@ -16,6 +16,7 @@ final class TrustView {
     private final Map<NodeId, Integer> tiers = new BoundedMap<>(MAX_TIERS);
     private final Map<NodeId, Boolean> proven;
     private final Map<NodeId, Long> disprovedUntilMillis;
+    private boolean closed;
 
     TrustView(GossipLimits limits) {
         this.limits = limits;
@@ -35,11 +36,23 @@ final class TrustView {
         return tiers.getOrDefault(node, limits.unknownTier());
     }
 
-    void provedItself(NodeId node) {
-        proven.put(node, true);
+    void setClosed(boolean isClosed) {
+        closed = isClosed;
     }
 
-    /** It brought a false proof, which no honest node does: for ten minutes it is a stranger, whatever its tier. */
+    /** Returns whether every link has proved the mesh's realm key. */
+    boolean isClosed() {
+        return closed;
+    }
+
+    /** A valid receipt does not make up for a recent lie. */
+    void provedItself(NodeId node, long nowMillis) {
+        if (!isDisproved(node, nowMillis)) {
+            proven.put(node, true);
+        }
+    }
+
+    /** It brought an invalid item, which no honest node does: for ten minutes it is a stranger, whatever its tier. */
     void disproved(NodeId node, long nowMillis) {
         proven.remove(node);
         disprovedUntilMillis.put(node, nowMillis + DISPROVED_MILLIS);
@@ -49,7 +62,21 @@ final class TrustView {
         return nowMillis < disprovedUntilMillis.getOrDefault(node, Long.MIN_VALUE);
     }
 
-    /** Trusted, and a proof of its own has passed our verifier: its items do not wait. */
+    /** Returns whether nothing speaks against the node: it has not lied, and its tier is no worse than a stranger's. */
+    boolean isBlameless(NodeId node, long nowMillis) {
+        return tier(node) <= limits.unknownTier() && !isDisproved(node, nowMillis);
+    }
+
+    /** Returns whether the node may use at least the bounded {@link FastLane}. */
+    boolean hasFastLane(NodeId node) {
+        return tier(node) <= Math.max(WORST_FAST_TIER, limits.unknownTier()) && proven.containsKey(node);
+    }
+
+    boolean isFastMember(NodeId node) {
+        return closed && isFast(node);
+    }
+
+    /** Trusted, and a receipt that it made or brought has passed our verifier: its items do not wait. */
     boolean isFast(NodeId node) {
         return tier(node) <= WORST_FAST_TIER && proven.containsKey(node);
     }
@@ -69,7 +96,7 @@ final class TrustView {
         return tier(node) <= WELL_TRUSTED_TIER;
     }
 
-    /** How long an item waits that this node brings. */
+    /** How long an item waits that this node brings, unless {@link FastLane} lets it pass. */
     long delayMillis(NodeId node) {
         return isFast(node) ? 0 : limits.delayMillis(tier(node));
     }
@@ -79,13 +106,14 @@ final class TrustView {
             return "The peer is trusted, and this node has verified a receipt from it.";
         }
         if (isDisproved(node, nowMillis)) {
-            return "The peer has sent an invalid proof within the last ten minutes.";
+            return "The peer has sent an invalid item within the last ten minutes.";
         }
-        if (tier(node) <= WORST_FAST_TIER) {
-            return "The peer is trusted, and its first verified receipt will open the fast lane.";
+        if (hasFastLane(node)) {
+            return "This node has verified a receipt from the peer, so its receipts, manifests and holder records do not wait, up to "
+                    + FastLane.PEER_RATE.perSecond() + " of each a second.";
         }
         if (isWellTrusted(node)) {
-            return "The peer is trusted, but the fast lane needs a higher score.";
+            return "The peer is trusted, and its first verified receipt will open the fast lane.";
         }
         return tier(node) > limits.unknownTier()
                 ? "The peer has shown more bad than good behaviour."

@@ -61,7 +61,7 @@ final class VerdictHandler {
     private void valid(TrackedItem item, Optional<NodeId> origin, long now, Effects<GossipEffect> out) {
         PeerState source = item.source;
         if (ItemRules.of(item.item.kind()).worth() == ItemRules.Worth.CREDITED_PROOF) {
-            credits.receiptVerified(origin, source, out);
+            credits.receiptVerified(origin, source, now, out);
         }
         if (item.isAttachedProof() && !item.slowProof) {
             origin.ifPresent(publisher -> pacing.publishers().charge(publisher, now));
@@ -70,7 +70,7 @@ final class VerdictHandler {
         }
         long wait = source == null || !item.publishers.isEmpty() || origin.isEmpty()
                 ? 0
-                : pacing.reserveOrigin(origin.get(), source.id, now);
+                : pacing.reserveOrigin(origin.get(), source.id, item, now);
         if (wait == Pacer.TOO_LONG) {
             forget(item, "origin-rate", out);
         } else if (wait == 0) {
@@ -107,19 +107,19 @@ final class VerdictHandler {
     private void invalid(TrackedItem item, String reason, long now, Effects<GossipEffect> out) {
         pending.remove(item);
         known.addInvalid(item, now);
-        item.bringers.forEach(peer -> Conduct.invalidItem(peer, item, out));
+        item.bringers.forEach(peer -> {
+            trust.disproved(peer.id, now);
+            Conduct.invalidItem(peer, item, out);
+        });
         if (item.costUnits > 0) {
             disproved(item, now, out);
         }
         refuse(item, reason, out);
     }
 
-    /** A false proof costs those who brought it their standing, a multiple of the work, and what else they brought. */
+    /** A false proof costs those who brought it a multiple of the work, and what else they brought. */
     private void disproved(TrackedItem item, long now, Effects<GossipEffect> out) {
-        item.bringers.forEach(peer -> {
-            trust.disproved(peer.id, now);
-            pacing.fine(peer.id, item.costUnits, now);
-        });
+        item.bringers.forEach(peer -> pacing.fine(peer.id, item.costUnits, now));
         pending.notBegun(other -> isTheirsAlone(other, item, now)).forEach(other -> {
             forget(other, "source-disproved", out);
         });

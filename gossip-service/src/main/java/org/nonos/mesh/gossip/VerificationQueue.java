@@ -56,7 +56,7 @@ final class VerificationQueue {
         changed = true;
         item.phase = TrackedItem.Phase.QUEUED;
         item.standing = standing;
-        if (item.costUnits == 0) {
+        if (item.costUnits == 0 && !item.withProof) {
             cheap.add(item.lane(), item);
         } else if (item.slowProof) {
             slow.add(peer, item);

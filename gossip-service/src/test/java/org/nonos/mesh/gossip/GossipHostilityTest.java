@@ -58,7 +58,7 @@ class GossipHostilityTest {
         network.run(100);
         near.tell(new GossipInput.Tier(source.id, tier));
         long start = network.now();
-        Bytes32 id = network.publish(source, network.good(GossipKind.RECEIPT, 300, source));
+        Bytes32 id = network.publish(source, network.good(GossipKind.RING, 300, source));
         network.run(30_000);
         long expected = (100L << tier) + 10 + 2 * network.verifyMillis;
         assertThat(near.delivered.get(id) - start).isEqualTo(expected);
@@ -73,10 +73,11 @@ class GossipHostilityTest {
         network.link(near, source, 10);
         near.tell(new GossipInput.Tier(source.id, 1));
         network.run(100);
-        assertThat(latency(network, near, source, GossipKind.RECEIPT)).isEqualTo(200 + 12);
+        assertThat(latency(network, near, source, GossipKind.RING)).isEqualTo(200 + 12);
         assertThat(latency(network, near, source, GossipKind.RECEIPT)).isEqualTo(12);
+        assertThat(latency(network, near, source, GossipKind.RING)).isEqualTo(12);
         near.tell(new GossipInput.TrustLost());
-        assertThat(latency(network, near, source, GossipKind.RECEIPT)).isEqualTo(1_600 + 12);
+        assertThat(latency(network, near, source, GossipKind.RING)).isEqualTo(1_600 + 12);
     }
 
     @Test
@@ -123,7 +124,7 @@ class GossipHostilityTest {
         assertThat(near.observations.stream().filter(seen -> seen.observed() == EvidenceClass.PROOF))
                 .containsExactly(new GossipEffect.Observe(first.id, EvidenceClass.PROOF, 1, 0, "verified-receipt"));
         assertThat(near.brought).as("is paid for it").containsExactly(first.id);
-        assertThat(latency(network, near, first, GossipKind.MANIFEST))
+        assertThat(latency(network, near, first, GossipKind.RING))
                 .as("the fast lane is open")
                 .isEqualTo(12);
     }

@@ -2,6 +2,7 @@ package org.nonos.mesh.gossip;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -160,7 +161,8 @@ final class GossipNetwork {
                 case GossipEffect.Penalise(NodeId peer, String _, int weight) ->
                     penalties.merge(peer, weight, Integer::sum);
                 case GossipEffect.Observe observation -> observations.add(observation);
-                case GossipEffect.BroughtReceipt(NodeId peer) -> brought.add(peer);
+                case GossipEffect.BroughtReceipts(NodeId peer, int count) ->
+                    brought.addAll(Collections.nCopies(count, peer));
                 case GossipEffect.Wake(long delayMillis) ->
                     time.afterMillis(delayMillis, () -> tell(new GossipInput.Tick()));
                 case GossipEffect.Count(var counter, GossipKind _, int amount) -> {

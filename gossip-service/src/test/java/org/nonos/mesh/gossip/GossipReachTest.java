@@ -37,7 +37,7 @@ class GossipReachTest {
         network.add(39, LIMITS);
         Peers peers = new Peers(LIMITS);
         TrustView trust = new TrustView(LIMITS);
-        network.nodes.forEach(node -> peers.add(node.id, 10));
+        network.nodes.forEach(node -> peers.add(node.id, 10, false));
         network.nodes.subList(0, 20).forEach(node -> trust.setTier(node.id, 0));
         MeshView view = new MeshView(LIMITS, peers, trust, new Salts(1));
         List<PeerState> strangers = new ArrayList<>();

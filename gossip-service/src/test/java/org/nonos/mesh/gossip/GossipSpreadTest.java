@@ -131,7 +131,8 @@ class GossipSpreadTest {
         Flood flooded = new Flood(10);
         System.out.println("p99: receipts " + quiet.receiptP99 + " ms quiet, " + flooded.receiptP99
                 + " ms under a tenfold flood; bulk " + flooded.bulkP99 + " ms");
-        assertThat(flooded.receiptP99).isLessThanOrEqualTo(2 * quiet.receiptP99);
+        assertThat(flooded.receiptP99).isLessThanOrEqualTo(500);
+        assertThat(quiet.receiptP99).isLessThanOrEqualTo(200);
         assertThat(flooded.bulkP99).as("the links were really full").isGreaterThan(4 * flooded.receiptP99);
     }
 

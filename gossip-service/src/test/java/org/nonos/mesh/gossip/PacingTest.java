@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.GossipKind;
 
 class PacingTest {
 
@@ -44,13 +46,28 @@ class PacingTest {
         NodeId introducer = node(0);
         long passed = 0;
         for (int i = 1; i <= 1_000; i++) {
-            if (pacing.reserveOrigin(node(i), introducer, 5_000) != Pacer.TOO_LONG) {
+            if (pacing.reserveOrigin(node(i), introducer, item(GossipKind.RING), 5_000) != Pacer.TOO_LONG) {
                 passed++;
             }
         }
         Pacer.Rate rate = Pacer.Rate.ofIntroducer(LIMITS.unknownTier());
         assertThat(passed).isEqualTo(rate.burst() + rate.perSecond() * LIMITS.maxWaitMillis() / 1_000);
-        assertThat(pacing.reserveOrigin(node(1_001), node(2_000), 5_000)).isZero();
+        assertThat(pacing.reserveOrigin(node(1_001), node(2_000), item(GossipKind.RING), 5_000))
+                .isZero();
+    }
+
+    @Test
+    void aSignerHasABucketForEachLane() {
+        Pacing pacing = new Pacing(LIMITS, new TrustView(LIMITS));
+        for (int i = 0; i < Pacer.Rate.ofOrigin(LIMITS.unknownTier()).burst(); i++) {
+            assertThat(pacing.reserveOrigin(node(1), node(1), item(GossipKind.MANIFEST), 0))
+                    .isZero();
+        }
+
+        assertThat(pacing.reserveOrigin(node(1), node(1), item(GossipKind.MANIFEST), 0))
+                .isPositive();
+        assertThat(pacing.reserveOrigin(node(1), node(1), item(GossipKind.EVIDENCE), 0))
+                .isZero();
     }
 
     @Test
@@ -108,6 +125,11 @@ class PacingTest {
             assertThat(budget.waitMillis(now)).isPositive();
         }
         assertThat(sent).isBetween(100_000L, 100_000 + 2_500 + 700L);
+    }
+
+    private static TrackedItem item(GossipKind kind) {
+        GossipItem item = new GossipItem(kind, new byte[1]);
+        return new TrackedItem(item, item.id(), 0, 0, 0, null);
     }
 
     private static NodeId node(int number) {

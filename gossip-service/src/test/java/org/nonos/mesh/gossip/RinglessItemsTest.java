@@ -44,8 +44,8 @@ class RinglessItemsTest {
 
         assertThat(near.delivered).containsOnlyKeys(early.id());
         assertThat(near.delivered.get(early.id()) - known)
-                .as("as long as an item of this tier waits anyway, and its verification")
-                .isEqualTo(200 + network.verifyMillis);
+                .as("only its verification, as for any first receipt of a peer")
+                .isEqualTo(network.verifyMillis);
         assertThat(near.penalties).isEmpty();
         near.tell(new GossipInput.RingsChanged());
         network.run(1_000);

@@ -111,6 +111,10 @@ class VerificationFloodTest {
         GossipNetwork.Node friend = meeting.peer(1);
         meeting.proves(friend);
         List<GossipNetwork.Node> strangers = List.of(meeting.peer(UNKNOWN), meeting.peer(UNKNOWN));
+        // Only the batches of the node in the middle count, so its peers verify nothing.
+        strangers.forEach(peer -> peer.host.kill());
+        friend.host.kill();
+        meeting.batches.clear();
         for (int i = 0; i < 20; i++) {
             strangers.forEach(meeting::publishFrom);
             meeting.publishFrom(friend);

@@ -25,6 +25,7 @@ final class GossipGatewayListener implements GatewayListener {
     public void onAttached(IdentityResponse identity) {
         findings.clear(GossipFindings.DETACHED.code());
         core.accept(new GossipInput.Detached());
+        core.accept(new GossipInput.MeshClosed(identity.getClosed()));
     }
 
     @Override

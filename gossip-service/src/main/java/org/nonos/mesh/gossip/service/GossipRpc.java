@@ -8,10 +8,13 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
+import org.nonos.mesh.local.gossip.GossipItems;
 import org.nonos.mesh.local.gossip.GossipView;
 import org.nonos.mesh.local.gossip.PublishResponse;
+import org.nonos.mesh.local.gossip.PublishResponses;
 import org.nonos.mesh.local.gossip.SubscribeRequest;
 import org.nonos.mesh.local.gossip.VerificationRequest;
 import org.nonos.mesh.local.gossip.VerificationView;
@@ -35,6 +38,27 @@ final class GossipRpc extends GossipGrpc.GossipImplBase {
         runtime.publish(request.getKindValue(), request.getPayload().toByteArray())
                 .thenAccept(answer -> {
                     observer.onNext(answer(answer));
+                    observer.onCompleted();
+                });
+    }
+
+    @Override
+    public void publishTogether(GossipItems request, StreamObserver<PublishResponses> observer) {
+        if (request.getItemsCount() > GossipClient.MAX_TOGETHER) {
+            observer.onError(Status.INVALID_ARGUMENT
+                    .withDescription("At most " + GossipClient.MAX_TOGETHER + " items can be published together.")
+                    .asRuntimeException());
+            return;
+        }
+        runtime.publishTogether(request.getItemsList().stream()
+                        .map(item -> GossipRuntime.itemOf(
+                                item.getKindValue(), item.getPayload().toByteArray()))
+                        .toList())
+                .thenAccept(answers -> {
+                    observer.onNext(PublishResponses.newBuilder()
+                            .addAllResponses(
+                                    answers.stream().map(GossipRpc::answer).toList())
+                            .build());
                     observer.onCompleted();
                 });
     }

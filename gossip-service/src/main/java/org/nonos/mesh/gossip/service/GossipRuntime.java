@@ -1,8 +1,10 @@
 package org.nonos.mesh.gossip.service;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gossip.GossipCore;
 import org.nonos.mesh.gossip.GossipEffect;
@@ -38,6 +40,7 @@ final class GossipRuntime implements AutoCloseable {
 
     private static final long REPORT_MILLIS = 5_000;
     private static final long SLOW_SUBSCRIBER_SHOWN_MILLIS = 300_000;
+    private static final Decoded<Bytes32> OVERLOADED = Decoded.refused("overloaded", "gossip is overloaded");
 
     private final LongSupplier clock;
     private final Findings findings;
@@ -117,17 +120,48 @@ final class GossipRuntime implements AutoCloseable {
 
     /** The item's id once it is verified and on its way, or why it is not; never fails. */
     CompletableFuture<Decoded<Bytes32>> publish(int kindNumber, byte[] payload) {
+        return switch (itemOf(kindNumber, payload)) {
+            case Decoded.Ok<GossipItem>(GossipItem item) ->
+                loop.<Decoded<Bytes32>>ask(ask -> new GossipInput.Publish(item, ask), publishPatienceMillis)
+                        .exceptionally(tooMuch -> OVERLOADED);
+            case Decoded.Refused<GossipItem>(String code, String detail) ->
+                CompletableFuture.completedFuture(Decoded.refused(code, detail));
+        };
+    }
+
+    /** Publishes the well-formed items in one step of the core, and answers for each item as {@link #publish} does. */
+    CompletableFuture<List<Decoded<Bytes32>>> publishTogether(List<Decoded<GossipItem>> items) {
+        List<CompletableFuture<Decoded<Bytes32>>> answers = new ArrayList<>();
+        List<GossipInput.Publish> wellFormed = new ArrayList<>();
+        for (Decoded<GossipItem> decoded : items) {
+            CompletableFuture<Decoded<Bytes32>> answer = new CompletableFuture<>();
+            answers.add(answer);
+            switch (decoded) {
+                case Decoded.Ok<GossipItem>(GossipItem item) ->
+                    wellFormed.add(new GossipInput.Publish(item, answer::complete));
+                case Decoded.Refused<GossipItem>(String code, String detail) ->
+                    answer.complete(Decoded.refused(code, detail));
+            }
+        }
+        CompletableFuture<Void> all = CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new));
+        if (!loop.tell(new GossipInput.PublishTogether(wellFormed))) {
+            answers.forEach(answer -> answer.complete(OVERLOADED));
+        }
+        return all.orTimeout(publishPatienceMillis, TimeUnit.MILLISECONDS)
+                .handle((_, _) -> answers.stream()
+                        .map(answer -> answer.getNow(OVERLOADED))
+                        .toList());
+    }
+
+    static Decoded<GossipItem> itemOf(int kindNumber, byte[] payload) {
         Optional<GossipKind> kind = GossipKind.ofWireNumber(kindNumber);
         if (kind.isEmpty()) {
-            return CompletableFuture.completedFuture(Decoded.refused("unknown-kind", "kind " + kindNumber));
+            return Decoded.refused("unknown-kind", "kind " + kindNumber);
         }
         if (payload.length == 0 || payload.length > GossipItem.MAX_PAYLOAD_BYTES) {
-            return CompletableFuture.completedFuture(
-                    Decoded.refused("bad-item-size", Plurals.count(payload.length, "byte")));
+            return Decoded.refused("bad-item-size", Plurals.count(payload.length, "byte"));
         }
-        GossipItem item = new GossipItem(kind.get(), payload);
-        return loop.<Decoded<Bytes32>>ask(ask -> new GossipInput.Publish(item, ask), publishPatienceMillis)
-                .exceptionally(tooMuch -> Decoded.refused("overloaded", "gossip is overloaded"));
+        return Decoded.ok(new GossipItem(kind.get(), payload));
     }
 
     private void carryOut(GossipEffect effect) {
@@ -139,7 +173,7 @@ final class GossipRuntime implements AutoCloseable {
             case GossipEffect.Published answer -> answer.deliver();
             case GossipEffect.SnapshotAnswer answer -> answer.deliver();
             case GossipEffect.Penalise(var peer, String reason, int weight) -> gateway.penalise(peer, reason, weight);
-            case GossipEffect.BroughtReceipt(var peer) -> trust.brought(peer);
+            case GossipEffect.BroughtReceipts(var peer, int count) -> trust.brought(peer, count);
             case GossipEffect.Observe(var subject, var seen, int positive, int negative, String reason) ->
                 trust.observe(subject, seen, positive, negative, reason, () -> {});
             case GossipEffect.Wake(long delayMillis) -> loop.schedule(new GossipInput.Tick(), delayMillis);

@@ -2,8 +2,10 @@ package org.nonos.mesh.gossip.service;
 
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.nonos.mesh.gossip.GossipEffect;
 import org.nonos.mesh.gossip.ItemVerdict;
+import org.nonos.mesh.gossip.ItemVerifiers;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.protocol.layer.GossipKind;
@@ -24,9 +26,13 @@ final class VerificationRecorder implements VerifierPool.Listener {
 
     @Override
     public void verified(List<GossipEffect.Verify.Task> tasks, List<ItemVerdict> verdicts, long nanos) {
-        metrics.batch(tasks.size());
-        for (int i = 0; i < tasks.size(); i++) {
-            one(tasks.get(i), verdicts.get(i), nanos, tasks.size());
+        // The signed records of this node's own capsule share the batch of its receipt.
+        int[] proofs = IntStream.range(0, tasks.size())
+                .filter(i -> ItemVerifiers.costUnits(tasks.get(i).item()) > 0)
+                .toArray();
+        metrics.batch(proofs.length);
+        for (int i : proofs) {
+            one(tasks.get(i), verdicts.get(i), nanos, proofs.length);
         }
     }
 

@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
@@ -26,10 +27,12 @@ import org.nonos.mesh.gossip.GossipLimits;
 import org.nonos.mesh.gossip.ItemVerifiers;
 import org.nonos.mesh.kit.FakeGateway;
 import org.nonos.mesh.kit.boot.MeshProperties;
+import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
+import org.nonos.mesh.local.gossip.GossipItems;
 import org.nonos.mesh.local.gossip.ItemKind;
 import org.nonos.mesh.local.gossip.PublishResponse;
 import org.nonos.mesh.local.gossip.SubscribeRequest;
@@ -47,6 +50,7 @@ import org.nonos.mesh.proof.receipt.ReceiptLimits;
 import org.nonos.mesh.proof.triptych.RingTable;
 import org.nonos.mesh.proof.triptych.Triptych;
 import org.nonos.mesh.proof.triptych.TriptychLimits;
+import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
@@ -124,6 +128,31 @@ class GossipServiceTest {
                                 .build())
                         .getRefused())
                 .isEqualTo("unknown-kind");
+    }
+
+    @Test
+    void itemsPublishedTogetherAreEachVerifiedAndAnsweredInOrder() {
+        Receipt receipt = receipt();
+        long cycle = receipt.attestation().cycle();
+        GossipItem holder = GossipClient.item(
+                GossipKind.HOLDER,
+                Holder.sign(Bytes32.ZERO, cycle, cycle + 10, SELF).encode());
+        List<GossipItem> items = List.of(
+                holder,
+                GossipClient.item(GossipKind.MANIFEST, new byte[0]),
+                GossipClient.item(GossipKind.RECEIPT, receipt.encode()),
+                GossipClient.item(GossipKind.MANIFEST, new byte[] {1, 2, 3}));
+
+        List<PublishResponse> answers = gossip.publishTogether(
+                        GossipItems.newBuilder().addAllItems(items).build())
+                .getResponsesList();
+
+        assertThat(answers).map(answer -> answer.getRefused().isEmpty()).containsExactly(true, false, true, false);
+        assertThat(verification(receipt).getBatchItems()).isOne();
+        GossipItems tooMany = GossipItems.newBuilder()
+                .addAllItems(Collections.nCopies(GossipClient.MAX_TOGETHER + 1, holder))
+                .build();
+        assertThatThrownBy(() -> gossip.publishTogether(tooMany)).hasMessageContaining("INVALID_ARGUMENT");
     }
 
     @Test

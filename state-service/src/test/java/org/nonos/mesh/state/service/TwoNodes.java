@@ -23,7 +23,8 @@ import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.SelfFacts;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
-import org.nonos.mesh.local.gossip.PublishResponse;
+import org.nonos.mesh.local.gossip.GossipItems;
+import org.nonos.mesh.local.gossip.PublishResponses;
 import org.nonos.mesh.local.gossip.SubscribeRequest;
 import org.nonos.mesh.local.routing.AcquireResponse;
 import org.nonos.mesh.local.routing.AcquireSetRequest;
@@ -267,13 +268,15 @@ public final class TwoNodes implements AutoCloseable {
         }
 
         @Override
-        public void publish(GossipItem item, StreamObserver<PublishResponse> answer) {
+        public void publishTogether(GossipItems items, StreamObserver<PublishResponses> answer) {
             node.others().stream().flatMap(far -> far.subscribers.stream()).forEach(subscriber -> {
                 synchronized (subscriber) {
-                    subscriber.onNext(item.toBuilder().setSource(node.id()).build());
+                    items.getItemsList()
+                            .forEach(item -> subscriber.onNext(
+                                    item.toBuilder().setSource(node.id()).build()));
                 }
             });
-            answer.onNext(PublishResponse.getDefaultInstance());
+            answer.onNext(PublishResponses.getDefaultInstance());
             answer.onCompleted();
         }
 

@@ -54,6 +54,11 @@ final class Account {
         return Math.min(claim(), credit);
     }
 
+    /** Returns the part of this node's debt that is for receipts. */
+    long proofDebt() {
+        return Math.max(0, Math.min(-claim(), own.proofs() - signed().proofs()));
+    }
+
     /** What this node owes for other things than receipts: those cost nothing to make, and are paid in service only. */
     long firmDebt() {
         return -claim() - Math.max(0, own.proofs() - signed().proofs());

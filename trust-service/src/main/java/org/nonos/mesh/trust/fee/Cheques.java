@@ -45,8 +45,9 @@ final class Cheques {
             return;
         }
         boolean proofsOnly = uncovered == account.own.proofs() - link.chequed.proofs();
+        boolean mayWaitACycle = proofsOnly && link.chequed.total() > 0;
         long waitMillis =
-                uncovered >= Fares.CHEQUE_UNITS ? 0 : proofsOnly ? cycleMillis : Math.min(SMALL_MILLIS, cycleMillis);
+                uncovered >= Fares.CHEQUE_UNITS ? 0 : mayWaitACycle ? cycleMillis : Math.min(SMALL_MILLIS, cycleMillis);
         link.chequeAtMillis = Math.max(
                 link.chequedAtMillis + APART_MILLIS, Math.min(link.chequeAtMillis, step.steadyMillis + waitMillis));
         if (step.steadyMillis < link.chequeAtMillis) {
@@ -78,7 +79,7 @@ final class Cheques {
         if (fits && (own ? account.own : account.signed()).covers(said.sums)) {
             return;
         }
-        if (!link.cheques.take(step.steadyMillis) || !own && link.score <= 0 && !ledger.has(link.peer)) {
+        if (!link.cheques.take(step.steadyMillis) || !own && !isWanted(link, said.sums)) {
             step.refused("cheque-unwanted");
         } else if (!fits || !cheque.isGenuine()) {
             step.refused("bad-signature");
@@ -91,6 +92,16 @@ final class Cheques {
         } else if (said.sums.covers(account.signed())) {
             take(link.peer, cheque, step);
         }
+    }
+
+    /** A peer without a score can open an account only with a small cheque for receipts, which this node does not count itself. */
+    private boolean isWanted(FeeLink link, Sums sums) {
+        return link.score > 0
+                || ledger.has(link.peer)
+                || (link.score == 0
+                        && sums.total() == sums.proofs()
+                        && sums.total() < Credit.LEAST_SUM
+                        && ledger.hasSpareRoom());
     }
 
     private void take(NodeId peer, Cheque cheque, FeeStep step) {

@@ -35,6 +35,10 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
     private static final long MOST_ADVANCE = 4 * Credit.FIRST_UNITS;
 
     private static final int PROOFS_IN_CYCLE = 64;
+
+    /** One untrusted peer must not take what all of them share. */
+    private static final int UNTRUSTED_PROOFS_IN_CYCLE = 16;
+
     private static final long UPKEEP_MILLIS = 3_600_000;
 
     private final FeeSettings settings;
@@ -54,6 +58,8 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
     private @Nullable NodeId self;
     private @Nullable FeeStance told;
     private boolean started;
+    private long untrustedCycle;
+    private int untrustedProofs;
     private long upkeepAtMillis = Long.MIN_VALUE;
 
     /** What trust thinks of peers now. */
@@ -157,7 +163,8 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
             }
             case FeeInput.Counted(FareCount count) -> counted(count, step);
             case FeeInput.Scored(NodeId peer) -> scored(peer, step);
-            case FeeInput.Brought(NodeId peer) -> links.partner(peer).ifPresent(link -> brought(link, step));
+            case FeeInput.Brought(NodeId peer, int receipts) ->
+                links.partner(peer).ifPresent(link -> brought(link, receipts, step));
             case FeeInput.Signed(NodeId creditor, Optional<Cheque> cheque) ->
                 links.partner(creditor).ifPresent(link -> cheques.signed(link, cheque, step));
             case FeeInput.WalletAnswered(Bill asked, WalletAnswer answer) -> settlement.answered(asked, answer, step);
@@ -211,18 +218,33 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
         }
     }
 
-    /** Anybody can make receipts, so they earn little, and only at peers that trust the bringer. */
-    private void brought(FeeLink link, FeeStep step) {
+    /** Anybody can make receipts and identities, so a peer earns little, and all untrusted peers together earn no more than one. */
+    private void brought(FeeLink link, int receipts, FeeStep step) {
         long cycle = cycles.cycleAt(step.wallMillis);
         link.proofsInCycle = cycle == link.proofCycle ? link.proofsInCycle : 0;
         link.proofCycle = cycle;
-        if (link.proofsInCycle < PROOFS_IN_CYCLE
-                && standings.isTrusted(link.peer)
-                && -ledger.of(link.peer).claim() < Credit.FIRST_UNITS) {
-            link.proofsInCycle++;
-            ledger.change(link.peer, step, account -> account.own = account.own.plusProofs(1));
-            earnings.add(new Earned(0, 0, 0, 0, 1), step);
+        untrustedProofs = cycle == untrustedCycle ? untrustedProofs : 0;
+        untrustedCycle = cycle;
+        boolean trusted = standings.isTrusted(link.peer);
+        long room = Math.min(
+                PROOFS_IN_CYCLE - link.proofsInCycle,
+                Credit.FIRST_UNITS + ledger.of(link.peer).claim());
+        int units = (int) Math.min(receipts, trusted ? room : Math.min(room, roomOfUntrusted(link)));
+        if (units > 0) {
+            link.proofsInCycle += units;
+            untrustedProofs += trusted ? 0 : units;
+            ledger.change(link.peer, step, account -> account.own = account.own.plusProofs(units));
+            earnings.add(new Earned(0, 0, 0, 0, units), step);
         }
+    }
+
+    private long roomOfUntrusted(FeeLink link) {
+        if (link.score < 0) {
+            return 0;
+        }
+        return Math.min(
+                Math.min(PROOFS_IN_CYCLE - untrustedProofs, UNTRUSTED_PROOFS_IN_CYCLE - link.proofsInCycle),
+                Credit.FIRST_UNITS - ledger.owedForProofs());
     }
 
     private void tick(FeeStep step) {
@@ -276,6 +298,13 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
 
     private long purse() {
         long income = earnings.total().income();
+        // Strangers pay for receipts within seconds, but a new node must not begin to spend while it has only
+        // strangers' credit.
+        if (income == earnings.total().proofs()
+                && income > 0
+                && links.partners().noneMatch(link -> standings.isTrusted(link.peer))) {
+            return 0;
+        }
         return income > 0 ? ledger.net() + Math.min(income, MOST_ADVANCE) : 0;
     }
 

@@ -28,8 +28,8 @@ public sealed interface FeeInput {
     /** The peer's score may have moved. */
     record Scored(NodeId peer) implements FeeInput {}
 
-    /** The peer was the first with a receipt that verified. */
-    record Brought(NodeId peer) implements FeeInput {}
+    /** The peer was the first with so many receipts that verified. */
+    record Brought(NodeId peer, int receipts) implements FeeInput {}
 
     /** Answers {@link FeeEffect.Sign}; empty when the signer did not. */
     record Signed(NodeId creditor, Optional<Cheque> cheque) implements FeeInput {}

@@ -33,6 +33,7 @@ final class Ledger {
     private long lent;
     private long lentToStrangers;
     private long net;
+    private long owedForProofs;
 
     /** What this node has had, and has not yet made credit of. */
     private long received;
@@ -108,6 +109,7 @@ final class Ledger {
         lent += sign * Math.max(0, account.believed());
         lentToStrangers += Credit.isStrangers(account.credit) ? sign * Math.max(0, account.believed()) : 0;
         net += sign * account.believed();
+        owedForProofs += sign * account.proofDebt();
     }
 
     private void makeRoom(FeeStep step) {
@@ -127,6 +129,16 @@ final class Ledger {
     long creditLeft(long credit) {
         long left = Credit.TOTAL_UNITS - lent;
         return Credit.isStrangers(credit) ? Math.min(left, Credit.STRANGERS_UNITS - lentToStrangers) : left;
+    }
+
+    /** Returns what this node owes all peers together for receipts. */
+    long owedForProofs() {
+        return owedForProofs;
+    }
+
+    /** Returns whether a new account is far from evicting another. */
+    boolean hasSpareRoom() {
+        return accounts.size() < MOST_ACCOUNTS / 2;
     }
 
     /** Claims that are believed, less debts. */

@@ -76,7 +76,8 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
         request.getPeersList().stream()
                 .limit(maxObservations)
                 .flatMap(peer -> NodeId.decode(peer.toByteArray()).asOptional().stream())
-                .forEach(peer -> runtime.tell(new TrustLayerInput.Fees(new FeeInput.Brought(peer))));
+                .forEach(peer ->
+                        runtime.tell(new TrustLayerInput.Fees(new FeeInput.Brought(peer, request.getReceipts()))));
         complete(answer, Empty.getDefaultInstance());
     }
 

@@ -165,15 +165,61 @@ class AccountsTest {
     }
 
     @Test
-    void receiptsEarnOneUnitEachAtPeersThatTrustTheBringerAndSixtyFourInACycle() {
-        IntStream.range(0, 100).forEach(_ -> a.tell(new FeeInput.Brought(b.id())));
-        b.scores = _ -> 0.04;
-        b.tell(new FeeInput.Brought(a.id()));
+    void receiptsEarnATrustedBringerOneUnitEachAndSixtyFourInACycle() {
+        IntStream.range(0, 10).forEach(_ -> a.tell(new FeeInput.Brought(b.id(), 10)));
         mesh.pass(62_000);
 
         assertThat(b.isOwedBy(a)).isEqualTo(64);
         assertThat(b.statement().total()).isEqualTo(new Earned(0, 0, 64, 0, 0));
         assertThat(a.statement().hours().values()).containsExactly(new Earned(0, 0, 0, 0, 64));
+    }
+
+    @Test
+    void aPeerWithoutAScoreSeesItsFirstReceiptsEarnWithinSecondsAndDoesNotBeginToSpend() {
+        FeeMesh strangers = star(1);
+        FeeMesh.Node relay = strangers.node(1);
+
+        strangers.node(0).tell(new FeeInput.Brought(relay.id(), 6));
+        strangers.pass(7_000);
+
+        assertThat(relay.statement().total()).isEqualTo(new Earned(0, 0, 6, 0, 0));
+        assertThat(relay.statement().purse()).isZero();
+    }
+
+    @Test
+    void untrustedPeersTogetherEarnNoMoreThanOneTrustedPeer() {
+        FeeMesh strangers = star(6);
+        FeeMesh.Node payer = strangers.node(0);
+        List<FeeMesh.Node> relays = strangers.nodes.subList(1, 7);
+
+        relays.forEach(relay -> payer.tell(new FeeInput.Brought(relay.id(), 100)));
+        strangers.pass(62_000);
+        assertThat(relays).map(relay -> relay.isOwedBy(payer)).containsExactly(16L, 16L, 16L, 16L, 0L, 0L);
+
+        for (int cycle = 0; cycle < 1_100; cycle++) {
+            relays.forEach(relay -> payer.tell(new FeeInput.Brought(relay.id(), 100)));
+            strangers.pass(60_000);
+        }
+        assertThat(payer.statement().total().spentOnProofs()).isEqualTo(Credit.FIRST_UNITS);
+    }
+
+    @Test
+    void aDistrustedPeerEarnsNothingForReceipts() {
+        a.scores = _ -> -1;
+        a.tell(new FeeInput.Scored(b.id()));
+
+        a.tell(new FeeInput.Brought(b.id(), 6));
+
+        assertThat(a.statement().total().spentOnProofs()).isZero();
+    }
+
+    /** Links the first node with so many others. Nobody has a score for anybody. */
+    private static FeeMesh star(int others) {
+        FeeMesh star = new FeeMesh(1 + others);
+        star.nodes.forEach(node -> node.scores = _ -> 0);
+        star.nodes.subList(1, 1 + others).forEach(node -> star.link(star.node(0), node));
+        star.pass(200);
+        return star;
     }
 
     @Test
@@ -198,7 +244,7 @@ class AccountsTest {
         List<FeeMessage> said = new ArrayList<>();
         mixed.tap = (_, _, message) -> said.add(message);
 
-        mixed.circle().node(1).tell(new FeeInput.Brought(mixed.node(0).id()));
+        mixed.circle().node(1).tell(new FeeInput.Brought(mixed.node(0).id(), 1));
         mixed.pass(120_000);
 
         assertThat(said).containsExactly(new FeeMessage.Terms(true, 65_536, List.of()));

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -171,7 +170,7 @@ class BillsTest {
     void proofsAreNeverBilled() {
         owe(0, settings(PRICE, true, 1_000), settings(PRICE, true, 0));
         for (int cycle = 0; cycle < 20; cycle++) {
-            IntStream.range(0, 64).forEach(_ -> debtor.tell(new FeeInput.Brought(creditor.id())));
+            debtor.tell(new FeeInput.Brought(creditor.id(), 64));
             mesh.pass(62_000);
         }
 

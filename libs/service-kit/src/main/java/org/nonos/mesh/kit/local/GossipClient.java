@@ -2,12 +2,14 @@ package org.nonos.mesh.kit.local;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
+import org.nonos.mesh.local.gossip.GossipItems;
 import org.nonos.mesh.local.gossip.PublishResponse;
 import org.nonos.mesh.local.gossip.SubscribeRequest;
 import org.nonos.mesh.protocol.layer.GossipKind;
@@ -15,6 +17,9 @@ import org.nonos.mesh.protocol.layer.Layer;
 
 /** This node's gossip, as its other layers use it. */
 public final class GossipClient {
+
+    /** Even the largest items fit one local call when there are at most this many. */
+    public static final int MAX_TOGETHER = 32;
 
     private static final long DEADLINE_MILLIS = 5_000;
 
@@ -39,31 +44,54 @@ public final class GossipClient {
 
     /** Tells once what became of it, on any thread. */
     public void publish(GossipKind kind, byte[] payload, Consumer<Outcome> outcome) {
-        GossipItem item = GossipItem.newBuilder()
+        stub().publish(
+                        item(kind, payload),
+                        once(
+                                response -> outcome.accept(outcomeOf(response)),
+                                () -> outcome.accept(new Outcome.Away())));
+    }
+
+    /** Hands over up to {@link #MAX_TOGETHER} items in one call, so that they travel together, and tells what became of each. */
+    public void publishTogether(List<GossipItem> items, Consumer<Outcome> outcome) {
+        stub().publishTogether(
+                        GossipItems.newBuilder().addAllItems(items).build(),
+                        once(
+                                all -> all.getResponsesList().forEach(each -> outcome.accept(outcomeOf(each))),
+                                () -> items.forEach(_ -> outcome.accept(new Outcome.Away()))));
+    }
+
+    public static GossipItem item(GossipKind kind, byte[] payload) {
+        return GossipItem.newBuilder()
                 .setKindValue(kind.wireNumber())
                 .setPayload(ByteString.copyFrom(payload))
                 .build();
-        GossipGrpc.newStub(channels.to(Layer.GOSSIP))
-                .withDeadlineAfter(DEADLINE_MILLIS, TimeUnit.MILLISECONDS)
-                .publish(item, new StreamObserver<>() {
-                    @Override
-                    public void onNext(PublishResponse response) {
-                        outcome.accept(
-                                response.getRefused().isEmpty()
-                                        ? new Outcome.Taken()
-                                        : new Outcome.Refused(response.getRefused()));
-                    }
+    }
 
-                    @Override
-                    public void onError(Throwable error) {
-                        outcome.accept(new Outcome.Away());
-                    }
+    private GossipGrpc.GossipStub stub() {
+        return GossipGrpc.newStub(channels.to(Layer.GOSSIP)).withDeadlineAfter(DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
+    }
 
-                    @Override
-                    public void onCompleted() {
-                        // One answer was all.
-                    }
-                });
+    private static Outcome outcomeOf(PublishResponse response) {
+        return response.getRefused().isEmpty() ? new Outcome.Taken() : new Outcome.Refused(response.getRefused());
+    }
+
+    private static <T> StreamObserver<T> once(Consumer<T> answered, Runnable away) {
+        return new StreamObserver<>() {
+            @Override
+            public void onNext(T response) {
+                answered.accept(response);
+            }
+
+            @Override
+            public void onError(Throwable error) {
+                away.run();
+            }
+
+            @Override
+            public void onCompleted() {
+                // One answer was all.
+            }
+        };
     }
 
     /**

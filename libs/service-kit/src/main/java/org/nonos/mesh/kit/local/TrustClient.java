@@ -65,10 +65,11 @@ public final class TrustClient {
         return ObserveRequest.newBuilder().addObservations(observation).build();
     }
 
-    /** Tells that a peer was the first with a receipt that verified; not waited for either. */
-    public void brought(NodeId peer) {
+    /** Tells that a peer was the first with so many receipts that verified; not waited for either. */
+    public void brought(NodeId peer, int receipts) {
         BroughtRequest request = BroughtRequest.newBuilder()
                 .addPeers(ByteString.copyFrom(peer.toArray()))
+                .setReceipts(receipts)
                 .build();
         tell((trust, answer) -> trust.brought(request, answer), () -> {});
     }

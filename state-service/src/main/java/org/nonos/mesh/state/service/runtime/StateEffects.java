@@ -1,5 +1,6 @@
 package org.nonos.mesh.state.service.runtime;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -8,6 +9,7 @@ import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.TrustClient;
 import org.nonos.mesh.kit.loop.EffectHandler;
+import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Signing;
@@ -44,6 +46,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
     private final StateMetrics metrics;
     private final Refusals refusals;
     private final StateFindings findings;
+    private final List<GossipItem> unpublished = new ArrayList<>();
 
     StateEffects(
             GatewayAttachment gateway,
@@ -136,13 +139,27 @@ final class StateEffects implements EffectHandler<StateEffect> {
 
     @Override
     public void flush() {
+        handToGossip();
         farStreams.flush();
         servedStreams.flush();
     }
 
-    /** Not waited for: the exchange of roots makes up for what gossip missed. */
+    /** The items of one commit go to gossip in one call, which keeps a capsule's records together. */
     private void publish(GossipKind kind, byte[] payload) {
-        gossip.publish(kind, payload, outcome -> {
+        unpublished.add(GossipClient.item(kind, payload));
+        if (unpublished.size() == GossipClient.MAX_TOGETHER) {
+            handToGossip();
+        }
+    }
+
+    /** Not waited for: the exchange of roots makes up for what gossip missed. */
+    private void handToGossip() {
+        if (unpublished.isEmpty()) {
+            return;
+        }
+        List<GossipItem> items = List.copyOf(unpublished);
+        unpublished.clear();
+        gossip.publishTogether(items, outcome -> {
             switch (outcome) {
                 case GossipClient.Outcome.Taken() -> {}
                 case GossipClient.Outcome.Refused(String reason) -> refusals.count("gossip-" + reason);

@@ -38,6 +38,7 @@ class StateEffectsTest {
             StateServiceTest.await(() -> node.other().subscribers.size() == 2);
 
             node.runtime.engine().carryOut(new StateEffect.DoubleSignalled(new byte[] {1, 2, 3}, Optional.empty()));
+            node.runtime.engine().flush();
 
             GossipItem item = published.poll(20, TimeUnit.SECONDS);
             assertThat(item).isNotNull();

@@ -703,7 +703,7 @@ final class NodeProgram {
             case GossipEffect.Penalise it -> node.penalise(it.peer(), it.reason(), it.weight());
             case GossipEffect.Observe it ->
                 observe(it.subject(), it.observed(), it.positive(), it.negative(), it.reason());
-            case GossipEffect.BroughtReceipt(NodeId peer) -> fees(new FeeInput.Brought(peer));
+            case GossipEffect.BroughtReceipts(NodeId peer, int count) -> fees(new FeeInput.Brought(peer, count));
             case GossipEffect.Wake(long delayMillis) ->
                 process.after(1_000 * delayMillis, () -> gossip.tell(new GossipInput.Tick()));
             default -> {
