@@ -54,6 +54,7 @@ public final class RootExchange implements Reconciliation.Listener {
     private final RootAnnouncer announcer;
     private final RecentRoots recent = new RecentRoots();
     private final ReconciliationPace pace = new ReconciliationPace();
+    private final GossipLead gossip = new GossipLead();
 
     /** Peers whose last roots differed, and have not been looked into. */
     private final Map<NodeId, Peer> unexplained = new LinkedHashMap<>();
@@ -160,6 +161,11 @@ public final class RootExchange implements Reconciliation.Listener {
 
     private long changes() {
         return parts.catalogue().changes() + parts.intake().declined().forgotten();
+    }
+
+    /** Notes that gossip has brought a new record of a tree. */
+    public void gossiped(long nowMillis) {
+        gossip.gossiped(nowMillis);
     }
 
     boolean isLinked(NodeId peer) {
@@ -289,6 +295,7 @@ public final class RootExchange implements Reconciliation.Listener {
         } else if (Objects.requireNonNull(peer.roots).cycle() != cycles.current()) {
             return Long.MAX_VALUE;
         }
+        atMillis = Math.max(atMillis, gossip.notBeforeMillis(parts.timing().reconcileDelayMillis()));
         return Math.max(atMillis, peer.notBeforeMillis);
     }
 
@@ -305,6 +312,7 @@ public final class RootExchange implements Reconciliation.Listener {
         running--;
         wake();
         pace.ended(learned);
+        gossip.reconciled(learned, nowMillis);
         out.add(new Counted(Happening.RECONCILED, 1));
         out.add(new Counted(Happening.RECORD_RECONCILED, learned));
         Peer peer = peers.get(from);
