@@ -57,7 +57,7 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
         this.trust = new TrustView(limits);
         this.peers = new Peers(limits);
         this.view = new MeshView(limits, peers, trust, salts);
-        this.known = new KnownIds(limits);
+        this.known = new KnownIds(limits, trust);
         this.recent = new RecentItems(limits, trust);
         this.pending = new PendingItems(limits, known, costUnits);
         this.choking = new Choking(limits, peers);

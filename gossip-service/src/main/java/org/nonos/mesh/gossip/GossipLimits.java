@@ -11,7 +11,7 @@ import org.nonos.mesh.protocol.gossip.GossipItem;
  * @param eagerLinks in-links that stay eager; doubled while more than 5 % of pulls go unanswered
  * @param smallItemBytes payloads up to this count as small
  * @param smallPushPeers the most eager links over which a small item is pushed
- * @param seenPerLane ids remembered per lane, about 150 bytes each
+ * @param seenPerLane ids remembered per lane, about 150 bytes each; a closed mesh keeps up to eight times as many for five minutes
  * @param seenMillis how long an id is remembered after it was last heard of
  * @param invalidIds ids of invalid items remembered
  * @param recentPerLane items kept per lane for pulls and for peers that join; a closed mesh also keeps those of the last minute

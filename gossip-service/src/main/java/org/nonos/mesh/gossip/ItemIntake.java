@@ -130,7 +130,8 @@ final class ItemIntake {
 
     private void broughtAgain(PeerState peer, Bytes32 id, long salted, long now) {
         Optional<TrackedItem> item = pending.find(id).or(() -> recent.find(salted));
-        if (item.isEmpty() || item.get().bringers.contains(peer)) {
+        // A member's stream can outrun the cache, so a late first copy looks like a repetition there.
+        if (item.isEmpty() ? !peer.member : item.get().bringers.contains(peer)) {
             conduct.repeated(peer, now);
         }
         item.ifPresent(tracked -> {

@@ -18,12 +18,19 @@ final class KnownIds {
 
     private record Entry(long salted, long expiresMillis) {}
 
+    /** Slow members relay a stream this late. A node that has forgotten an item by then would send it round again. */
+    private static final long MEMBER_LAG_MILLIS = 300_000;
+
+    private static final int MEMBER_FACTOR = 8;
+
     private final GossipLimits limits;
+    private final TrustView trust;
     private final List<Map<Bytes32, Entry>> seen = new ArrayList<>();
     private final Map<Bytes32, Entry> invalid = new LinkedHashMap<>();
     private final Map<Long, Bytes32> bySalted = new HashMap<>();
 
-    KnownIds(GossipLimits limits) {
+    KnownIds(GossipLimits limits, TrustView trust) {
+        this.trust = trust;
         this.limits = limits;
         for (int lane = 0; lane < WeightedLanes.LANES; lane++) {
             seen.add(new LinkedHashMap<>());
@@ -39,7 +46,17 @@ final class KnownIds {
     }
 
     void addSeen(TrackedItem item, long nowMillis) {
-        put(seen.get(item.lane()), item, nowMillis, limits.seenPerLane());
+        Map<Bytes32, Entry> table = seen.get(item.lane());
+        put(table, item, nowMillis, limits.seenPerLane() * (trust.isClosed() ? MEMBER_FACTOR : 1));
+        Iterator<Map.Entry<Bytes32, Entry>> entries = table.entrySet().iterator();
+        while (table.size() > limits.seenPerLane()) {
+            Map.Entry<Bytes32, Entry> eldest = entries.next();
+            long heardMillis = eldest.getValue().expiresMillis - limits.seenMillis();
+            if (nowMillis - heardMillis < MEMBER_LAG_MILLIS) {
+                return;
+            }
+            remove(eldest, entries);
+        }
     }
 
     void addInvalid(TrackedItem item, long nowMillis) {

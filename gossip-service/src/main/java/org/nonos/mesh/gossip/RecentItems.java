@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Accepted items whose bytes are still at hand: for announcements, for pulls, and for a joining peer to catch up with. */
 final class RecentItems {
 
-    /** A slow member pulls and relays this late. It would blame this node for an item that is gone, or be blamed for repeating it. */
+    /** A slow member pulls up to this late, and would blame this node for an item that is gone. */
     private static final long MEMBER_LAG_MILLIS = 60_000;
 
     private final GossipLimits limits;

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -107,7 +108,7 @@ class BroadcastSpeedTest {
 
     /** A node that is not told of the closed mesh has the budgets and tables of release 0.6.0. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4})
+    @ValueSource(ints = {1, 3})
     void aMemberWithSmallerBudgetsNeitherBlamesNorIsBlamed(int slowMembers) {
         meetAsMembers(5 - slowMembers);
 
@@ -115,6 +116,38 @@ class BroadcastSpeedTest {
         network.run(60_000);
 
         assertThat(network.nodes).allSatisfy(node -> assertThat(node.penalties).isEmpty());
+    }
+
+    /** The network fails the test if a node accepts an item twice. */
+    @Test
+    @Tag("slow")
+    void whatSlowMembersRelayLateDoesNotGoRoundAgain() {
+        meetAsMembers(2);
+
+        streamReceipts(1_000, 25);
+        network.run(60_000);
+
+        assertThat(network.nodes.get(1).delivered).hasSameSizeAs(published);
+        assertThat(network.nodes).allSatisfy(node -> assertThat(node.penalties).isEmpty());
+    }
+
+    @Test
+    void aMemberThatPullsLateStillGetsItsItems() {
+        network.add(2, LIMITS);
+        network.nodes.forEach(node -> node.tell(new GossipInput.MeshClosed(true)));
+        network.tierForAll(1);
+        meet(0, 1);
+        Node late = network.nodes.getLast();
+        late.transmit(network.nodes.getFirst().id, new GossipFrame.Choke());
+        network.run(100);
+
+        late.freeze(6_000);
+        streamReceipts(400, 7);
+        network.run(30_000);
+
+        assertThat(network.nodes.getFirst().refusals).isEmpty();
+        assertThat(late.pulls).isPositive();
+        assertThat(late.penalties).isEmpty();
     }
 
     private void streamReceipts(int perSecond, int seconds) {

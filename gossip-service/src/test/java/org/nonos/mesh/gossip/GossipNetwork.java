@@ -221,7 +221,7 @@ final class GossipNetwork {
     }
 
     private long latency(int min, int max) {
-        return min + random.nextInt(max - min + 1);
+        return (long) min + random.nextInt(max - min + 1);
     }
 
     void link(Node a, Node b, long latencyMillis) {

@@ -204,6 +204,22 @@ class AccountsTest {
     }
 
     @Test
+    void aPeerWithoutAScoreCannotOpenAnAccountWithALargeChequeOrOneForCells() {
+        FeeMesh strangers = star(1);
+        FeeMesh.Node creditor = strangers.node(0);
+        FeeMesh.Node debtor = strangers.node(1);
+
+        for (Sums sums : List.of(Sums.NONE.plusProofs(Credit.LEAST_SUM), Sums.NONE.plusCarried(1))) {
+            Cheque.Statement said = new Cheque.Statement(debtor.id(), creditor.id(), FeeMesh.REALM, sums, Sums.NONE);
+            debtor.say(creditor, new FeeMessage.ShownCheque(said.signedBy(debtor.key)));
+        }
+        strangers.pass(200);
+
+        assertThat(creditor.refusals).containsExactly("cheque-unwanted", "cheque-unwanted");
+        assertThat(creditor.isOwedBy(debtor)).isZero();
+    }
+
+    @Test
     void aDistrustedPeerEarnsNothingForReceipts() {
         a.scores = _ -> -1;
         a.tell(new FeeInput.Scored(b.id()));

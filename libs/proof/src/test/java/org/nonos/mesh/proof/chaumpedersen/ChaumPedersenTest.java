@@ -132,9 +132,21 @@ class ChaumPedersenTest {
             assertThat(system.verify(said, proof)).isEqualTo(ProofVerdict.refuted(Flaw.PROOF_FALSE));
         }
 
-        theProofServesNoOtherAttestation();
-        theProofServesNoOtherProverCommitmentOrTag();
-        theCommitmentMustBeBoundByWhoeverIsNamed();
+        NamedProver known = inputs(statement);
+        NamedProver otherTag =
+                new NamedProver(PROVER, known.commitment(), tag(system.state(attestation, PROVER, OTHER_KEY)));
+        NamedProver otherName = new NamedProver(NodeId.of(filled(8)), known.commitment(), known.tag());
+        assertThat(system.verify(new Statement(attestation, otherTag.encode()), proof))
+                .isEqualTo(ProofVerdict.refuted(Flaw.PROOF_FALSE));
+        assertThat(system.verify(new Statement(attestation, otherName.encode()), proof))
+                .isEqualTo(ProofVerdict.refuted(Flaw.BINDING_FALSE));
+        assertThat(system.verify(statement, withBinding(proof, PublicBytes.of(new byte[64]))))
+                .isEqualTo(ProofVerdict.refuted(Flaw.BINDING_FALSE));
+        assertThat(system.verify(new Statement(with(attestation, OTHER_REALM), known.encode()), proof))
+                .isEqualTo(ProofVerdict.refuted(Flaw.BINDING_FALSE));
+        Statement nextCycle = system.state(attestation(101), PROVER, KEY);
+        assertThat(system.verify(nextCycle, system.prove(nextCycle, bound(KEY), STUCK)))
+                .isEqualTo(ProofVerdict.proven());
     }
 
     @Test
