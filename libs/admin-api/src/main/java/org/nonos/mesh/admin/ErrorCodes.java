@@ -250,6 +250,8 @@ public final class ErrorCodes {
 
     /** 409: this node has no run that it could attest. */
     public static final String NOT_RUN = "not-run";
+    /** 409: this node has not published, seeded or relayed the capsule, so it makes no such receipt. */
+    public static final String NOT_DONE = "not-done";
 
     /** 409: the node does not have all of its chunks. */
     public static final String CAPSULE_NOT_HELD = "capsule-not-held";

@@ -78,8 +78,8 @@ class CeremonyIT {
                     .until(() -> maker.client()
                             .list(CapsuleApi.list())
                             .anyMatch(it -> it.capsuleId().equals(capsule)));
-            ReceiptJson made =
-                    maker.client().send(ReceiptApi.prove(capsule, "relayed")).receipt();
+            TestMesh.fetch(maker, capsule);
+            ReceiptJson made = maker.client().send(ReceiptApi.prove(capsule, "seeded")).receipt();
 
             assertThat(made.system()).isEqualTo(SYSTEM);
             assertThat(made.encoded()).contains(keyId);

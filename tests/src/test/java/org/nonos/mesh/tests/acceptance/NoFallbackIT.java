@@ -21,7 +21,7 @@ import org.nonos.mesh.admin.receipt.ReceiptJson;
 @Weight(Weight.WAITING)
 class NoFallbackIT {
 
-    private static final List<String> KINDS = List.of("relayed", "seeded", "published");
+    
 
     @Test
     void aMeshThatShrinksToTwoNodesFetchesOnlyWithConsent() throws IOException {
@@ -51,8 +51,8 @@ class NoFallbackIT {
             TestNode member = mesh.node(2);
             List<String> capsules = new ArrayList<>();
             // These are more receipts than two cycles have slots.
-            for (int number = 0; number < 12; number++) {
-                capsules.add(publishFor(member, mesh.node(1), "capsule-" + number));
+            for (int number = 0; number < 36; number++) {
+ capsules.add(publishFor(member, member, "capsule-" + number));
             }
             await().atMost(TestMesh.LIMIT)
                     .pollInterval(Duration.ofSeconds(1))
@@ -69,15 +69,12 @@ class NoFallbackIT {
 
             List<AdminException.Refused> refusals = new ArrayList<>();
             for (String capsule : capsules) {
-                for (String kind : KINDS) {
-                    try {
-                        assertThat(prove(member, new NewReceiptJson(capsule, kind))
+                try {
+                        assertThat(prove(member, new NewReceiptJson(capsule, "seeded"))
                                         .prover())
                                 .isEmpty();
                     } catch (AdminException.Refused refused) {
-                        refusals.add(refused);
-                    }
-                }
+                        refusals.add(refused); }
             }
 
             assertThat(refusals).isNotEmpty().allSatisfy(refused -> {

@@ -19,6 +19,9 @@ public record LayerRefusal(String code, String sentence, int retryAfterSeconds) 
     /** The state layer refuses with this code a receipt that should be anonymous, and cannot be just now. */
     public static final String NOT_ANONYMOUS = "not-anonymous";
 
+    /** The state layer refuses with this code a receipt for something that this node has not done. */
+    public static final String NOT_DONE = "not-done";
+
     private static final Metadata.Key<String> RETRY_AFTER =
             Metadata.Key.of("mesh-retry-after", Metadata.ASCII_STRING_MARSHALLER);
 

@@ -49,6 +49,10 @@ public final class ReceiptHandler {
                         .withDescription("A receipt's kind must be executed, published, relayed or seeded.")
                         .asRuntimeException());
         CapsuleInfo capsule = core.request(ask -> new StateInput.AskCapsule(capsuleId, ask));
+        long uploadedBytes = core.<Long>ask(ask -> new StateInput.AskUploaded(capsuleId, ask));
+        new OwnDeeds(self, capsule, uploadedBytes).objectionTo(kind).ifPresent(objection -> {
+            throw new LayerRefusal(LayerRefusal.NOT_DONE, objection).as(Status.FAILED_PRECONDITION);
+        });
         RootsInfo roots = core.ask(StateInput.AskRoots::new);
         long began = System.nanoTime();
         ReceiptFacts made = prove(kind, capsule.manifest(), roots, naming);

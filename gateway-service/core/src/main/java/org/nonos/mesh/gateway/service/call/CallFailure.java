@@ -1,4 +1,5 @@
 package org.nonos.mesh.gateway.service.call;
+import java.util.Optional;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -94,11 +95,7 @@ public final class CallFailure extends RuntimeException {
         return switch (failure) {
             case CallFailure known -> known;
             case StatusRuntimeException grpc ->
-                LayerRefusal.in(grpc)
-                        .filter(it -> it.code().equals(LayerRefusal.NOT_ANONYMOUS))
-                        .map(it -> new CallFailure(
-                                Kind.TOO_SOON, ErrorCodes.RECEIPT_NOT_ANONYMOUS, it.sentence(), it.retryAfterSeconds()))
-                        .orElseGet(() -> ofStatus(grpc.getStatus()));
+                LayerRefusal.in(grpc).flatMap(CallFailure::ofRefusal).orElseGet(() -> ofStatus(grpc.getStatus()));
             case StatusException grpc -> ofStatus(grpc.getStatus());
             case StoreException store ->
                 new CallFailure(
@@ -114,6 +111,16 @@ public final class CallFailure extends RuntimeException {
                         "The request failed because of an internal error. See the node's log for details.");
             }
         };
+    }
+
+    /** Returns nothing for a code that only the layers use among themselves. */
+    private static Optional<CallFailure> ofRefusal(LayerRefusal refusal) {
+        String sentence = refusal.sentence();
+        return Optional.ofNullable(switch (refusal.code()) {
+            case LayerRefusal.NOT_ANONYMOUS -> new CallFailure(Kind.TOO_SOON, ErrorCodes.RECEIPT_NOT_ANONYMOUS, sentence, refusal.retryAfterSeconds());
+            case LayerRefusal.NOT_DONE -> conflict(ErrorCodes.NOT_DONE, sentence);
+            default -> null;
+        });
     }
 
     private static CallFailure ofStatus(Status status) {

@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "Creates a receipt for something that this node did. It is anonymous if the node is in a"
+        summary = "Creates a receipt for [something that this node did](../spec/proofs.md#what-an-honest-node-attests). It is anonymous if the node is in a"
                 + " ring, except that a receipt for publishing its own capsule names the node. A receipt"
                 + " that cannot be anonymous just now is refused with 429 and `Retry-After`, unless `anonymous` is false. The"
                 + " response comes once the receipt is on disk, and the receipt is then sent to all nodes.")
