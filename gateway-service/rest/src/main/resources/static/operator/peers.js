@@ -18,7 +18,7 @@ export function Peers({ circuits }) {
       <td><code>${brief(peer.onionAddress)}</code></td>
       <td>${firstHops.has(peer.onionAddress) ? 'first hop' : peer.linked ? `link ${peer.inbound ? 'in' : 'out'}` : 'no link'}</td>
       <td>${peer.rttMillis ? `${Math.ceil(peer.rttMillis)} ms` : ''}</td>
-      <td>${peer.trust.verdict} ${peer.trust.score.toFixed(2)}</td>
+      <td>${peer.trust.banned ? 'banned' : peer.trust.verdict} ${peer.trust.score.toFixed(2)}</td>
       <td class="actions"><${PeerDetails} label="Why" peer=${peer} /></td>
     </tr>`;
   return html`

@@ -224,6 +224,10 @@ final class CircuitPool {
     }
 
     private void age(OriginCircuit circuit, Clocks clocks, Effects<RoutingEffect> out) {
+        if (paths.isBanned(circuit.path) && !circuit.purpose.acceptsBanned()) {
+            destroy(circuit, "banned", out);
+            return;
+        }
         long steadyMillis = clocks.steadyMillis();
         if (circuit.ageMillis(steadyMillis) >= limits.circuitLifeMillis()) {
             destroy(circuit, "lifetime", out);

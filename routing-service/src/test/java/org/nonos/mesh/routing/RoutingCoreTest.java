@@ -136,6 +136,17 @@ class RoutingCoreTest {
     }
 
     @Test
+    void aBanEndsTheCircuitsThroughThatNodeAndKeepsNewOnesAway() {
+        LentCircuit lent = mesh.acquire(1, 4, Set.of());
+        NodeId relay = lent.path().relays().getLast();
+        mesh.give(0, new RoutingInput.BansChanged(Set.of(relay)));
+        assertThat(mesh.destroyed()).contains(lent.handle());
+        for (int request = 2; request < 10; request++) {
+            assertThat(mesh.acquire(request, 4, Set.of()).path().hops()).doesNotContain(relay);
+        }
+    }
+
+    @Test
     void withoutLinksThereIsNoPathAndTheErrorSaysSo() {
         for (int peer = 1; peer < 5; peer++) {
             mesh.give(0, new RoutingInput.LinkDown(id(peer)));

@@ -177,6 +177,18 @@ class ServiceCircuitsTest {
     }
 
     @Test
+    void aBannedNodeIsNoMirrorButAVisitorCannotRecogniseTheHostByTheBan() {
+        unlink((a, b) -> a == 5 && b != 4);
+        mesh.give(0, new RoutingInput.BansChanged(Set.of(id(4))));
+
+        assertThat(join(4)).hasSize(4);
+        assertThat(join(5)).hasSize(4);
+        assertThat(Stream.generate(() -> join(1)).limit(20)).noneMatch(hops -> hops.contains(id(4)));
+        ask(4, CircuitPurpose.MIRROR);
+        assertThat(mesh.refusals(0)).containsExactly("destination-distrusted");
+    }
+
+    @Test
     void noCircuitIsTakenFromThePoolLeftInItOrBuiltAhead() {
         long pooled = use(1, CircuitPurpose.GENERAL).handle();
 

@@ -31,8 +31,9 @@ final class Scores {
     private final IndirectTrust indirect;
     private final Scoring scoring;
     private final StartingStanding standing;
+ private final HostJudgements judgements;
 
-    /** By this node's own observations. */
+    /** By this node's own observations, and the host's judgements. */
     private final Map<NodeId, TrustScore> current = new HashMap<>();
 
     private final Map<NodeId, TrustScore> announced = new HashMap<>();
@@ -56,11 +57,12 @@ final class Scores {
         this.indirect = indirect;
         this.scoring = scoring;
         this.standing = new StartingStanding(observations);
+ this.judgements = new HostJudgements(halfLifeMillis);
     }
 
     /** Of what the disk held: nobody needs to be told. */
     void begin(long wallMillis) {
-        observations.subjects().forEach(subject -> announced.put(subject, score(subject, wallMillis)));
+        subjects().forEach(subject -> announced.put(subject, score(subject, wallMillis)));
         current.putAll(announced);
         sweptAtMillis = wallMillis;
     }
@@ -93,21 +95,26 @@ final class Scores {
     void refreshSome(long wallMillis, Step out) {
         if (toRefresh.isEmpty() && idleMillis(wallMillis) <= 0) {
             sweptAtMillis = wallMillis;
-            toRefresh.addAll(observations.subjects().stream().sorted().toList());
+            toRefresh.addAll(subjects());
         }
         for (int i = 0; i < REFRESHED_PER_TICK && !toRefresh.isEmpty(); i++) {
             NodeId subject = toRefresh.remove();
-            if (!observations.of(subject).isEmpty()) {
-                refresh(subject, wallMillis, out);
-            }
-        }
+            refresh(subject, wallMillis, out); } }
+
+    /** Returns the nodes whose scores change with time, in order. */
+    private List<NodeId> subjects() {
+        return Stream.concat(observations.subjects().stream(), judgements.reported().stream()).distinct().sorted().toList();
     }
 
     void refresh(NodeId subject, long wallMillis, Step out) {
         TrustScore now = score(subject, wallMillis);
         levelChanges += now.verdict() == level(subject) ? 0 : 1;
         gathered.remove(subject);
-        current.put(subject, now);
+        if (observations.of(subject).isEmpty() && !judgements.isJudged(subject)) {
+            current.remove(subject);
+        } else {
+            current.put(subject, now);
+        }
         tell(subject, out);
     }
 
@@ -116,7 +123,9 @@ final class Scores {
         indirect.tick(me, current, now).forEach(node -> tell(node, out));
     }
 
-    StartingStanding standing() {
+    HostJudgements judgements() { return judgements; }
+
+ StartingStanding standing() {
         return standing;
     }
 
@@ -141,6 +150,10 @@ final class Scores {
     }
 
     void forget(NodeId node, Step out) {
+        if (judgements.isJudged(node)) {
+            toRefresh.add(node);
+            return;
+        }
         levelChanges += level(node) == TrustLevel.UNSCORED ? 0 : 1;
         gathered.remove(node);
         current.remove(node);
@@ -160,7 +173,9 @@ final class Scores {
         return direct.score() + indirect.added(direct);
     }
 
-    private TrustScore score(NodeId subject, long wallMillis) {
+    private TrustScore score(NodeId subject, long wallMillis) { return judgements.applyTo(earned(subject, wallMillis), wallMillis); }
+
+    private TrustScore earned(NodeId subject, long wallMillis) {
         return scoring.score(subject, observations.reputations(subject, wallMillis));
     }
 
@@ -197,9 +212,7 @@ final class Scores {
                 .count();
     }
 
-    /** Counts the peers that have a starting standing, and have not been observed yet. */
-    int unobservedPeers() {
-        return (int) standing.peers().stream()
+    /** Counts the nodes that have a starting standing or a judgement, and have not been observed yet. */ int unobservedPeers() { return (int) Stream.concat(standing.peers().stream(), current.keySet().stream()).distinct()
                 .filter(it -> observations.of(it).isEmpty())
                 .count();
     }
@@ -217,15 +230,16 @@ final class Scores {
                         .map(slot -> slot.key().issuer())
                         .distinct()
                         .count();
-        TrustScore direct = score(subject, wallMillis);
-        Map<EvidenceClass, Reputation> reputations = new EnumMap<>(EvidenceClass.class);
+        TrustScore direct = earned(subject, wallMillis);
+ TrustScore judged = score(subject, wallMillis);
+ Map<EvidenceClass, Reputation> reputations = new EnumMap<>(EvidenceClass.class);
         reputations.putAll(observations.reputations(subject, wallMillis));
         Explanation earned = Explainer.explain(
                 direct, indirect.added(direct), observations.of(subject), reputations, issuers, scoring.trustedFrom());
         return new Explanation(
-                standing.applyTo(earned.score()),
+                standing.applyTo(judged.plus(indirect.added(judged))),
                 earned.classes(),
-                Stream.concat(standing.explain(direct).stream(), earned.reasons().stream())
+                Stream.of(judgements.explain(subject, wallMillis).stream(), standing.explain(judged).stream(), earned.reasons().stream()).flatMap(it -> it)
                         .toList(),
                 issuers);
     }

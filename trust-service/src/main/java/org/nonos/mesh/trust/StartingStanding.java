@@ -51,7 +51,7 @@ final class StartingStanding {
                         TrustLevel.TRUSTED,
                         earned.score(),
                         Math.min(TIER, earned.tier()),
-                        earned.verdict() != TrustLevel.TRUSTED)
+                        earned.verdict() != TrustLevel.TRUSTED, false)
                 : earned;
     }
 
@@ -61,7 +61,7 @@ final class StartingStanding {
                 named.contains(earned.node()) ? "mesh.trust.named-peers names it" : "it has this closed mesh's key";
         String loss = hasSentInvalidProof(earned.node())
                 ? "it has sent an invalid proof"
-                : "this node has observed more bad than good behaviour";
+                : "this node has observed more bad than good behaviour, or the host has reported it";
         return Optional.of(
                         holds(earned)
                                 ? "The peer is trusted from the start, because " + reason

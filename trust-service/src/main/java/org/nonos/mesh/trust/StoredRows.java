@@ -7,7 +7,7 @@ import org.nonos.mesh.trust.ring.RingProtocol;
 
 /** Puts what the disk held back into the parts. */
 record StoredRows(
-        OwnObservations observations, PrivateTally tally, EvidenceSet evidence, RingProtocol rings, Slashing slashing) {
+        OwnObservations observations, PrivateTally tally, EvidenceSet evidence, RingProtocol rings, Slashing slashing, HostJudgements judgements) {
 
     /** How many could not be read; they are left out. */
     int restore(List<Write> rows, Step out) {
@@ -24,7 +24,8 @@ record StoredRows(
             case TrustTables.EVIDENCE -> evidence(value, out).isOk();
             case RingProtocol.TABLE -> rings.restore(value);
             case TrustTables.SLASHED -> slashing.restore(row, value);
-            default -> false;
+            case TrustTables.REPORTED -> judgements.restore(row.key(), value);
+ default -> false;
         };
     }
 

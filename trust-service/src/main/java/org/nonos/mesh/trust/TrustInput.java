@@ -41,6 +41,15 @@ public sealed interface TrustInput extends TrustLayerInput {
      */
     record StandingGranted(Set<NodeId> named, boolean closed) implements TrustInput {}
 
+    /** Gives all nodes that the operator has banned. */
+    record BansChanged(Set<NodeId> banned) implements TrustInput {}
+
+    /** The host reports a node. The answer comes once the report is durable. */
+    record Reported(PeerReport report, Ask<Explanation> ask) implements TrustInput {}
+
+    /** The host takes back all its reports of a node. */
+    record ReportsWithdrawn(NodeId subject, Ask<NodeId> ask) implements TrustInput {}
+
     /** Whose addresses routing has verified. */
     record Verified(VerifiedNodes nodes) implements TrustInput {}
 

@@ -9,8 +9,9 @@ import org.nonos.mesh.protocol.trust.TrustLevel;
  * @param score 0 (nothing known, or distrusted) to 1
  * @param tier 0 to 3: trusted, best first; 4: nothing known; 5 and 6: more bad than good; 7: distrusted
  * @param granted whether the node is trusted only because of its {@link StartingStanding}
+ * @param banned whether the operator has banned the node
  */
-public record TrustScore(NodeId node, TrustLevel verdict, double score, int tier, boolean granted) {
+public record TrustScore(NodeId node, TrustLevel verdict, double score, int tier, boolean granted, boolean banned) {
 
     public static final int UNKNOWN_TIER = 4;
     public static final int WORST_TIER = 7;
@@ -26,7 +27,7 @@ public record TrustScore(NodeId node, TrustLevel verdict, double score, int tier
 
     /** Describes a score that rests on observations alone. */
     public TrustScore(NodeId node, TrustLevel verdict, double score, int tier) {
-        this(node, verdict, score, tier, false);
+        this(node, verdict, score, tier, false, false);
     }
 
     public static TrustScore unknown(NodeId node) {
@@ -35,7 +36,7 @@ public record TrustScore(NodeId node, TrustLevel verdict, double score, int tier
 
     /** Of the same level and tier. */
     TrustScore plus(double added) {
-        return new TrustScore(node, verdict, Math.min(1, score + added), tier);
+        return new TrustScore(node, verdict, Math.min(1, score + added), tier, granted, banned);
     }
 
     /** Whether watchers of the other score should hear of this one. */

@@ -21,6 +21,9 @@ public final class TrustTables {
     /** Evidence key to slot. */
     public static final String EVIDENCE = "evidence";
 
+    /** Maps a node to the host's reports of it: {@code weight in thousandths u32 | time i64 | last reason}. */
+    public static final String REPORTED = "reported";
+
     /** Slot that a key has used twice, to when this node learned of it in milliseconds, 8 bytes. */
     public static final String SLASHED = "slashed";
 

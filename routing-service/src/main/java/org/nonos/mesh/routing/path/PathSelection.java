@@ -262,6 +262,10 @@ public final class PathSelection {
                 && request.suits(path, kept);
     }
 
+    public boolean isBanned(Path path) {
+        return path.hops().stream().anyMatch(nodes::isBanned);
+    }
+
     public boolean isDistrusted(Path path) {
         return path.hops().stream()
                 .flatMap(hop -> nodes.find(hop).stream())

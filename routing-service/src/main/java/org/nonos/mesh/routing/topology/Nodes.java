@@ -62,7 +62,8 @@ public final class Nodes {
     private final Set<NodeId> absentView = Collections.unmodifiableSet(absent);
     private Set<NodeId> absentListed = Set.of();
     private final Set<NodeId> guests = new HashSet<>();
-    private long absenceChanges;
+    private Set<NodeId> banned = Set.of();
+ private long absenceChanges;
     private int absentNetworks;
     private boolean fewRelays;
     private boolean fewHubs;
@@ -455,6 +456,16 @@ public final class Nodes {
             node.rttMicros = rttMicros;
             node.bytesPerSecond = bytesPerSecond;
         }
+    }
+
+    /** Replaces the operator's bans. They hold for nodes that are not known yet, and while the trust layer is away. */
+    public void ban(Set<NodeId> all) {
+        version += banned.equals(all) ? 0 : 1;
+        banned = Set.copyOf(all);
+    }
+
+    public boolean isBanned(NodeId id) {
+        return banned.contains(id);
     }
 
     public void trust(NodeId id, TrustLevel verdict, double score) {

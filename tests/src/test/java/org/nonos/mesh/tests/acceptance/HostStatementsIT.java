@@ -1,4 +1,7 @@
 package org.nonos.mesh.tests.acceptance;
+import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.trust.TrustApi;
 import java.io.IOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
@@ -58,6 +61,36 @@ class HostStatementsIT {
         await().atMost(TestMesh.LIMIT).until(() -> reader.client().send(CapsuleApi.show(id)).holders().contains(TestMesh.address(host)));
         TestMesh.fetch(reader, id);
         assertThat(host.client().send(named(id, "relayed")).receipt().kind()).isEqualTo("relayed");
+    }
+
+    @Test
+    void aBannedNodeIsNeitherHolderNorRelayAndReportsLowerTrust() throws IOException {
+        try (TestMesh four = TestMesh.of(4).settings("--mesh.routing.path.allow-shortening=true").start()) {
+            four.awaitLinked();
+            TestNode fetcher = four.node(3);
+            String banned = TestMesh.address(four.node(1));
+            PublishedJson published = TestMesh.publishCapsule(four.node(1), new byte[3_000_000], "two holders");
+            String id = published.capsule().capsuleId();
+            four.awaitEverywhere(id, published.receipt().receiptId());
+            TestMesh.fetch(four.node(2), id);
+            await().atMost(TestMesh.LIMIT).until(() -> fetcher.client().send(CapsuleApi.show(id)).holders().size() == 2);
+
+            fetcher.client().send(PeerApi.ban(banned));
+            await().atMost(TestMesh.LIMIT).until(() -> fetcher.client().list(PeerApi.list())
+                    .anyMatch(it -> it.onionAddress().equals(banned) && it.trust().banned()));
+            TransferJson transfer = TestMesh.fetch(fetcher, id);
+            assertThat(transfer.holders()).containsExactly(TestMesh.address(four.node(2)));
+            assertThat(transfer.legs()).isNotEmpty().noneMatch(leg -> leg.path().contains(banned));
+
+            String reported = TestMesh.address(four.node(4));
+            assertRefused(fetcher, TrustApi.report(reported, " "), 400, ErrorCodes.BAD_REQUEST);
+            assertThat(fetcher.client().send(TrustApi.report(reported, "It sent a false order.")).tier()).isEqualTo(5);
+            fetcher.restart();
+            await().atMost(TestMesh.LIMIT).ignoreExceptions().until(() -> fetcher.client().send(TrustApi.explain(banned)).banned());
+            assertThat(fetcher.client().send(TrustApi.explain(reported)).tier()).isEqualTo(5);
+            fetcher.client().send(TrustApi.withdrawReports(reported));
+            assertThat(fetcher.client().send(TrustApi.explain(reported)).tier()).isEqualTo(4);
+        }
     }
 
     private static Call<MadeReceiptJson> named(String capsuleId, String kind) {

@@ -101,7 +101,7 @@ final class TrustFindings {
         return Finding.info(
                 "TRUST-DISTRUSTED",
                 Plurals.count(nodes, "node is", "nodes are")
-                        + " distrusted because of behaviour that this node has observed.",
+                        + " distrusted because of behaviour that this node has observed, or because of bans or reports.",
                 "No action is needed. Distrusted nodes are not used as relays, and their gossip has the"
                         + " lowest priority. Run mesh trust NODE to see the reasons.");
     }

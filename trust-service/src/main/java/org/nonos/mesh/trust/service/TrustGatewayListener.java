@@ -37,7 +37,9 @@ final class TrustGatewayListener implements GatewayListener {
         }
     }
 
-    @Override
+    @Override public void onBans(Set<NodeId> banned) { core.accept(new TrustInput.BansChanged(banned)); }
+
+ @Override
     public void onDetached() {
         findings.raise(TrustFindings.DETACHED);
         core.accept(new TrustInput.Detached());

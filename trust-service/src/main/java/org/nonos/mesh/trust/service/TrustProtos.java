@@ -33,7 +33,7 @@ final class TrustProtos {
                         })
                 .setScore(score.score())
                 .setTier(score.tier())
-                .setGranted(score.granted())
+                .setGranted(score.granted()).setBanned(score.banned())
                 .build();
     }
 

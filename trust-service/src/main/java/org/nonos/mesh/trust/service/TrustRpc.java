@@ -1,4 +1,6 @@
 package org.nonos.mesh.trust.service;
+import org.nonos.mesh.local.trust.PeerReportRequest;
+import org.nonos.mesh.trust.PeerReport;
 
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -137,6 +139,24 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
                         answer,
                         ask -> new TrustInput.AskExplanation(node, ask),
                         explanation -> complete(answer, TrustProtos.toProto(explanation)));
+        }
+    }
+
+    @Override
+    public void report(PeerReportRequest request, StreamObserver<TrustExplanation> answer) {
+        switch (NodeId.decode(request.getNodeId().toByteArray()).then(node -> PeerReport.check(node, request.getReason()))) {
+            case Decoded.Refused<PeerReport>(String _, String detail) -> invalid(answer, detail);
+            case Decoded.Ok<PeerReport>(PeerReport report) ->
+                this.<Explanation>ask(answer, ask -> new TrustInput.Reported(report, ask), explanation -> complete(answer, TrustProtos.toProto(explanation)));
+        }
+    }
+
+    @Override
+    public void withdrawReports(ExplainRequest request, StreamObserver<Empty> answer) {
+        switch (NodeId.decode(request.getNodeId().toByteArray())) {
+            case Decoded.Refused<NodeId>(String _, String detail) -> invalid(answer, detail);
+            case Decoded.Ok<NodeId>(NodeId node) ->
+                this.<NodeId>ask(answer, ask -> new TrustInput.ReportsWithdrawn(node, ask), _ -> complete(answer, Empty.getDefaultInstance()));
         }
     }
 

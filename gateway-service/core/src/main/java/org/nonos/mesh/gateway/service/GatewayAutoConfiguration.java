@@ -208,8 +208,7 @@ public class GatewayAutoConfiguration {
     }
 
     @Bean
-    BanStore gatewayBans(IdentityCustody gatewayIdentity, Links gatewayLinks) {
-        return new BanStore(gatewayIdentity.folder().path(), gatewayLinks);
+    BanStore gatewayBans(IdentityCustody gatewayIdentity, Links gatewayLinks, Attachments gatewayAttachments) { return new BanStore(gatewayIdentity.folder().path(), gatewayLinks, all -> gatewayAttachments.banned(all, gatewayLinks));
     }
 
     @Bean

@@ -12,7 +12,7 @@ public record ExplanationJson(
         String onionAddress,
         String verdict,
         double score,
-        int tier,
+        int tier, boolean banned,
         List<ClassJson> classes,
         List<String> reasons,
         int issuers) {}

@@ -5,4 +5,4 @@ package org.nonos.mesh.admin.trust;
  *
  * @param verdict as in {@link TrustJson}
  */
-public record ScoreJson(String onionAddress, String verdict, double score, int tier) {}
+public record ScoreJson(String onionAddress, String verdict, double score, int tier, boolean banned) {}

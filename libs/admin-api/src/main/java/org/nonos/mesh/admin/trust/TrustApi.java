@@ -1,4 +1,5 @@
 package org.nonos.mesh.admin.trust;
+import org.nonos.mesh.admin.NoContent;
 
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.Page;
@@ -22,5 +23,15 @@ public final class TrustApi {
     /** All rings that the node accepts. */
     public static Call<Page<RingJson>> rings() {
         return Call.page(RingJson.class, "rings");
+    }
+
+/** Reports that a node has misbehaved, which lowers its trust on this node only. */
+    public static Call<ExplanationJson> report(String node, String reason) {
+        return Call.post(ExplanationJson.class, "trust/{node}/reports", node).json(new NewPeerReportJson(reason));
+    }
+
+    /** Takes back all reports of a node. */
+    public static Call<NoContent> withdrawReports(String node) {
+        return Call.delete("trust/{node}/reports", node);
     }
 }

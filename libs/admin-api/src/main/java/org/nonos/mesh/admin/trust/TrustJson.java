@@ -4,5 +4,6 @@ package org.nonos.mesh.admin.trust;
  * How far a node is trusted.
  *
  * @param verdict trusted, unscored or distrusted
+ * @param banned whether the operator has banned the node, which makes it distrusted
  */
-public record TrustJson(String verdict, double score, int tier) {}
+public record TrustJson(String verdict, double score, int tier, boolean banned) {}

@@ -1,4 +1,5 @@
 package org.nonos.mesh.kit.gateway;
+import java.util.stream.Collectors;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.ClientCallStreamObserver;
@@ -250,7 +251,8 @@ public final class GatewayAttachment implements SmartLifecycle {
                         LinkEnd.ofCode(message.getDialFailed().getReason()));
             case CIRCUIT_FRAME -> listener.onCircuitFrame(message.getCircuitFrame());
             case STANCE -> listener.onStance(FeeViews.stance(message.getStance()));
-            case SAVING_TRAFFIC -> listener.onSavingTraffic(message.getSavingTraffic());
+            case BANS -> listener.onBans(message.getBans().getNodeIdsList().stream().map(GatewayAttachment::node).collect(Collectors.toUnmodifiableSet()));
+ case SAVING_TRAFFIC -> listener.onSavingTraffic(message.getSavingTraffic());
             case FARES -> listener.onFares(FeeViews.count(message.getFares()));
             case MOVED -> listener.onMoved(message.getMoved());
             case CLOCK_OFFSET_MILLIS -> channels.clock().correctBy(message.getClockOffsetMillis());

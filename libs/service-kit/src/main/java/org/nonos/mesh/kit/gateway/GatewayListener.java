@@ -1,4 +1,5 @@
 package org.nonos.mesh.kit.gateway;
+import java.util.Set;
 
 import org.nonos.mesh.local.gateway.CircuitFrame;
 import org.nonos.mesh.local.gateway.IdentityResponse;
@@ -45,4 +46,7 @@ public interface GatewayListener {
 
     /** Says whether the node is near its monthly traffic limit. It is also called just before {@link #onAttached}. */
     default void onSavingTraffic(boolean saving) {}
+
+    /** Gives all nodes that the operator has banned. It is called just before {@link #onAttached}, and after every change. */
+    default void onBans(Set<NodeId> banned) {}
 }

@@ -179,14 +179,18 @@ final class TransferLegs {
         return !holders().isEmpty();
     }
 
-    Set<NodeId> holders() {
-        Set<NodeId> all = new LinkedHashSet<>();
+    private Set<NodeId> offering() { Set<NodeId> all = new LinkedHashSet<>();
         NodeId publisher = manifest.description().publisher();
         if (!parts.catalogue().hasWithdrawn(manifest.capsuleId(), publisher)) {
             all.add(publisher);
         }
         all.addAll(
                 parts.catalogue().offering(manifest.capsuleId(), parts.cycles().current()));
+        return all; }
+
+    Set<NodeId> holders() {
+        NodeId publisher = manifest.description().publisher();
+        Set<NodeId> all = offering();
         all.removeIf(this::isExcluded);
         if (direct.isChosen()) {
             // A storer could name a holder to one anonymous reader alone, and wait to see who dials that holder.
@@ -197,7 +201,7 @@ final class TransferLegs {
     }
 
     boolean isExcluded(NodeId node) {
-        return node.equals(parts.self()) || liars.contains(node) || denials.getOrDefault(node, 0) >= MAX_DENIALS;
+        return node.equals(parts.self()) || parts.ranking().isBanned(node) || liars.contains(node) || denials.getOrDefault(node, 0) >= MAX_DENIALS;
     }
 
     /** Referrals can name any number of nodes, so a fetch must stop following them before these tables grow too large. */
@@ -416,6 +420,9 @@ final class TransferLegs {
 
     /** Why {@link #maintain} has given up, and what to do. */
     String failure(String remedy) {
+        if (isHeldByNobody() && offering().stream().anyMatch(parts.ranking()::isBanned)) {
+            return "The capsule could not be fetched: only banned nodes are known to have it. Lift a ban, or wait for another holder.";
+        }
         return "The capsule could not be fetched: "
                 + (isHeldByNobody()
                         ? "no known holder has it. Ask somebody who has the content to publish it again."

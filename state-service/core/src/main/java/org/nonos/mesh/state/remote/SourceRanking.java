@@ -34,6 +34,7 @@ public final class SourceRanking {
     private final Map<NodeId, Integer> shards = new BoundedMap<>(MOST_NODES);
     private final Map<NodeId, PrivateScore> tally = new BoundedMap<>(MOST_NODES);
     private final RandomGenerator random;
+ private Set<NodeId> banned = Set.of();
 
     private record Lot(NodeId node, boolean distrusted, double number) {}
 
@@ -43,6 +44,16 @@ public final class SourceRanking {
 
     public void scored(StateInput.TrustChanged score) {
         trust.put(score.node(), score);
+    }
+
+    /** Replaces the operator's bans. */
+    public void ban(Set<NodeId> all) {
+        banned = Set.copyOf(all);
+    }
+
+    /** A distrusted holder is asked last, but a banned one is never asked. */
+    public boolean isBanned(NodeId node) {
+        return banned.contains(node);
     }
 
     /** The nodes that trust has reported. */
@@ -69,7 +80,7 @@ public final class SourceRanking {
 
     public boolean isDistrustedPeer(NodeId node) {
         StateInput.TrustChanged known = trust.get(node);
-        return known != null && known.distrusted();
+        return isBanned(node) || (known != null && known.distrusted());
     }
 
     public List<NodeId> order(Collection<NodeId> holders) {
@@ -80,10 +91,9 @@ public final class SourceRanking {
         return draw(peers, this::isDistrustedPeer, this::peerScore);
     }
 
-    /** A draw by weight without replacement (Efraimidis and Spirakis, 2006); the distrusted come last. */
+    /** A draw by weight without replacement (Efraimidis and Spirakis, 2006); the distrusted come last, and the banned not at all. */
     private List<NodeId> draw(Collection<NodeId> nodes, Predicate<NodeId> distrusted, ToDoubleFunction<NodeId> score) {
-        return nodes.stream()
-                .map(node -> new Lot(
+        return nodes.stream().filter(node -> !isBanned(node)).map(node -> new Lot(
                         node, distrusted.test(node), random.nextExponential() / weight(score.applyAsDouble(node))))
                 .sorted(Comparator.comparing(Lot::distrusted).thenComparingDouble(Lot::number))
                 .map(Lot::node)

@@ -1,4 +1,5 @@
 package org.nonos.mesh.state.fetch;
+import java.util.Set;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,6 +55,21 @@ class FetchTest {
         assertThat(info.holders()).containsExactly(publisher.id());
         assertThat(second.holds(capsule)).isTrue();
         assertThat(third.known(capsule).holders()).contains(publisher.id(), second.id());
+    }
+
+    @Test
+    void aBannedHolderIsNeverAskedEvenIfItIsTheOnlyOne() {
+        third.step(new StateInput.BansChanged(Set.of(publisher.id())));
+        third.step(fetch(capsule));
+        mesh.run(60_000);
+        assertThat(third.transfer().failure()).contains("only banned nodes");
+
+        second.step(fetch(capsule));
+        mesh.run(20_000);
+        third.step(fetch(capsule));
+        mesh.run(20_000);
+        assertThat(third.holds(capsule)).isTrue();
+        assertThat(third.transfer().holders()).containsExactly(second.id());
     }
 
     @Test

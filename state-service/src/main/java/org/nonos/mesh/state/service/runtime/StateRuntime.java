@@ -68,6 +68,7 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
     private final StateGauges gauges;
     private volatile @Nullable StateEngine engine;
     private boolean starting;
+ private Set<NodeId> banned = Set.of();
     private volatile boolean closed;
 
     public StateRuntime(
@@ -173,7 +174,8 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
                 return;
             }
             engine = fresh.start();
-            links.forEach(peer -> fresh.tell(new StateInput.LinkUp(peer)));
+            fresh.tell(new StateInput.BansChanged(banned));
+ links.forEach(peer -> fresh.tell(new StateInput.LinkUp(peer)));
         }
         findings.waitingForGateway(false);
         LOG.info("state layer of {} is up", self.shortName());
@@ -183,6 +185,12 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
     public void onDetached() {
         links.clear();
         with(new StateInput.LinksLost());
+    }
+
+    @Override
+    public synchronized void onBans(Set<NodeId> all) {
+        banned = all;
+        with(new StateInput.BansChanged(all));
     }
 
     @Override

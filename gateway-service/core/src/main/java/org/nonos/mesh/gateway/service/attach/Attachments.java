@@ -1,4 +1,6 @@
 package org.nonos.mesh.gateway.service.attach;
+import org.nonos.mesh.local.gateway.BannedNodes;
+import java.util.Set;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -37,6 +39,7 @@ public final class Attachments implements LinkListener {
     private volatile long clockOffsetMillis;
     private volatile boolean savingTraffic;
     private volatile @Nullable LayerDown stance;
+ private volatile @Nullable LayerDown bans;
     private volatile Consumer<ForwardingInput> plane = _ -> {};
 
     private final Runnable layerIsBack;
@@ -51,6 +54,7 @@ public final class Attachments implements LinkListener {
     void attach(Layer layer, LayerSubscription<LayerDown> attachment, IdentityView identity, Links links) {
         layerIsBack.run();
         links.snapshot(standing -> {
+ Optional.ofNullable(bans).ifPresent(attachment::must);
             attachment.must(LayerDown.newBuilder()
                     .setWelcome(Welcome.newBuilder()
                             .setIdentity(identity.response())
@@ -190,6 +194,15 @@ public final class Attachments implements LinkListener {
         links.snapshot(_ -> {
             savingTraffic = saving;
             toAll(LayerDown.newBuilder().setSavingTraffic(saving).build());
+        });
+    }
+
+    /** Tells the layers, and those that attach later, whom the operator has banned. */
+    public void banned(Set<NodeId> nodes, Links links) {
+        LayerDown all = LayerDown.newBuilder().setBans(BannedNodes.newBuilder().addAllNodeIds(nodes.stream().map(LinkViews::bytes).toList())).build();
+        links.snapshot(_ -> {
+            bans = all;
+            toAll(all);
         });
     }
 

@@ -1,4 +1,5 @@
 package org.nonos.mesh.gateway.service.link;
+import java.util.function.Consumer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -15,17 +16,22 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.text.SavedText;
 
-/** The nodes with which the operator wants no link: one onion address a line in the gateway's file {@code bans}. */
+/** The nodes that the operator has banned: one onion address a line in the gateway's file {@code bans}. */
 public final class BanStore {
     /** As many as an operator may ban. */
     public static final int MOST = 4_096;
 
     private final Path file;
     private final Links links;
+ private final Consumer<Set<NodeId>> layers;
     private Set<NodeId> banned = new TreeSet<>();
 
-    /** @throws OperatorError when the file cannot be read */
-    public BanStore(Path folder, Links links) {
+    /**
+     * @param layers is given all bans at the start and after every change
+     * @throws OperatorError when the file cannot be read
+     */
+    public BanStore(Path folder, Links links, Consumer<Set<NodeId>> layers) {
+        this.layers = layers;
         this.file = folder.resolve("bans");
         this.links = links;
         try {
@@ -39,6 +45,7 @@ public final class BanStore {
             throw DataFolder.unusable(file + " cannot be read", e, file);
         }
         links.admission().bannedByOperator(banned);
+ layers.accept(banned);
     }
 
     private OperatorError damaged() {
@@ -79,5 +86,6 @@ public final class BanStore {
                         .getBytes(UTF_8));
         banned = next;
         links.admission().bannedByOperator(next);
+ layers.accept(next);
     }
 }

@@ -1,4 +1,5 @@
 package org.nonos.mesh.gateway.service.web.mesh;
+import org.nonos.mesh.gateway.service.web.ThisNode;
 
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -12,18 +13,22 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "Refuses all connections with that node from now on, even after a restart.")
+@ApiEndpoint(summary = "[Bans](../spec/trust.md#bans-and-reports) a node, even across restarts. This node refuses all connections with it, and uses it neither as a relay nor as a holder.")
 final class BanPeer {
 
     private final BanStore bans;
+ private final ThisNode self;
 
-    BanPeer(BanStore bans) {
+    BanPeer(BanStore bans, ThisNode self) { this.self = self;
         this.bans = bans;
     }
 
     @PutMapping("/bans/{node}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> ban(@PathVariable String node) {
+        if (Params.node(node).equals(self.nodeId())) {
+            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "A node cannot ban itself.");
+        }
         return Blocking.run(() -> {
             if (!bans.ban(Params.node(node))) {
                 throw new CallFailure(
