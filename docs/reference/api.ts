@@ -89,7 +89,7 @@ declare namespace Api {
   interface Earnings { fromMillis: number; relaying: number; seeding: number; proofs: number; spentOnCircuits: number; spentOnProofs: number }
   interface Edge { a: string; b: string; bothSigned: boolean; rttMicros: number }
   interface Encoded { encoded?: string | null }
-  interface Explanation { onionAddress: string; verdict: string; score: number; tier: number; classes: Class[]; reasons: string[]; issuers: number }
+  interface Explanation { onionAddress: string; verdict: string; score: number; tier: number; banned: boolean; classes: Class[]; reasons: string[]; issuers: number }
   interface ExportedProof { proof: AttachedProof; keyFile: string; inputsFile: string; proofFile: string }
   interface Fare { fare: number; relays: number; weightShare: number; medianBytesPerSecond: number; busyRelays: number; obstacle: string; gigabyteUnits: number; gigabyteAmount?: number | null }
   interface Fees { enabled: boolean; lowestFare: number; usualFare: number; balance: number; purse: number; total: Earnings; hours: Earnings[]; accounts: Account[]; accountCount: number; ringsClosed: number; ringsFailed: number; ringsPassed: number; bills: Bill[]; price?: Price | null; wallet: boolean }
@@ -124,8 +124,9 @@ declare namespace Api {
   interface NewLink { endpoint?: string | null }
   interface NewOperatorEvent { type?: string | null; text?: string | null; attributes?: Record<string, string> | null }
   interface NewPeerName { name?: string | null }
+  interface NewPeerReport { reason?: string | null }
   interface NewQrCode { text?: string | null }
-  interface NewReceipt { capsuleId?: string | null; kind?: string | null; anonymous?: boolean | null }
+  interface NewReceipt { capsuleId?: string | null; kind?: string | null; anonymous?: boolean | null; evidenceId?: string | null }
   interface NewRelease { capsuleId?: string | null; retain?: number | null; allowShrink?: boolean | null; allowOlder?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; retry?: string | null }
   interface NewService { targetPort?: number | null; port?: number | null; atNode?: boolean | null; clients?: string[] | null; targetHost?: string | null; reducedAnonymity?: boolean | null }
   interface News { newer: boolean; waited: boolean; metered: boolean }
@@ -154,7 +155,7 @@ declare namespace Api {
   interface Read { readId: string; kind: string; target?: string | null; path: string; zoneId?: string | null; version?: string | null; expiresAtMillis: number; confirmed: boolean; contentId: string; entries: number; bytes: number; fetchedBytes: number; labels: Record<string, string>; failure?: string | null; directMirror?: string | null; confirmedTimeMillis: number }
   interface Realm { closed: boolean; keys: string[]; fileProblem?: string | null; complete: boolean; members: RealmMember[] }
   interface RealmMember { node: string; state: string; keys: string[]; linked: boolean; reportedAtMillis?: number | null }
-  interface Receipt { receiptId: string; system: string; capsuleId: string; kind: string; cycle: number; expiresCycle: number; prover: string; slot: string; anchor: string; encoded: string; proves: string[]; doesNotProve: string[] }
+  interface Receipt { receiptId: string; system: string; capsuleId: string; kind: string; cycle: number; expiresCycle: number; prover: string; slot: string; anchor: string; evidenceId: string; encoded: string; proves: string[]; doesNotProve: string[] }
   interface Received { objects: AirObject[] }
   interface Recovery { warnings: string[] }
   interface ReleaseCost { updateBytes: number; firstDownloadBytes: number; unpatchedBytes: number }
@@ -169,10 +170,11 @@ declare namespace Api {
   interface Roots { root: string; runningRoot: string; manifestsRoot: string; receiptsRoot: string; running: number; manifests: number; receipts: number; cycle: number; anchor: string; peers: PeerRoot[] }
   interface Route { kind: string; explanation: string }
   interface Run { runId: string; capsuleId: string; state: string; exitCode?: number | null; steps: number; mostSteps: number; failure?: string | null; startedAtMillis: number; outputFiles?: number | null }
+  interface RunStatement { text: string; cycle: number; expiresCycle: number }
   interface Runnable { kind: string; asks: string[]; memoryMib: number }
   interface Running { capsuleId: string; digest: string; sinceMillis: number; reported: boolean; kind: string; address: string; localPort: number; replacedCapsuleId?: string | null }
   interface RunningReport { digest?: string | null; sinceMillis?: number | null }
-  interface Score { onionAddress: string; verdict: string; score: number; tier: number }
+  interface Score { onionAddress: string; verdict: string; score: number; tier: number; banned: boolean }
   interface Selection { leftOut: Record<string, string> }
   interface Service { id: string; address: string; atNode: boolean; port: number; targetPort: number; clients: string[]; state: string; introductionPoints: number; directories: number; targetHost: string }
   interface Services { socks: string; items: Service[] }
@@ -188,7 +190,7 @@ declare namespace Api {
   interface Topology { self: string; nodes: Node[]; edges: Edge[]; circuits: Path[]; transfers: Transfer[] }
   interface Traffic { atMillis: number; allBytes: number; ownBytes: number; relayedBytes: number; servedBytes: number }
   interface Transfer { transferId: string; capsuleId: string; state: string; doneBytes: number; totalBytes: number; readableBytes: number; verifiedChunks: number; rebuiltChunks: number; refusedShards: number; failure?: string | null; holders: string[]; startedAtMillis: number; endedAtMillis?: number | null; anonymity: string; profile: string; legsWanted: number; legs: Leg[]; path: string[]; fare: string; waitingFor?: string | null; reusedBytes: number; servedBytes: number; patchBytes: number; direct: boolean; checkedBytes: number }
-  interface Trust { verdict: string; score: number; tier: number }
+  interface Trust { verdict: string; score: number; tier: number; banned: boolean }
   interface Turn { number: number; phase: number; participant: string; lastCycle: number; own: boolean }
   interface Undo { toRevision?: number | null; to?: string | null; allowMissing?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; lastGood?: boolean | null; ifCurrent?: string | null }
   interface Uploaded { capsule: Capsule; receipt?: Receipt | null }

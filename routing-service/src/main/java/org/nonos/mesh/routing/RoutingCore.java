@@ -317,8 +317,11 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.AnchorSeen anchored -> nodes.anchor(anchored.node(), anchored.anchor());
             case RoutingInput.RecordGone gone -> nodes.recordGone(gone.node());
             case RoutingInput.TrustChanged trust -> nodes.trust(trust.node(), trust.verdict(), trust.score());
-            case RoutingInput.BansChanged(var banned) -> { nodes.ban(banned); pool.tick(clocks, out); }
- case RoutingInput.TallyChanged(var score) -> nodes.tally(score.node(), score.earned(), score.doubted());
+            case RoutingInput.BansChanged(var banned) -> {
+                nodes.ban(banned);
+                pool.tick(clocks, out);
+            }
+            case RoutingInput.TallyChanged(var score) -> nodes.tally(score.node(), score.earned(), score.doubted());
             case RoutingInput.LinkStateIn in ->
                 linkStates.take(in.encoded(), clocks).ifPresent(code -> out.add(new RoutingEffect.Refused(code)));
             case RoutingInput.LinkStateSigned signed -> signed(signed.state(), clocks, out);

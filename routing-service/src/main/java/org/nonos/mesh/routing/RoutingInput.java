@@ -119,9 +119,9 @@ public sealed interface RoutingInput {
     record TrustChanged(NodeId node, TrustLevel verdict, double score) implements RoutingInput {}
 
     /** Gives all nodes that the operator has banned. */
- record BansChanged(Set<NodeId> banned) implements RoutingInput {}
+    record BansChanged(Set<NodeId> banned) implements RoutingInput {}
 
- /** What trust's private tally says of a node: for this node's own paths alone. */
+    /** What trust's private tally says of a node: for this node's own paths alone. */
     record TallyChanged(PrivateScore score) implements RoutingInput {}
 
     /** A link-state from gossip, as bytes of unknown origin. */

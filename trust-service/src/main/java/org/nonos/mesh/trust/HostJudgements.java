@@ -1,18 +1,19 @@
 package org.nonos.mesh.trust;
-import java.util.Comparator;
-import java.util.TreeMap;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import org.nonos.mesh.protocol.trust.TrustLevel;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Write;
-import java.time.temporal.ChronoUnit;
-import java.util.Set;
-import java.util.Map;
-import org.nonos.mesh.protocol.text.Plurals;
-import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.Plurals;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 
@@ -46,10 +47,12 @@ final class HostJudgements {
     boolean restore(byte[] key, byte[] value) {
         ByteReader in = new ByteReader(value);
         Reports reports = new Reports(in.u32() / 1_000.0, in.i64(), in.text(PeerReport.MAX_REASON_BYTES));
-        return NodeId.decode(key).then(node -> in.finish(() -> {
-            reported.put(node, reports);
-            return node;
-        })).isOk();
+        return NodeId.decode(key)
+                .then(node -> in.finish(() -> {
+                    reported.put(node, reports);
+                    return node;
+                }))
+                .isOk();
     }
 
     /** Replaces the bans, which the gateway stores. Returns the nodes whose ban has begun or ended. */
@@ -67,14 +70,21 @@ final class HostJudgements {
         NodeId node = report.subject();
         List<NodeId> changed = new ArrayList<>(List.of(node));
         if (!reported.containsKey(node) && reported.size() >= MAX_REPORTED) {
-            NodeId faintest = Collections.min(reported.keySet(), Comparator.comparingDouble(it -> weight(it, wallMillis)));
+            NodeId faintest =
+                    Collections.min(reported.keySet(), Comparator.comparingDouble(it -> weight(it, wallMillis)));
             withdraw(faintest, out);
             changed.add(faintest);
         }
         double weight = Math.min(MAX_WEIGHT, weight(node, wallMillis) + 1);
         reported.put(node, new Reports(weight, wallMillis, report.reason()));
-        out.write(Write.put(TrustTables.REPORTED, node.toArray(),
-                new ByteWriter().u32(Math.round(weight * 1_000)).i64(wallMillis).text(report.reason()).toArray()));
+        out.write(Write.put(
+                TrustTables.REPORTED,
+                node.toArray(),
+                new ByteWriter()
+                        .u32(Math.round(weight * 1_000))
+                        .i64(wallMillis)
+                        .text(report.reason())
+                        .toArray()));
         return changed;
     }
 
@@ -101,21 +111,28 @@ final class HostJudgements {
         }
         return reports == 0 || earned.verdict() == TrustLevel.DISTRUSTED
                 ? earned
-                : new TrustScore(node, TrustLevel.UNSCORED, earned.score() / (1 << reports), Math.max(earned.tier(), TrustScore.UNKNOWN_TIER + reports));
+                : new TrustScore(
+                        node,
+                        TrustLevel.UNSCORED,
+                        earned.score() / (1 << reports),
+                        Math.max(earned.tier(), TrustScore.UNKNOWN_TIER + reports));
     }
 
     /** Returns nothing if no judgement counts against the node. */
     List<String> explain(NodeId node, long wallMillis) {
         List<String> sentences = new ArrayList<>();
         if (banned.contains(node)) {
-            sentences.add("The node is banned, so this node neither connects to it nor uses it as a relay or a holder.");
+            sentences.add(
+                    "The node is banned, so this node neither connects to it nor uses it as a relay or a holder.");
         }
         Reports reports = reported.get(node);
         int count = count(node, wallMillis);
         if (reports != null && count > 0) {
-            sentences.add("The host has reported the node, and with age that counts as " + Plurals.count(count, "report")
-                    + "; " + CONDEMNING + " make a node distrusted. The last was made at "
-                    + Instant.ofEpochMilli(reports.atMillis()).truncatedTo(ChronoUnit.SECONDS) + ": " + reports.reason());
+            sentences.add(
+                    "The host has reported the node, and with age that counts as " + Plurals.count(count, "report")
+                            + "; " + CONDEMNING + " make a node distrusted. The last was made at "
+                            + Instant.ofEpochMilli(reports.atMillis()).truncatedTo(ChronoUnit.SECONDS) + ": "
+                            + reports.reason());
         }
         if (!sentences.isEmpty()) {
             sentences.add("The other reasons describe only what the node has earned.");
@@ -129,6 +146,10 @@ final class HostJudgements {
 
     private double weight(NodeId node, long wallMillis) {
         Reports reports = reported.get(node);
-        return reports == null ? 0 : new Reputation(0, reports.weight(), reports.atMillis()).decayedTo(wallMillis, halfLifeMillis).bad();
+        return reports == null
+                ? 0
+                : new Reputation(0, reports.weight(), reports.atMillis())
+                        .decayedTo(wallMillis, halfLifeMillis)
+                        .bad();
     }
 }

@@ -31,7 +31,7 @@ final class Scores {
     private final IndirectTrust indirect;
     private final Scoring scoring;
     private final StartingStanding standing;
- private final HostJudgements judgements;
+    private final HostJudgements judgements;
 
     /** By this node's own observations, and the host's judgements. */
     private final Map<NodeId, TrustScore> current = new HashMap<>();
@@ -57,7 +57,7 @@ final class Scores {
         this.indirect = indirect;
         this.scoring = scoring;
         this.standing = new StartingStanding(observations);
- this.judgements = new HostJudgements(halfLifeMillis);
+        this.judgements = new HostJudgements(halfLifeMillis);
     }
 
     /** Of what the disk held: nobody needs to be told. */
@@ -99,11 +99,16 @@ final class Scores {
         }
         for (int i = 0; i < REFRESHED_PER_TICK && !toRefresh.isEmpty(); i++) {
             NodeId subject = toRefresh.remove();
-            refresh(subject, wallMillis, out); } }
+            refresh(subject, wallMillis, out);
+        }
+    }
 
     /** Returns the nodes whose scores change with time, in order. */
     private List<NodeId> subjects() {
-        return Stream.concat(observations.subjects().stream(), judgements.reported().stream()).distinct().sorted().toList();
+        return Stream.concat(observations.subjects().stream(), judgements.reported().stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     void refresh(NodeId subject, long wallMillis, Step out) {
@@ -123,9 +128,11 @@ final class Scores {
         indirect.tick(me, current, now).forEach(node -> tell(node, out));
     }
 
-    HostJudgements judgements() { return judgements; }
+    HostJudgements judgements() {
+        return judgements;
+    }
 
- StartingStanding standing() {
+    StartingStanding standing() {
         return standing;
     }
 
@@ -173,7 +180,9 @@ final class Scores {
         return direct.score() + indirect.added(direct);
     }
 
-    private TrustScore score(NodeId subject, long wallMillis) { return judgements.applyTo(earned(subject, wallMillis), wallMillis); }
+    private TrustScore score(NodeId subject, long wallMillis) {
+        return judgements.applyTo(earned(subject, wallMillis), wallMillis);
+    }
 
     private TrustScore earned(NodeId subject, long wallMillis) {
         return scoring.score(subject, observations.reputations(subject, wallMillis));
@@ -212,7 +221,10 @@ final class Scores {
                 .count();
     }
 
-    /** Counts the nodes that have a starting standing or a judgement, and have not been observed yet. */ int unobservedPeers() { return (int) Stream.concat(standing.peers().stream(), current.keySet().stream()).distinct()
+    /** Counts the nodes that have a starting standing or a judgement, and have not been observed yet. */
+    int unobservedPeers() {
+        return (int) Stream.concat(standing.peers().stream(), current.keySet().stream())
+                .distinct()
                 .filter(it -> observations.of(it).isEmpty())
                 .count();
     }
@@ -231,15 +243,19 @@ final class Scores {
                         .distinct()
                         .count();
         TrustScore direct = earned(subject, wallMillis);
- TrustScore judged = score(subject, wallMillis);
- Map<EvidenceClass, Reputation> reputations = new EnumMap<>(EvidenceClass.class);
+        TrustScore judged = score(subject, wallMillis);
+        Map<EvidenceClass, Reputation> reputations = new EnumMap<>(EvidenceClass.class);
         reputations.putAll(observations.reputations(subject, wallMillis));
         Explanation earned = Explainer.explain(
                 direct, indirect.added(direct), observations.of(subject), reputations, issuers, scoring.trustedFrom());
         return new Explanation(
                 standing.applyTo(judged.plus(indirect.added(judged))),
                 earned.classes(),
-                Stream.of(judgements.explain(subject, wallMillis).stream(), standing.explain(judged).stream(), earned.reasons().stream()).flatMap(it -> it)
+                Stream.of(
+                                judgements.explain(subject, wallMillis).stream(),
+                                standing.explain(judged).stream(),
+                                earned.reasons().stream())
+                        .flatMap(it -> it)
                         .toList(),
                 issuers);
     }

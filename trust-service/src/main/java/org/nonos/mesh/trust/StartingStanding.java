@@ -51,7 +51,8 @@ final class StartingStanding {
                         TrustLevel.TRUSTED,
                         earned.score(),
                         Math.min(TIER, earned.tier()),
-                        earned.verdict() != TrustLevel.TRUSTED, false)
+                        earned.verdict() != TrustLevel.TRUSTED,
+                        false)
                 : earned;
     }
 

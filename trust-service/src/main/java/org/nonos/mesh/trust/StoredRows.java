@@ -7,7 +7,12 @@ import org.nonos.mesh.trust.ring.RingProtocol;
 
 /** Puts what the disk held back into the parts. */
 record StoredRows(
-        OwnObservations observations, PrivateTally tally, EvidenceSet evidence, RingProtocol rings, Slashing slashing, HostJudgements judgements) {
+        OwnObservations observations,
+        PrivateTally tally,
+        EvidenceSet evidence,
+        RingProtocol rings,
+        Slashing slashing,
+        HostJudgements judgements) {
 
     /** How many could not be read; they are left out. */
     int restore(List<Write> rows, Step out) {
@@ -25,7 +30,7 @@ record StoredRows(
             case RingProtocol.TABLE -> rings.restore(value);
             case TrustTables.SLASHED -> slashing.restore(row, value);
             case TrustTables.REPORTED -> judgements.restore(row.key(), value);
- default -> false;
+            default -> false;
         };
     }
 

@@ -32,7 +32,12 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
 
     /** Those whose rows the core is given at its start. */
     public static final List<String> TABLES = List.of(
-            TrustTables.OBSERVED, TrustTables.TALLY, TrustTables.EVIDENCE, RingProtocol.TABLE, TrustTables.SLASHED, TrustTables.REPORTED);
+            TrustTables.OBSERVED,
+            TrustTables.TALLY,
+            TrustTables.EVIDENCE,
+            RingProtocol.TABLE,
+            TrustTables.SLASHED,
+            TrustTables.REPORTED);
 
     private final Self self = new Self();
     private final Calendar calendar;
@@ -103,7 +108,8 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         this.slashing = new Slashing(rings, observations, witness);
         this.root = new RootNews(self, evidence, vouched, pace);
         Step start = new Step(List.of());
-        this.unreadable = new StoredRows(observations, tally, evidence, rings, slashing, scores.judgements()).restore(stored, start);
+        this.unreadable = new StoredRows(observations, tally, evidence, rings, slashing, scores.judgements())
+                .restore(stored, start);
         scores.begin(wallMillis);
         tally.begin(wallMillis, start);
         while (observations.size() > limits.maxObserved() && witness.evictOne(start)) {
@@ -172,9 +178,12 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
             }
             case TrustInput.StandingGranted(Set<NodeId> named, boolean closed) ->
                 scores.standing().grantTo(named, closed);
-            case TrustInput.BansChanged(Set<NodeId> banned) -> scores.judgements().ban(banned).forEach(node -> scores.refresh(node, now.wallMillis(), out));
+            case TrustInput.BansChanged(Set<NodeId> banned) ->
+                scores.judgements().ban(banned).forEach(node -> scores.refresh(node, now.wallMillis(), out));
             case TrustInput.Reported(PeerReport report, var ask) -> {
-                scores.judgements().report(report, now.wallMillis(), out).forEach(node -> scores.refresh(node, now.wallMillis(), out));
+                scores.judgements()
+                        .report(report, now.wallMillis(), out)
+                        .forEach(node -> scores.refresh(node, now.wallMillis(), out));
                 out.add(new TrustEffect.Reply<>(ask, explain(report.subject(), now.wallMillis())));
             }
             case TrustInput.ReportsWithdrawn(NodeId subject, var ask) -> {

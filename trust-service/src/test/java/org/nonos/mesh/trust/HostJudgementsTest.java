@@ -1,20 +1,22 @@
 package org.nonos.mesh.trust;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import org.nonos.mesh.protocol.wire.Hashes;
-import org.nonos.mesh.protocol.trust.EvidenceClass;
+
 import java.util.ArrayList;
-import org.nonos.mesh.protocol.trust.TrustLevel;
-import java.util.Random;
-import java.util.stream.Stream;
-import org.nonos.mesh.protocol.core.Write;
-import java.util.LinkedHashMap;
 import java.util.Arrays;
-import java.util.Set;
-import java.util.Map;
+import java.util.LinkedHashMap;
 import java.util.List;
-import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.wire.ByteWriter;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.TrustLevel;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Hashes;
 
 class HostJudgementsTest {
 
@@ -27,9 +29,17 @@ class HostJudgementsTest {
 
     private TrustCore start() {
         Map<String, Write> disk = new LinkedHashMap<>();
-        only(TrustEffect.Persist.class).flatMap(it -> it.writes().stream())
+        only(TrustEffect.Persist.class)
+                .flatMap(it -> it.writes().stream())
                 .forEach(write -> disk.put(write.table() + Arrays.toString(write.key()), write));
-        TrustCore fresh = new TrustCore(TrustSettings.defaults(), TrustLimits.defaults(), Nodes.RINGS, Nodes.BOUND_KEY, new Random(42), List.copyOf(disk.values()), START);
+        TrustCore fresh = new TrustCore(
+                TrustSettings.defaults(),
+                TrustLimits.defaults(),
+                Nodes.RINGS,
+                Nodes.BOUND_KEY,
+                new Random(42),
+                List.copyOf(disk.values()),
+                START);
         effects.addAll(fresh.step(new TrustInput.Identified(Nodes.id(1)), START));
         return fresh;
     }
@@ -88,7 +98,8 @@ class HostJudgementsTest {
     @Test
     void aBannedStrangerIsDistrustedUntilTheBanEnds() {
         step(new TrustInput.BansChanged(Set.of(PEER)));
-        assertThat(core.scores().all(Set.of())).containsExactly(new TrustScore(PEER, TrustLevel.DISTRUSTED, 0, 7, false, true));
+        assertThat(core.scores().all(Set.of()))
+                .containsExactly(new TrustScore(PEER, TrustLevel.DISTRUSTED, 0, 7, false, true));
         assertThat(core.scores().scoreNow(PEER, START)).isNegative();
         step(new TrustInput.BansChanged(Set.of()));
         assertThat(toldTiers()).containsExactly(7, 4);
@@ -103,6 +114,8 @@ class HostJudgementsTest {
             report(new NodeId(Hashes.sha256(new ByteWriter().u32(i).toArray())));
         }
         core = start();
-        assertThat(core.scores().all(Set.of())).hasSize(HostJudgements.MAX_REPORTED).anyMatch(it -> it.node().equals(PEER));
+        assertThat(core.scores().all(Set.of()))
+                .hasSize(HostJudgements.MAX_REPORTED)
+                .anyMatch(it -> it.node().equals(PEER));
     }
 }

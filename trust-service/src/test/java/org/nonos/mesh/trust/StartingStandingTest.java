@@ -55,7 +55,8 @@ class StartingStandingTest {
     @ValueSource(booleans = {true, false})
     void aMemberOrANamedPeerHasAFastTierWhileItIsLinked(boolean closed) {
         start(closed ? Set.of() : Set.of(PEER), closed);
-        assertThat(core.scores().all(Set.of())).containsExactly(new TrustScore(PEER, TrustLevel.TRUSTED, 0, 1, true, false));
+        assertThat(core.scores().all(Set.of()))
+                .containsExactly(new TrustScore(PEER, TrustLevel.TRUSTED, 0, 1, true, false));
         step(new TrustInput.LinkDown(PEER, true));
         step(new TrustInput.LinkUp(PEER));
         step(new TrustInput.Detached());

@@ -252,6 +252,8 @@ public final class ErrorCodes {
     public static final String NOT_RUN = "not-run";
     /** 409: this node has not published, seeded or relayed the capsule, so it makes no such receipt. */
     public static final String NOT_DONE = "not-done";
+    /** 409: the capsule is a private release, so it gets no receipt, and is fetched only through its label. */
+    public static final String CAPSULE_PRIVATE = "capsule-private";
 
     /** 409: the node does not have all of its chunks. */
     public static final String CAPSULE_NOT_HELD = "capsule-not-held";

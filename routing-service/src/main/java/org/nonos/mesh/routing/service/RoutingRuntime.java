@@ -281,7 +281,10 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
         give(new RoutingInput.Stance(stance));
     }
 
- @Override public void onBans(Set<NodeId> banned) { give(new RoutingInput.BansChanged(banned)); }
+    @Override
+    public void onBans(Set<NodeId> banned) {
+        give(new RoutingInput.BansChanged(banned));
+    }
 
     @Override
     public void onQuality(NodeId peer, LinkQuality quality) {

@@ -63,7 +63,7 @@ public final class Nodes {
     private Set<NodeId> absentListed = Set.of();
     private final Set<NodeId> guests = new HashSet<>();
     private Set<NodeId> banned = Set.of();
- private long absenceChanges;
+    private long absenceChanges;
     private int absentNetworks;
     private boolean fewRelays;
     private boolean fewHubs;

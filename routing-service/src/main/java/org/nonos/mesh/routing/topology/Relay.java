@@ -217,9 +217,13 @@ public final class Relay {
         return linked;
     }
 
-    public TrustLevel verdict() { return isBanned() ? TrustLevel.DISTRUSTED : verdict; }
+    public TrustLevel verdict() {
+        return isBanned() ? TrustLevel.DISTRUSTED : verdict;
+    }
 
-    public boolean isBanned() { return nodes.isBanned(id); }
+    public boolean isBanned() {
+        return nodes.isBanned(id);
+    }
 
     /** In [0, 1]; 0 where trust has said nothing. */
     public double score() {

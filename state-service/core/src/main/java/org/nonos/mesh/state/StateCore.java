@@ -245,7 +245,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 catalogue.established().scored(score.node(), score.score());
             }
             case StateInput.BansChanged(var banned) -> ranking.ban(banned);
- case StateInput.TallyChanged(var score) -> ranking.tallied(score);
+            case StateInput.TallyChanged(var score) -> ranking.tallied(score);
             case StateInput.FrameIn frame
             when frame.message() == PeerOffers.MESSAGE && neighbourhood.linked().contains(frame.peer()) ->
                 swarms.peerOffers().frame(frame.peer(), frame.payload(), out);

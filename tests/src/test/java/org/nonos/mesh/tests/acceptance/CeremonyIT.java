@@ -79,7 +79,8 @@ class CeremonyIT {
                             .list(CapsuleApi.list())
                             .anyMatch(it -> it.capsuleId().equals(capsule)));
             TestMesh.fetch(maker, capsule);
-            ReceiptJson made = maker.client().send(ReceiptApi.prove(capsule, "seeded")).receipt();
+            ReceiptJson made =
+                    maker.client().send(ReceiptApi.prove(capsule, "seeded")).receipt();
 
             assertThat(made.system()).isEqualTo(SYSTEM);
             assertThat(made.encoded()).contains(keyId);

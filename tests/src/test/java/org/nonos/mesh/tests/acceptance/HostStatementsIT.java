@@ -1,28 +1,51 @@
 package org.nonos.mesh.tests.acceptance;
-import org.nonos.mesh.admin.peer.PeerApi;
-import org.nonos.mesh.admin.capsule.TransferJson;
-import org.nonos.mesh.admin.trust.TrustApi;
-import java.io.IOException;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.awaitility.Awaitility.await;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.nonos.mesh.admin.receipt.ReceiptApi;
-import org.nonos.mesh.admin.capsule.PublishedJson;
-import org.nonos.mesh.admin.AdminException;
-import org.nonos.mesh.admin.receipt.NewReceiptJson;
-import org.nonos.mesh.admin.capsule.CapsuleApi;
-import org.nonos.mesh.admin.receipt.MadeReceiptJson;
-import org.nonos.mesh.admin.Call;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.admin.AdminClient;
+import org.nonos.mesh.admin.AdminException;
+import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.ProofApi;
+import org.nonos.mesh.admin.capsule.PublishedJson;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.admin.receipt.MadeReceiptJson;
+import org.nonos.mesh.admin.receipt.NewReceiptJson;
+import org.nonos.mesh.admin.receipt.ReceiptApi;
+import org.nonos.mesh.admin.receipt.ReceiptJson;
+import org.nonos.mesh.admin.run.RunApi;
+import org.nonos.mesh.admin.run.RunningReport;
+import org.nonos.mesh.admin.trust.TrustApi;
+import org.nonos.mesh.proof.Attestation;
+import org.nonos.mesh.proof.ProverKey;
+import org.nonos.mesh.proof.Statement;
+import org.nonos.mesh.proof.attached.TrapdoorKey;
+import org.nonos.mesh.proof.chaumpedersen.BoundKey;
+import org.nonos.mesh.proof.chaumpedersen.ChaumPedersen;
+import org.nonos.mesh.proof.chaumpedersen.CommitmentBinding;
+import org.nonos.mesh.proof.receipt.Receipt;
+import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.wire.Hashes;
 
 /** What the host's capsule manager can state through its node, and what the node refuses to state. */
 class HostStatementsIT {
+
+    private static final TrapdoorKey KEY = TrapdoorKey.fromSeed(1);
 
     private static TestMesh mesh;
     private static TestNode publisher;
@@ -58,14 +81,17 @@ class HostStatementsIT {
         assertRefused(host, named(id, "relayed"), 409, ErrorCodes.NOT_DONE);
 
         publisher.client().send(CapsuleApi.remove(id));
-        await().atMost(TestMesh.LIMIT).until(() -> reader.client().send(CapsuleApi.show(id)).holders().contains(TestMesh.address(host)));
+        await().atMost(TestMesh.LIMIT)
+                .until(() -> reader.client().send(CapsuleApi.show(id)).holders().contains(TestMesh.address(host)));
         TestMesh.fetch(reader, id);
         assertThat(host.client().send(named(id, "relayed")).receipt().kind()).isEqualTo("relayed");
     }
 
     @Test
     void aBannedNodeIsNeitherHolderNorRelayAndReportsLowerTrust() throws IOException {
-        try (TestMesh four = TestMesh.of(4).settings("--mesh.routing.path.allow-shortening=true").start()) {
+        try (TestMesh four = TestMesh.of(4)
+                .settings("--mesh.routing.path.allow-shortening=true")
+                .start()) {
             four.awaitLinked();
             TestNode fetcher = four.node(3);
             String banned = TestMesh.address(four.node(1));
@@ -73,24 +99,116 @@ class HostStatementsIT {
             String id = published.capsule().capsuleId();
             four.awaitEverywhere(id, published.receipt().receiptId());
             TestMesh.fetch(four.node(2), id);
-            await().atMost(TestMesh.LIMIT).until(() -> fetcher.client().send(CapsuleApi.show(id)).holders().size() == 2);
+            await().atMost(TestMesh.LIMIT)
+                    .until(() ->
+                            fetcher.client().send(CapsuleApi.show(id)).holders().size() == 2);
 
             fetcher.client().send(PeerApi.ban(banned));
-            await().atMost(TestMesh.LIMIT).until(() -> fetcher.client().list(PeerApi.list())
-                    .anyMatch(it -> it.onionAddress().equals(banned) && it.trust().banned()));
+            await().atMost(TestMesh.LIMIT)
+                    .until(() -> fetcher.client()
+                            .list(PeerApi.list())
+                            .anyMatch(it -> it.onionAddress().equals(banned)
+                                    && it.trust().banned()));
             TransferJson transfer = TestMesh.fetch(fetcher, id);
             assertThat(transfer.holders()).containsExactly(TestMesh.address(four.node(2)));
             assertThat(transfer.legs()).isNotEmpty().noneMatch(leg -> leg.path().contains(banned));
 
             String reported = TestMesh.address(four.node(4));
             assertRefused(fetcher, TrustApi.report(reported, " "), 400, ErrorCodes.BAD_REQUEST);
-            assertThat(fetcher.client().send(TrustApi.report(reported, "It sent a false order.")).tier()).isEqualTo(5);
+            assertThat(fetcher.client()
+                            .send(TrustApi.report(reported, "It sent a false order."))
+                            .tier())
+                    .isEqualTo(5);
             fetcher.restart();
-            await().atMost(TestMesh.LIMIT).ignoreExceptions().until(() -> fetcher.client().send(TrustApi.explain(banned)).banned());
+            await().atMost(TestMesh.LIMIT)
+                    .ignoreExceptions()
+                    .until(() -> fetcher.client().send(TrustApi.explain(banned)).banned());
             assertThat(fetcher.client().send(TrustApi.explain(reported)).tier()).isEqualTo(5);
             fetcher.client().send(TrustApi.withdrawReports(reported));
             assertThat(fetcher.client().send(TrustApi.explain(reported)).tier()).isEqualTo(4);
         }
+    }
+
+    @Test
+    void theHostAttestsARunThatItHasReported() {
+        String id = publish("program");
+        assertRefused(host, named(id, "host-run"), 409, ErrorCodes.NOT_RUN);
+        host.client().send(RunApi.report(id, new RunningReport(id, null)));
+        host.client().send(RunApi.stopCapsule(id));
+        assertRefused(host, named(id, "executed"), 409, ErrorCodes.NOT_RUN);
+        String receipt = host.client().send(named(id, "host-run")).receipt().receiptId();
+
+        mesh.awaitEverywhere(id, receipt);
+        assertThat(reader.client().send(ReceiptApi.show(receipt)).kind()).isEqualTo("host-run");
+        assertRefused(reader, ProofApi.evidence(receipt), 422, ErrorCodes.PROOF_REQUIRED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "The result is 42."})
+    void evidenceIsBoundToOneReceipt(String result) {
+        String id = publish("proved program" + result);
+        String other = publish("other program" + result);
+        for (TestNode node : List.of(host, reader)) {
+            List.of(id, other).forEach(it -> node.client().send(RunApi.report(it, new RunningReport(it, null))));
+        }
+        byte[] content = (host.client().send(ReceiptApi.runStatement(id)).text() + result).getBytes(UTF_8);
+        String unproved =
+                TestMesh.publishCapsule(host, content, "unproved").capsule().capsuleId();
+        assertRefused(host, withEvidence(id, unproved), 422, ErrorCodes.PROOF_REQUIRED);
+        String evidence = host.client()
+                .send(CapsuleApi.withProof(
+                        CapsuleApi.publish(content, "evidence", "1"),
+                        KEY.prove(Hashes.sha256(content)).encode()))
+                .capsule()
+                .capsuleId();
+        assertRefused(host, withEvidence(other, evidence), 422, ErrorCodes.PROOF_REQUIRED);
+        ReceiptJson receipt = host.client().send(withEvidence(id, evidence)).receipt();
+        assertThat(receipt.evidenceId()).isEqualTo(evidence);
+
+        mesh.awaitEverywhere(evidence, receipt.receiptId());
+        Call<CapsuleJson> check = ProofApi.evidence(receipt.receiptId()).query("fetch", true);
+        if (!result.isEmpty()) {
+            assertRefused(reader, check, 409, ErrorCodes.CAPSULE_NOT_HELD);
+            TestMesh.fetch(reader, evidence);
+        }
+        assertThat(reader.client()
+                        .send(CapsuleApi.requiring(check, List.of(KEY.name().toString())))
+                        .capsuleId())
+                .isEqualTo(evidence);
+        assertRefused(
+                reader,
+                CapsuleApi.requiring(
+                        check, List.of(TrapdoorKey.fromSeed(2).name().toString())),
+                422,
+                ErrorCodes.PROOF_REQUIRED);
+
+        String replayed =
+                reader.client().send(ReceiptApi.importReceipt(replay(receipt))).receiptId();
+        assertRefused(reader, ProofApi.evidence(replayed), 422, ErrorCodes.PROOF_REQUIRED);
+    }
+
+    /** Returns a valid receipt in which another node says the same, and names the same evidence. */
+    private static String replay(ReceiptJson original) {
+        Attestation said = Receipt.decode(HexFormat.of().parseHex(original.encoded()))
+                .asOptional()
+                .orElseThrow()
+                .attestation();
+        IdentityKey thief = new IdentityKey(new byte[IdentityKey.SEED_BYTES]);
+        ProverKey key = ProverKey.derive(new byte[32], said.realm());
+        ChaumPedersen system = new ChaumPedersen();
+        Statement statement = system.state(said, thief.nodeId(), key);
+        BoundKey bound = new BoundKey(key, CommitmentBinding.sign(thief, said.realm(), key.commitment()));
+        return HexFormat.of()
+                .formatHex(new Receipt(
+                                system.id(),
+                                said,
+                                statement.publicInputs(),
+                                system.prove(statement, bound, new Random(1)))
+                        .encode());
+    }
+
+    private static Call<MadeReceiptJson> withEvidence(String capsuleId, String evidenceId) {
+        return ReceiptApi.prove(new NewReceiptJson(capsuleId, "host-run", null, evidenceId));
     }
 
     private static Call<MadeReceiptJson> named(String capsuleId, String kind) {
@@ -99,16 +217,20 @@ class HostStatementsIT {
 
     private static String publish(String name) {
         PublishedJson published = TestMesh.publishCapsule(publisher, name.getBytes(UTF_8), name);
-        mesh.awaitEverywhere(published.capsule().capsuleId(), published.receipt().receiptId());
+        mesh.awaitEverywhere(
+                published.capsule().capsuleId(), published.receipt().receiptId());
         return published.capsule().capsuleId();
     }
 
     private static void assertRefused(TestNode node, Call<?> call, int status, String code) {
         assertThatThrownBy(() -> {
-            try (AdminClient client = AdminClient.ofDataFolder(node.folder())) {
-                client.send(call);
-            }
-        }).isInstanceOfSatisfying(AdminException.Refused.class, refused ->
-            assertThat(refused.status() + " " + refused.code()).isEqualTo(status + " " + code));
+                    try (AdminClient client = AdminClient.ofDataFolder(node.folder())) {
+                        client.send(call);
+                    }
+                })
+                .isInstanceOfSatisfying(
+                        AdminException.Refused.class,
+                        refused -> assertThat(refused.status() + " " + refused.code())
+                                .isEqualTo(status + " " + code));
     }
 }

@@ -21,8 +21,6 @@ import org.nonos.mesh.admin.receipt.ReceiptJson;
 @Weight(Weight.WAITING)
 class NoFallbackIT {
 
-    
-
     @Test
     void aMeshThatShrinksToTwoNodesFetchesOnlyWithConsent() throws IOException {
         try (TestMesh mesh = TestMesh.of(5).start()) {
@@ -52,7 +50,7 @@ class NoFallbackIT {
             List<String> capsules = new ArrayList<>();
             // These are more receipts than two cycles have slots.
             for (int number = 0; number < 36; number++) {
- capsules.add(publishFor(member, member, "capsule-" + number));
+                capsules.add(publishFor(member, member, "capsule-" + number));
             }
             await().atMost(TestMesh.LIMIT)
                     .pollInterval(Duration.ofSeconds(1))
@@ -70,11 +68,12 @@ class NoFallbackIT {
             List<AdminException.Refused> refusals = new ArrayList<>();
             for (String capsule : capsules) {
                 try {
-                        assertThat(prove(member, new NewReceiptJson(capsule, "seeded"))
-                                        .prover())
-                                .isEmpty();
-                    } catch (AdminException.Refused refused) {
-                        refusals.add(refused); }
+                    assertThat(prove(member, new NewReceiptJson(capsule, "seeded"))
+                                    .prover())
+                            .isEmpty();
+                } catch (AdminException.Refused refused) {
+                    refusals.add(refused);
+                }
             }
 
             assertThat(refusals).isNotEmpty().allSatisfy(refused -> {

@@ -37,9 +37,12 @@ final class TrustGatewayListener implements GatewayListener {
         }
     }
 
-    @Override public void onBans(Set<NodeId> banned) { core.accept(new TrustInput.BansChanged(banned)); }
+    @Override
+    public void onBans(Set<NodeId> banned) {
+        core.accept(new TrustInput.BansChanged(banned));
+    }
 
- @Override
+    @Override
     public void onDetached() {
         findings.raise(TrustFindings.DETACHED);
         core.accept(new TrustInput.Detached());

@@ -33,7 +33,8 @@ final class TrustProtos {
                         })
                 .setScore(score.score())
                 .setTier(score.tier())
-                .setGranted(score.granted()).setBanned(score.banned())
+                .setGranted(score.granted())
+                .setBanned(score.banned())
                 .build();
     }
 

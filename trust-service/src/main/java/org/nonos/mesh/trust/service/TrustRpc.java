@@ -1,6 +1,4 @@
 package org.nonos.mesh.trust.service;
-import org.nonos.mesh.local.trust.PeerReportRequest;
-import org.nonos.mesh.trust.PeerReport;
 
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -16,6 +14,7 @@ import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.local.trust.BroughtRequest;
 import org.nonos.mesh.local.trust.ExplainRequest;
 import org.nonos.mesh.local.trust.ObserveRequest;
+import org.nonos.mesh.local.trust.PeerReportRequest;
 import org.nonos.mesh.local.trust.PrivateScoreView;
 import org.nonos.mesh.local.trust.RingsView;
 import org.nonos.mesh.local.trust.ScoresResponse;
@@ -26,6 +25,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.Explanation;
 import org.nonos.mesh.trust.Observation;
+import org.nonos.mesh.trust.PeerReport;
 import org.nonos.mesh.trust.TrustInput;
 import org.nonos.mesh.trust.TrustLayerInput;
 import org.nonos.mesh.trust.fee.FeeInput;
@@ -144,10 +144,14 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
 
     @Override
     public void report(PeerReportRequest request, StreamObserver<TrustExplanation> answer) {
-        switch (NodeId.decode(request.getNodeId().toByteArray()).then(node -> PeerReport.check(node, request.getReason()))) {
+        switch (NodeId.decode(request.getNodeId().toByteArray())
+                .then(node -> PeerReport.check(node, request.getReason()))) {
             case Decoded.Refused<PeerReport>(String _, String detail) -> invalid(answer, detail);
             case Decoded.Ok<PeerReport>(PeerReport report) ->
-                this.<Explanation>ask(answer, ask -> new TrustInput.Reported(report, ask), explanation -> complete(answer, TrustProtos.toProto(explanation)));
+                this.<Explanation>ask(
+                        answer,
+                        ask -> new TrustInput.Reported(report, ask),
+                        explanation -> complete(answer, TrustProtos.toProto(explanation)));
         }
     }
 
@@ -156,7 +160,10 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
         switch (NodeId.decode(request.getNodeId().toByteArray())) {
             case Decoded.Refused<NodeId>(String _, String detail) -> invalid(answer, detail);
             case Decoded.Ok<NodeId>(NodeId node) ->
-                this.<NodeId>ask(answer, ask -> new TrustInput.ReportsWithdrawn(node, ask), _ -> complete(answer, Empty.getDefaultInstance()));
+                this.<NodeId>ask(
+                        answer,
+                        ask -> new TrustInput.ReportsWithdrawn(node, ask),
+                        _ -> complete(answer, Empty.getDefaultInstance()));
         }
     }
 

@@ -208,7 +208,9 @@ public class GatewayAutoConfiguration {
     }
 
     @Bean
-    BanStore gatewayBans(IdentityCustody gatewayIdentity, Links gatewayLinks, Attachments gatewayAttachments) { return new BanStore(gatewayIdentity.folder().path(), gatewayLinks, all -> gatewayAttachments.banned(all, gatewayLinks));
+    BanStore gatewayBans(IdentityCustody gatewayIdentity, Links gatewayLinks, Attachments gatewayAttachments) {
+        return new BanStore(
+                gatewayIdentity.folder().path(), gatewayLinks, all -> gatewayAttachments.banned(all, gatewayLinks));
     }
 
     @Bean

@@ -24,4 +24,9 @@ public final class ProofApi {
                 .query("fetch", fetch, false)
                 .timeout(Duration.ofSeconds(75));
     }
+
+    /** Returns a receipt's evidence, once the node has verified its proof and that it is bound to this receipt. */
+    public static Call<CapsuleJson> evidence(String receiptId) {
+        return Call.get(CapsuleJson.class, "receipts/{id}/evidence", receiptId);
+    }
 }

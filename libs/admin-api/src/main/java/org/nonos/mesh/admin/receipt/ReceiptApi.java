@@ -49,4 +49,9 @@ public final class ReceiptApi {
     public static Call<EncodedJson> export(String receiptId) {
         return Call.get(EncodedJson.class, "receipts/{id}/export", receiptId);
     }
+
+    /** Returns the line with which the evidence for the host's run of this capsule must begin. */
+    public static Call<RunStatementJson> runStatement(String capsuleId) {
+        return Call.get(RunStatementJson.class, "capsules/{id}/run-statement", capsuleId);
+    }
 }

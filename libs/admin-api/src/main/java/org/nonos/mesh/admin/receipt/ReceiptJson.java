@@ -7,6 +7,7 @@ import java.util.List;
  *
  * @param prover empty: one of a ring
  * @param slot the one of its prover's slots that it uses; empty with a name
+ * @param evidenceId the capsule that a host run names, or empty; only {@code ProofApi.evidence} checks it
  * @param doesNotProve sentences; empty in a list
  */
 public record ReceiptJson(
@@ -19,6 +20,7 @@ public record ReceiptJson(
         String prover,
         String slot,
         String anchor,
+        String evidenceId,
         String encoded,
         List<String> proves,
         List<String> doesNotProve) {}

@@ -12,7 +12,8 @@ public record ExplanationJson(
         String onionAddress,
         String verdict,
         double score,
-        int tier, boolean banned,
+        int tier,
+        boolean banned,
         List<ClassJson> classes,
         List<String> reasons,
         int issuers) {}

@@ -1,4 +1,5 @@
 package org.nonos.mesh.admin.trust;
+
 import org.jspecify.annotations.Nullable;
 
 /**

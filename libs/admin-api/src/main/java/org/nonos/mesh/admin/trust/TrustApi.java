@@ -1,7 +1,7 @@
 package org.nonos.mesh.admin.trust;
-import org.nonos.mesh.admin.NoContent;
 
 import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.NoContent;
 import org.nonos.mesh.admin.Page;
 import org.nonos.mesh.admin.PagedList;
 
@@ -25,7 +25,7 @@ public final class TrustApi {
         return Call.page(RingJson.class, "rings");
     }
 
-/** Reports that a node has misbehaved, which lowers its trust on this node only. */
+    /** Reports that a node has misbehaved, which lowers its trust on this node only. */
     public static Call<ExplanationJson> report(String node, String reason) {
         return Call.post(ExplanationJson.class, "trust/{node}/reports", node).json(new NewPeerReportJson(reason));
     }

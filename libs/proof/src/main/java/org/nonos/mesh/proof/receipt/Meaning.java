@@ -14,6 +14,10 @@ import org.nonos.mesh.proof.triptych.Triptych;
  */
 public record Meaning(List<String> proves, List<String> doesNotProve) {
 
+    /** Says what a {@link HostRun} does not show, whichever system has proved its receipt. */
+    public static final String OF_HOST_RUN =
+            "That the node saw the run, which its host has reported. Evidence that the receipt names must be checked separately.";
+
     private static final String ATTESTED =
             "attested this capsule's id, the kind, the cycles and the realm, exactly as they are shown here";
     private static final String ONE_SLOT =

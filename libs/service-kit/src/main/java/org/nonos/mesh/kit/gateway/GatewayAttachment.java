@@ -1,5 +1,4 @@
 package org.nonos.mesh.kit.gateway;
-import java.util.stream.Collectors;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.ClientCallStreamObserver;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.gateway.AttachHello;
@@ -251,8 +251,11 @@ public final class GatewayAttachment implements SmartLifecycle {
                         LinkEnd.ofCode(message.getDialFailed().getReason()));
             case CIRCUIT_FRAME -> listener.onCircuitFrame(message.getCircuitFrame());
             case STANCE -> listener.onStance(FeeViews.stance(message.getStance()));
-            case BANS -> listener.onBans(message.getBans().getNodeIdsList().stream().map(GatewayAttachment::node).collect(Collectors.toUnmodifiableSet()));
- case SAVING_TRAFFIC -> listener.onSavingTraffic(message.getSavingTraffic());
+            case BANS ->
+                listener.onBans(message.getBans().getNodeIdsList().stream()
+                        .map(GatewayAttachment::node)
+                        .collect(Collectors.toUnmodifiableSet()));
+            case SAVING_TRAFFIC -> listener.onSavingTraffic(message.getSavingTraffic());
             case FARES -> listener.onFares(FeeViews.count(message.getFares()));
             case MOVED -> listener.onMoved(message.getMoved());
             case CLOCK_OFFSET_MILLIS -> channels.clock().correctBy(message.getClockOffsetMillis());

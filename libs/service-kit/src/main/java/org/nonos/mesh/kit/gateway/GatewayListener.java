@@ -1,6 +1,6 @@
 package org.nonos.mesh.kit.gateway;
-import java.util.Set;
 
+import java.util.Set;
 import org.nonos.mesh.local.gateway.CircuitFrame;
 import org.nonos.mesh.local.gateway.IdentityResponse;
 import org.nonos.mesh.local.gateway.LinkQuality;

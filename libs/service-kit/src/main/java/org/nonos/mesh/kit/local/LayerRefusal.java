@@ -22,6 +22,9 @@ public record LayerRefusal(String code, String sentence, int retryAfterSeconds) 
     /** The state layer refuses with this code a receipt for something that this node has not done. */
     public static final String NOT_DONE = "not-done";
 
+    /** The state layer refuses with this code what it does only for a public capsule. */
+    public static final String CAPSULE_PRIVATE = "capsule-private";
+
     private static final Metadata.Key<String> RETRY_AFTER =
             Metadata.Key.of("mesh-retry-after", Metadata.ASCII_STRING_MARSHALLER);
 

@@ -41,8 +41,8 @@ public sealed interface StateInput {
     /** What trust thinks of a node; the score is from 0 to 1. */
     record TrustChanged(NodeId node, boolean distrusted, double score) implements StateInput {}
 
- /** Gives all nodes that the operator has banned. */
- record BansChanged(Set<NodeId> banned) implements StateInput {}
+    /** Gives all nodes that the operator has banned. */
+    record BansChanged(Set<NodeId> banned) implements StateInput {}
 
     /** What trust's private tally says of a node: for the choice of holders alone. */
     record TallyChanged(PrivateScore score) implements StateInput {}

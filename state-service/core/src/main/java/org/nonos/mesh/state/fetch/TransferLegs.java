@@ -179,14 +179,16 @@ final class TransferLegs {
         return !holders().isEmpty();
     }
 
-    private Set<NodeId> offering() { Set<NodeId> all = new LinkedHashSet<>();
+    private Set<NodeId> offering() {
+        Set<NodeId> all = new LinkedHashSet<>();
         NodeId publisher = manifest.description().publisher();
         if (!parts.catalogue().hasWithdrawn(manifest.capsuleId(), publisher)) {
             all.add(publisher);
         }
         all.addAll(
                 parts.catalogue().offering(manifest.capsuleId(), parts.cycles().current()));
-        return all; }
+        return all;
+    }
 
     Set<NodeId> holders() {
         NodeId publisher = manifest.description().publisher();
@@ -201,7 +203,10 @@ final class TransferLegs {
     }
 
     boolean isExcluded(NodeId node) {
-        return node.equals(parts.self()) || parts.ranking().isBanned(node) || liars.contains(node) || denials.getOrDefault(node, 0) >= MAX_DENIALS;
+        return node.equals(parts.self())
+                || parts.ranking().isBanned(node)
+                || liars.contains(node)
+                || denials.getOrDefault(node, 0) >= MAX_DENIALS;
     }
 
     /** Referrals can name any number of nodes, so a fetch must stop following them before these tables grow too large. */

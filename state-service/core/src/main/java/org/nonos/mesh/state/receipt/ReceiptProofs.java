@@ -1,12 +1,12 @@
 package org.nonos.mesh.state.receipt;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.nonos.mesh.proof.Attestation;
 import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.proof.receipt.HostRun;
 import org.nonos.mesh.proof.receipt.InvalidReason;
 import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.proof.receipt.ReceiptVerifier;
@@ -105,7 +105,7 @@ public final class ReceiptProofs implements ReceiptChecker {
                 receipt.id(),
                 receipt.system().text(),
                 said.kind().wireNumber(),
-                said.kind().name().toLowerCase(Locale.ROOT),
+                HostRun.kindName(said),
                 said.capsule(),
                 said.cycle(),
                 said.expiryCycle(),

@@ -34,7 +34,7 @@ public final class SourceRanking {
     private final Map<NodeId, Integer> shards = new BoundedMap<>(MOST_NODES);
     private final Map<NodeId, PrivateScore> tally = new BoundedMap<>(MOST_NODES);
     private final RandomGenerator random;
- private Set<NodeId> banned = Set.of();
+    private Set<NodeId> banned = Set.of();
 
     private record Lot(NodeId node, boolean distrusted, double number) {}
 
@@ -93,7 +93,9 @@ public final class SourceRanking {
 
     /** A draw by weight without replacement (Efraimidis and Spirakis, 2006); the distrusted come last, and the banned not at all. */
     private List<NodeId> draw(Collection<NodeId> nodes, Predicate<NodeId> distrusted, ToDoubleFunction<NodeId> score) {
-        return nodes.stream().filter(node -> !isBanned(node)).map(node -> new Lot(
+        return nodes.stream()
+                .filter(node -> !isBanned(node))
+                .map(node -> new Lot(
                         node, distrusted.test(node), random.nextExponential() / weight(score.applyAsDouble(node))))
                 .sorted(Comparator.comparing(Lot::distrusted).thenComparingDouble(Lot::number))
                 .map(Lot::node)

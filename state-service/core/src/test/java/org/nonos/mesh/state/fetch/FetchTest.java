@@ -1,10 +1,10 @@
 package org.nonos.mesh.state.fetch;
-import java.util.Set;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.capsule.ShardLayout;

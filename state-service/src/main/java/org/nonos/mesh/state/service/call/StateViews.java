@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.service.call;
 
 import com.google.protobuf.ByteString;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.nonos.mesh.local.state.AttachedProofView;
@@ -19,6 +20,7 @@ import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.proof.ProofSystemId;
 import org.nonos.mesh.proof.PublicBytes;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
+import org.nonos.mesh.proof.receipt.HostRun;
 import org.nonos.mesh.proof.receipt.Meaning;
 import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
@@ -102,6 +104,9 @@ public final class StateViews {
                 .setExpiresCycle(facts.expiresCycle())
                 .setAnchor(bytes(facts.anchor()))
                 .setEncoded(ByteString.copyFrom(facts.encoded()));
+        if (facts.kindName().equals(HostRun.KIND_NAME) && !facts.anchor().equals(Bytes32.ZERO)) {
+            view.setEvidenceId(bytes(facts.anchor())).setAnchor(bytes(Bytes32.ZERO));
+        }
         facts.prover().ifPresent(prover -> view.setProver(bytes(prover)));
         facts.slot().ifPresent(slot -> view.setSlot(bytes(slot)));
         return view.build();
@@ -117,6 +122,8 @@ public final class StateViews {
         return receipt(facts).toBuilder()
                 .addAllProves(meaning.proves())
                 .addAllDoesNotProve(meaning.doesNotProve())
+                .addAllDoesNotProve(
+                        facts.kindName().equals(HostRun.KIND_NAME) ? List.of(Meaning.OF_HOST_RUN) : List.of())
                 .build();
     }
 

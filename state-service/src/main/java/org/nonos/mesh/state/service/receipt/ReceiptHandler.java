@@ -5,13 +5,14 @@ import io.grpc.StatusRuntimeException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.ReceiptVerdict;
 import org.nonos.mesh.local.state.ReceiptView;
 import org.nonos.mesh.proof.ReceiptKind;
-import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.proof.receipt.HostRun;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -46,7 +47,7 @@ public final class ReceiptHandler {
                 .filter(known -> known.name().toLowerCase(Locale.ROOT).equals(kindName))
                 .findFirst()
                 .orElseThrow(() -> Status.INVALID_ARGUMENT
-                        .withDescription("A receipt's kind must be executed, published, relayed or seeded.")
+                        .withDescription("A receipt's kind must be executed, host-run, published, relayed or seeded.")
                         .asRuntimeException());
         CapsuleInfo capsule = core.request(ask -> new StateInput.AskCapsule(capsuleId, ask));
         long uploadedBytes = core.<Long>ask(ask -> new StateInput.AskUploaded(capsuleId, ask));
@@ -54,8 +55,47 @@ public final class ReceiptHandler {
             throw new LayerRefusal(LayerRefusal.NOT_DONE, objection).as(Status.FAILED_PRECONDITION);
         });
         RootsInfo roots = core.ask(StateInput.AskRoots::new);
+        // The manifest names its publisher anyway.
+        Naming chosen = naming == Naming.USUAL && kind == ReceiptKind.PUBLISHED ? Naming.NAMED : naming;
+        return make(() -> receipts.issue(kind, capsuleId, roots.roots().cycle(), roots.anchor(), chosen));
+    }
+
+    /** Names a capsule that begins with this node's statement of that cycle. */
+    public record Evidence(Bytes32 capsuleId, long cycle) {}
+
+    /** Attests a run of the host. A receipt with evidence names this node, as the evidence does. */
+    public MadeReceipt makeHostRun(Bytes32 capsuleId, Optional<Evidence> evidence, Naming naming) {
+        requirePublic(capsuleId);
+        evidence.ifPresent(it -> requirePublic(it.capsuleId()));
+        long now = core.ask(StateInput.AskRoots::new).roots().cycle();
+        long cycle = evidence.map(Evidence::cycle).orElse(now);
+        if (cycle > now || cycle + HostRun.LIFETIME_CYCLES <= now) {
+            throw Status.INVALID_ARGUMENT
+                    .withDescription("The evidence's statement is of cycle " + cycle
+                            + ", but a receipt can now be made only for the cycles "
+                            + Math.max(0, now - HostRun.LIFETIME_CYCLES + 1) + " to " + now
+                            + ". Prove a new statement.")
+                    .asRuntimeException();
+        }
+        return make(() -> receipts.issue(
+                HostRun.wish(capsuleId, cycle, evidence.map(Evidence::capsuleId)),
+                evidence.isPresent() ? Naming.NAMED : naming));
+    }
+
+    private void requirePublic(Bytes32 capsuleId) {
+        if (core.<CapsuleInfo>request(ask -> new StateInput.AskCapsule(capsuleId, ask))
+                .manifest()
+                .isPrivate()) {
+            throw new LayerRefusal(
+                            LayerRefusal.CAPSULE_PRIVATE,
+                            "The capsule is a private release, and a receipt would show its id to all nodes.")
+                    .as(Status.FAILED_PRECONDITION);
+        }
+    }
+
+    private MadeReceipt make(Supplier<Optional<ReceiptFacts>> issue) {
         long began = System.nanoTime();
-        ReceiptFacts made = prove(kind, capsule.manifest(), roots, naming);
+        ReceiptFacts made = prove(issue);
         long micros = (System.nanoTime() - began) / NANOS_PER_MICRO;
         ReceiptFacts kept = keep(made);
         return MadeReceipt.newBuilder()
@@ -85,12 +125,9 @@ public final class ReceiptHandler {
                 .as(Status.RESOURCE_EXHAUSTED);
     }
 
-    private ReceiptFacts prove(ReceiptKind kind, Manifest manifest, RootsInfo roots, Naming asked) {
-        boolean own = manifest.description().publisher().equals(self);
-        // The manifest names its publisher anyway.
-        Naming naming = asked == Naming.USUAL && own && kind == ReceiptKind.PUBLISHED ? Naming.NAMED : asked;
+    private ReceiptFacts prove(Supplier<Optional<ReceiptFacts>> issue) {
         try {
-            return receipts.issue(kind, manifest.capsuleId(), roots.roots().cycle(), roots.anchor(), naming)
+            return issue.get()
                     .orElseThrow(() -> Status.FAILED_PRECONDITION
                             .withDescription("This node cannot make receipts"
                                     + receipts.problem().map(why -> ": " + why).orElse(" yet."))

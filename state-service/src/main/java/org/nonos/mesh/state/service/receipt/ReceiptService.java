@@ -12,6 +12,7 @@ import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.proof.bls.Bls12381;
 import org.nonos.mesh.proof.chaumpedersen.ChaumPedersen;
 import org.nonos.mesh.proof.circuit.MembershipTree;
+import org.nonos.mesh.proof.receipt.HostRun;
 import org.nonos.mesh.proof.receipt.Issue;
 import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.proof.receipt.ReceiptIssuer;
@@ -62,7 +63,7 @@ public final class ReceiptService {
     public ReceiptService(
             MeshProperties mesh, long lifetimeCycles, RingTable rings, MemberProofs members, SlotStore slots) {
         this.realm = RealmTag.of(mesh.meshRealm());
-        this.lifetimeCycles = lifetimeCycles;
+        this.lifetimeCycles = HostRun.ordinaryLifetime(lifetimeCycles);
         this.rings = rings;
         this.members = members;
         this.slots = slots;
@@ -127,13 +128,17 @@ public final class ReceiptService {
      *
      * @throws NotAnonymousException if the receipt should be anonymous, and cannot be just now
      */
-    synchronized Optional<ReceiptFacts> issue(
-            ReceiptKind kind, Bytes32 capsuleId, long cycle, Bytes32 anchor, Naming naming) {
+    Optional<ReceiptFacts> issue(ReceiptKind kind, Bytes32 capsuleId, long cycle, Bytes32 anchor, Naming naming) {
+        return issue(new Wish(kind, capsuleId, cycle, lifetimeCycles, anchor), naming);
+    }
+
+    /** Does the same for a receipt whose lifetime the caller chooses. */
+    synchronized Optional<ReceiptFacts> issue(Wish wish, Naming naming) {
         ReceiptIssuer ready = issuer;
         if (ready == null || proofs == null) {
             return Optional.empty();
         }
-        Wish wish = new Wish(kind, capsuleId, cycle, lifetimeCycles, anchor);
+
         Receipt receipt = naming == Naming.NAMED
                 ? ready.issueNamed(wish)
                 : anonymous(ready, wish).orElseGet(() -> outsideRings(ready, wish, naming));

@@ -58,6 +58,7 @@ import org.nonos.mesh.local.state.TransferRequest;
 import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.local.state.TransfersResponse;
 import org.nonos.mesh.local.state.UploadedView;
+import org.nonos.mesh.proof.receipt.HostRun;
 import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.capsule.Holder;
@@ -76,6 +77,7 @@ import org.nonos.mesh.state.receipt.ReceiptFacts;
 import org.nonos.mesh.state.service.call.CoreCalls;
 import org.nonos.mesh.state.service.call.StateViews;
 import org.nonos.mesh.state.service.receipt.Naming;
+import org.nonos.mesh.state.service.receipt.ReceiptHandler;
 import org.nonos.mesh.state.service.runtime.StateEngine;
 import org.nonos.mesh.state.service.runtime.StateRuntime;
 import org.nonos.mesh.state.service.storage.ContentRoom;
@@ -412,7 +414,16 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     public void makeReceipt(MakeReceiptRequest request, StreamObserver<MadeReceipt> answer) {
         Naming naming =
                 !request.hasAnonymous() ? Naming.USUAL : request.getAnonymous() ? Naming.ANONYMOUS : Naming.NAMED;
-        reply(answer, () -> runtime.engine().receipts().make(id(request.getCapsuleId()), request.getKind(), naming));
+        reply(answer, () -> {
+            ReceiptHandler receipts = runtime.engine().receipts();
+            Bytes32 capsuleId = id(request.getCapsuleId());
+            Optional<ReceiptHandler.Evidence> evidence = Optional.of(request.getEvidence())
+                    .filter(_ -> request.hasEvidence())
+                    .map(it -> new ReceiptHandler.Evidence(id(it.getCapsuleId()), it.getCycle()));
+            return request.getKind().equals(HostRun.KIND_NAME)
+                    ? receipts.makeHostRun(capsuleId, evidence, naming)
+                    : receipts.make(capsuleId, request.getKind(), naming);
+        });
     }
 
     @Override

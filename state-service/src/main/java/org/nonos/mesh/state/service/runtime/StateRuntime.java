@@ -68,7 +68,7 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
     private final StateGauges gauges;
     private volatile @Nullable StateEngine engine;
     private boolean starting;
- private Set<NodeId> banned = Set.of();
+    private Set<NodeId> banned = Set.of();
     private volatile boolean closed;
 
     public StateRuntime(
@@ -175,7 +175,7 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
             }
             engine = fresh.start();
             fresh.tell(new StateInput.BansChanged(banned));
- links.forEach(peer -> fresh.tell(new StateInput.LinkUp(peer)));
+            links.forEach(peer -> fresh.tell(new StateInput.LinkUp(peer)));
         }
         findings.waitingForGateway(false);
         LOG.info("state layer of {} is up", self.shortName());

@@ -1,12 +1,11 @@
 package org.nonos.mesh.gateway.service.attach;
-import org.nonos.mesh.local.gateway.BannedNodes;
-import java.util.Set;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +15,7 @@ import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.LinkListener;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.kit.gateway.FeeViews;
+import org.nonos.mesh.local.gateway.BannedNodes;
 import org.nonos.mesh.local.gateway.CircuitFrame;
 import org.nonos.mesh.local.gateway.DatagramIn;
 import org.nonos.mesh.local.gateway.DialFailed;
@@ -39,7 +39,7 @@ public final class Attachments implements LinkListener {
     private volatile long clockOffsetMillis;
     private volatile boolean savingTraffic;
     private volatile @Nullable LayerDown stance;
- private volatile @Nullable LayerDown bans;
+    private volatile @Nullable LayerDown bans;
     private volatile Consumer<ForwardingInput> plane = _ -> {};
 
     private final Runnable layerIsBack;
@@ -54,7 +54,7 @@ public final class Attachments implements LinkListener {
     void attach(Layer layer, LayerSubscription<LayerDown> attachment, IdentityView identity, Links links) {
         layerIsBack.run();
         links.snapshot(standing -> {
- Optional.ofNullable(bans).ifPresent(attachment::must);
+            Optional.ofNullable(bans).ifPresent(attachment::must);
             attachment.must(LayerDown.newBuilder()
                     .setWelcome(Welcome.newBuilder()
                             .setIdentity(identity.response())
@@ -199,7 +199,10 @@ public final class Attachments implements LinkListener {
 
     /** Tells the layers, and those that attach later, whom the operator has banned. */
     public void banned(Set<NodeId> nodes, Links links) {
-        LayerDown all = LayerDown.newBuilder().setBans(BannedNodes.newBuilder().addAllNodeIds(nodes.stream().map(LinkViews::bytes).toList())).build();
+        LayerDown all = LayerDown.newBuilder()
+                .setBans(BannedNodes.newBuilder()
+                        .addAllNodeIds(nodes.stream().map(LinkViews::bytes).toList()))
+                .build();
         links.snapshot(_ -> {
             bans = all;
             toAll(all);

@@ -1,9 +1,9 @@
 package org.nonos.mesh.gateway.service.call;
-import java.util.Optional;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import java.util.Optional;
 import java.util.function.Function;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.kit.local.LayerRefusal;
@@ -116,11 +116,15 @@ public final class CallFailure extends RuntimeException {
     /** Returns nothing for a code that only the layers use among themselves. */
     private static Optional<CallFailure> ofRefusal(LayerRefusal refusal) {
         String sentence = refusal.sentence();
-        return Optional.ofNullable(switch (refusal.code()) {
-            case LayerRefusal.NOT_ANONYMOUS -> new CallFailure(Kind.TOO_SOON, ErrorCodes.RECEIPT_NOT_ANONYMOUS, sentence, refusal.retryAfterSeconds());
-            case LayerRefusal.NOT_DONE -> conflict(ErrorCodes.NOT_DONE, sentence);
-            default -> null;
-        });
+        return Optional.ofNullable(
+                switch (refusal.code()) {
+                    case LayerRefusal.NOT_ANONYMOUS ->
+                        new CallFailure(
+                                Kind.TOO_SOON, ErrorCodes.RECEIPT_NOT_ANONYMOUS, sentence, refusal.retryAfterSeconds());
+                    case LayerRefusal.NOT_DONE -> conflict(ErrorCodes.NOT_DONE, sentence);
+                    case LayerRefusal.CAPSULE_PRIVATE -> conflict(ErrorCodes.CAPSULE_PRIVATE, sentence);
+                    default -> null;
+                });
     }
 
     private static CallFailure ofStatus(Status status) {

@@ -1,5 +1,4 @@
 package org.nonos.mesh.gateway.service.link;
-import java.util.function.Consumer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
@@ -23,7 +23,7 @@ public final class BanStore {
 
     private final Path file;
     private final Links links;
- private final Consumer<Set<NodeId>> layers;
+    private final Consumer<Set<NodeId>> layers;
     private Set<NodeId> banned = new TreeSet<>();
 
     /**
@@ -45,7 +45,7 @@ public final class BanStore {
             throw DataFolder.unusable(file + " cannot be read", e, file);
         }
         links.admission().bannedByOperator(banned);
- layers.accept(banned);
+        layers.accept(banned);
     }
 
     private OperatorError damaged() {
@@ -86,6 +86,6 @@ public final class BanStore {
                         .getBytes(UTF_8));
         banned = next;
         links.admission().bannedByOperator(next);
- layers.accept(next);
+        layers.accept(next);
     }
 }

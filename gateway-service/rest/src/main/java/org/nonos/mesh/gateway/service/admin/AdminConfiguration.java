@@ -14,6 +14,7 @@ import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
+import org.nonos.mesh.gateway.service.proof.EvidenceGuard;
 import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.gateway.service.proof.ProofProperties;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard;
@@ -21,6 +22,7 @@ import org.nonos.mesh.gateway.service.web.AdminToken;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.local.LocalProperties;
+import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -67,6 +69,15 @@ public class AdminConfiguration {
     @Bean
     RequirementGuard gatewayRequirementGuard(LayerCalls layers, ProofPolicy policy) {
         return new RequirementGuard(layers, policy);
+    }
+
+    @Bean
+    EvidenceGuard gatewayEvidenceGuard(
+            RequirementGuard requirements, MeshProperties mesh, IdentityCustody gatewayIdentity) {
+        return new EvidenceGuard(
+                requirements,
+                RealmTag.of(mesh.meshRealm()),
+                gatewayIdentity.key().nodeId());
     }
 
     @Bean

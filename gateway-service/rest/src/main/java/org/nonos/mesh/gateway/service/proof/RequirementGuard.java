@@ -41,7 +41,7 @@ public record RequirementGuard(LayerCalls layers, ProofPolicy policy) {
                 .then();
     }
 
-    private Mono<CapsuleView> find(ByteString id, Lookup lookup) {
+    Mono<CapsuleView> find(ByteString id, Lookup lookup) {
         return lookup == Lookup.NONE
                 ? layers.state(
                         StateGrpc.StateStub::capsule,
@@ -57,7 +57,7 @@ public record RequirementGuard(LayerCalls layers, ProofPolicy policy) {
     }
 
     /** An unset variable in a script must not switch the check off, so an empty value is refused. */
-    private static ProofRequirement parse(List<String> names) {
+    static ProofRequirement parse(List<String> names) {
         if (names.isEmpty()) {
             throw CallFailure.badRequest(
                     ErrorCodes.BAD_REQUIREMENT, "require is empty; name a key or program, or leave it out.");

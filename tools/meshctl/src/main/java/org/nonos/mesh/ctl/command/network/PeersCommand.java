@@ -102,7 +102,8 @@ public final class PeersCommand implements Callable<Integer> {
     @Command(
             name = "ban",
             mixinStandardHelpOptions = true,
-            description = "Bans a node, which is then neither connected nor used as a relay or a holder. The ban remains in force after a restart.")
+            description =
+                    "Bans a node, which is then neither connected nor used as a relay or a holder. The ban remains in force after a restart.")
     int ban(@Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = NODE) String other) {
         return node.changeNode("banned", other, PeerApi::ban);
     }

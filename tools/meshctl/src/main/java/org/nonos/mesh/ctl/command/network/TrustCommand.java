@@ -87,7 +87,10 @@ public final class TrustCommand implements Callable<Integer> {
 
     private static String[] row(ScoreJson score, NodeNames names) {
         return new String[] {
-            names.of(score.onionAddress()), score.banned() ? "banned" : score.verdict(), number(score.score()), String.valueOf(score.tier())
+            names.of(score.onionAddress()),
+            score.banned() ? "banned" : score.verdict(),
+            number(score.score()),
+            String.valueOf(score.tier())
         };
     }
 

@@ -1,7 +1,6 @@
 package org.nonos.mesh.ctl.command.proof;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -9,6 +8,7 @@ import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.proof.Attestation;
 import org.nonos.mesh.proof.bls.Bls12381;
 import org.nonos.mesh.proof.export.ReceiptExport;
+import org.nonos.mesh.proof.receipt.HostRun;
 import org.nonos.mesh.proof.receipt.InvalidReason;
 import org.nonos.mesh.proof.receipt.Verdict;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -37,7 +37,7 @@ final class OfflineVerification {
             return ExitCode.FAILED;
         }
         Attestation said = export.receipt().attestation();
-        String kind = said.kind().name().toLowerCase(Locale.ROOT);
+        String kind = HostRun.kindName(said);
         List<String> provers = export.possibleProvers().stream()
                 .map(it -> it.onionAddress().text())
                 .toList();
@@ -47,6 +47,7 @@ final class OfflineVerification {
                 .put("system", export.receipt().system().text())
                 .put("capsuleId", said.capsule().hex())
                 .put("kind", kind)
+                .put("evidenceId", HostRun.evidenceOf(said).map(Bytes32::hex).orElse(""))
                 .put("cycle", said.cycle())
                 .put("expiresCycle", said.expiryCycle());
         provers.forEach(json.putArray("possibleProvers")::add);
@@ -55,6 +56,8 @@ final class OfflineVerification {
             System.out.println("receipt   " + export.receipt().id().hex());
             System.out.println(
                     "kind      " + kind + ", capsule " + said.capsule().hex());
+            HostRun.evidenceOf(said)
+                    .ifPresent(id -> System.out.println("evidence  capsule " + id.hex() + ", not checked offline"));
             System.out.println("cycles    " + said.cycle() + " to " + said.expiryCycle()
                     + ", as its maker states; realm tag " + said.realm());
             System.out.println("made by   " + String.join("\n     or   ", provers));

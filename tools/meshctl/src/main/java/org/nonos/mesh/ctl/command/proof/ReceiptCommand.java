@@ -70,7 +70,7 @@ public final class ReceiptCommand {
                 required = true,
                 paramLabel = "KIND",
                 description =
-                        "What this node attests that it did with the capsule: executed, published, relayed or seeded.")
+                        "What this node attests that it did with the capsule: executed, host-run, published, relayed or seeded.")
         String kind = "";
 
         @Option(names = "--named", description = "Create a receipt that names this node, even if it belongs to a ring.")
@@ -312,6 +312,9 @@ public final class ReceiptCommand {
                 + Sizes.brief(receipt.capsuleId()) + ", cycle "
                 + receipt.cycle() + " to "
                 + receipt.expiresCycle());
+        if (!receipt.evidenceId().isEmpty()) {
+            System.out.println("evidence  capsule " + receipt.evidenceId());
+        }
         System.out.println("system    " + receipt.system());
         System.out.println("made by   " + (prover.isEmpty() ? "an anonymous member of a ring" : prover));
         receipt.proves().forEach(sentence -> System.out.println("proves    " + sentence));

@@ -99,6 +99,11 @@ public class RuntimeConfiguration {
     }
 
     @Bean
+    HostRuns gatewayHostRuns(CapsuleClient capsules, RunningTree tree) {
+        return new HostRuns(capsules, tree);
+    }
+
+    @Bean
     SiteServer gatewaySiteServer(MeterRegistry registry) {
         return new SiteServer(Counter.builder("mesh.gateway.capsule.requests")
                 .description("Requests to sites and web capsules")

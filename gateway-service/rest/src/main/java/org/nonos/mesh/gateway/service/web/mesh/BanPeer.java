@@ -1,5 +1,4 @@
 package org.nonos.mesh.gateway.service.web.mesh;
-import org.nonos.mesh.gateway.service.web.ThisNode;
 
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -7,19 +6,23 @@ import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
+import org.nonos.mesh.gateway.service.web.ThisNode;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "[Bans](../spec/trust.md#bans-and-reports) a node, even across restarts. This node refuses all connections with it, and uses it neither as a relay nor as a holder.")
+@ApiEndpoint(
+        summary =
+                "[Bans](../spec/trust.md#bans-and-reports) a node, even across restarts. This node refuses all connections with it, and uses it neither as a relay nor as a holder.")
 final class BanPeer {
 
     private final BanStore bans;
- private final ThisNode self;
+    private final ThisNode self;
 
-    BanPeer(BanStore bans, ThisNode self) { this.self = self;
+    BanPeer(BanStore bans, ThisNode self) {
+        this.self = self;
         this.bans = bans;
     }
 

@@ -21,6 +21,7 @@ public final class ReceiptMapper {
                 Params.onion(receipt.getProver()),
                 Params.hex(receipt.getSlot()),
                 Params.hex(receipt.getAnchor()),
+                Params.hex(receipt.getEvidenceId()),
                 Params.hex(receipt.getEncoded()),
                 receipt.getProvesList(),
                 receipt.getDoesNotProveList());

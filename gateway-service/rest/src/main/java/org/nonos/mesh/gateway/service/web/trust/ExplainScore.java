@@ -42,7 +42,8 @@ final class ExplainScore {
                 onionAddress,
                 TrustMapper.word(explained.getScore()),
                 explained.getScore().getScore(),
-                explained.getScore().getTier(), explained.getScore().getBanned(),
+                explained.getScore().getTier(),
+                explained.getScore().getBanned(),
                 explained.getClassesList().stream().map(ExplainScore::toClass).toList(),
                 List.copyOf(explained.getReasonsList()),
                 explained.getIssuers());

@@ -25,7 +25,11 @@ final class ListScores {
 
     static ScoreJson toScore(TrustScore score) {
         return new ScoreJson(
-                Params.onion(score.getNodeId()), TrustMapper.word(score), score.getScore(), score.getTier(), score.getBanned());
+                Params.onion(score.getNodeId()),
+                TrustMapper.word(score),
+                score.getScore(),
+                score.getTier(),
+                score.getBanned());
     }
 
     @GetMapping("/trust")

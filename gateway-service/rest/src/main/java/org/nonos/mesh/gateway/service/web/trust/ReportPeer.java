@@ -1,25 +1,28 @@
 package org.nonos.mesh.gateway.service.web.trust;
-import org.nonos.mesh.local.trust.PeerReportRequest;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.nonos.mesh.local.trust.TrustGrpc;
-import org.nonos.mesh.gateway.service.call.CallFailure;
-import org.nonos.mesh.admin.ErrorCodes;
+
+import com.google.protobuf.ByteString;
 import java.util.Objects;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.trust.ExplanationJson;
+import org.nonos.mesh.admin.trust.NewPeerReportJson;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.ThisNode;
+import org.nonos.mesh.local.trust.PeerReportRequest;
+import org.nonos.mesh.local.trust.TrustGrpc;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
-import org.nonos.mesh.gateway.service.call.LayerCalls;
-import org.springframework.http.HttpStatus;
-import org.nonos.mesh.admin.trust.NewPeerReportJson;
-import org.nonos.mesh.admin.trust.ExplanationJson;
-import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.gateway.service.web.ThisNode;
-import com.google.protobuf.ByteString;
-import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "[Reports](../spec/trust.md#bans-and-reports) that a node has misbehaved, which lowers its trust on this node only. Three reports make it distrusted.")
+@ApiEndpoint(
+        summary =
+                "[Reports](../spec/trust.md#bans-and-reports) that a node has misbehaved, which lowers its trust on this node only. Three reports make it distrusted.")
 record ReportPeer(LayerCalls layers, ThisNode self) {
 
     @PostMapping("/trust/{node}/reports")

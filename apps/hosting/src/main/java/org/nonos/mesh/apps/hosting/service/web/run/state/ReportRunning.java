@@ -2,6 +2,7 @@ package org.nonos.mesh.apps.hosting.service.web.run.state;
 
 import java.util.Objects;
 import org.nonos.mesh.admin.run.RunningReport;
+import org.nonos.mesh.apps.hosting.service.runtime.HostRuns;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -15,13 +16,15 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "Records that an external runtime is running this capsule. Such a report cannot be used"
-                + " for a receipt.")
+        summary = "Records that an external runtime is running this capsule. The host can then attest"
+                + " the run with a receipt of the kind `host-run`.")
 final class ReportRunning {
 
     private final LayerCalls layers;
+    private final HostRuns runs;
 
-    ReportRunning(LayerCalls layers) {
+    ReportRunning(LayerCalls layers, HostRuns runs) {
+        this.runs = runs;
         this.layers = layers;
     }
 
@@ -35,6 +38,7 @@ final class ReportRunning {
                 .setSinceMillis(since != null && since > 0 ? since : System.currentTimeMillis())
                 .build();
         return layers.state(StateGrpc.StateStub::reportRunning, running, LayerCalls.LONG)
+                .doOnNext(_ -> runs.reported(Params.capsule(id)))
                 .then();
     }
 }

@@ -1,0 +1,46 @@
+package org.nonos.mesh.apps.hosting.service.runtime;
+
+import java.util.Collections;
+import java.util.Set;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.feature.ReceiptCheck;
+import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.proof.receipt.HostRun;
+import org.nonos.mesh.protocol.bound.NewestMap;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/** Knows which capsules the host has reported as running, since only those runs can be attested. A proof may be ready only after its run has ended. */
+public final class HostRuns implements ReceiptCheck {
+
+    private static final int MAX_REMEMBERED = 4_096;
+
+    private final CapsuleClient capsules;
+    private final RunningTree tree;
+    private final Set<Bytes32> reported =
+            Collections.synchronizedSet(Collections.newSetFromMap(new NewestMap<>(MAX_REMEMBERED)));
+
+    HostRuns(CapsuleClient capsules, RunningTree tree) {
+        this.capsules = capsules;
+        this.tree = tree;
+    }
+
+    public void reported(Bytes32 capsuleId) {
+        reported.add(capsuleId);
+    }
+
+    @Override
+    public void require(String kind, Bytes32 capsuleId) {
+        if (kind.equals(HostRun.KIND_NAME) && !reported.contains(capsuleId) && !isReportedNow(capsuleId)) {
+            throw CallFailure.conflict(
+                    ErrorCodes.NOT_RUN,
+                    "The host has not reported that it runs this capsule. Report it with PUT /runtime/capsules/{id} first.");
+        }
+    }
+
+    /** A report outlasts a restart of the node. */
+    private boolean isReportedNow(Bytes32 capsuleId) {
+        return capsules.state().running(Empty.getDefaultInstance()).getCapsulesList().stream()
+                .anyMatch(entry -> CapsuleClient.id(entry.getCapsuleId()).equals(capsuleId) && !tree.isOwn(entry));
+    }
+}
