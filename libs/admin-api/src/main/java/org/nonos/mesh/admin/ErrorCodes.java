@@ -344,6 +344,8 @@ public final class ErrorCodes {
 
     /** 403: the token can only publish under its label. */
     public static final String PUBLISH_ONLY_TOKEN = "publish-only-token";
+    /** 403: the token can only do what a capsule manager needs. */
+    public static final String MANAGER_ONLY_TOKEN = "manager-only-token";
 
     private ErrorCodes() {}
 }

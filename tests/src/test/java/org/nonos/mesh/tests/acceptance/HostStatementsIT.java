@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -20,6 +25,7 @@ import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.FetchOptions;
 import org.nonos.mesh.admin.capsule.ProofApi;
 import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.admin.capsule.TransferJson;
@@ -30,6 +36,7 @@ import org.nonos.mesh.admin.receipt.ReceiptApi;
 import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.admin.run.RunApi;
 import org.nonos.mesh.admin.run.RunningReport;
+import org.nonos.mesh.admin.token.PublishTokenApi;
 import org.nonos.mesh.admin.trust.TrustApi;
 import org.nonos.mesh.proof.Attestation;
 import org.nonos.mesh.proof.ProverKey;
@@ -141,6 +148,51 @@ class HostStatementsIT {
         mesh.awaitEverywhere(id, receipt);
         assertThat(reader.client().send(ReceiptApi.show(receipt)).kind()).isEqualTo("host-run");
         assertRefused(reader, ProofApi.evidence(receipt), 422, ErrorCodes.PROOF_REQUIRED);
+    }
+
+    @Test
+    void aManagerTokenDoesItsJobAndSeesNoSecrets() throws IOException {
+        String secret =
+                host.mesh("rollout", "token", "create", "--manager").done().strip();
+        String id = publish("managed");
+        try (AdminClient manager = new AdminClient(
+                URI.create(Files.readString(host.folder().resolve("gateway/admin-url"))
+                        .strip()),
+                secret)) {
+            manager.send(CapsuleApi.fetch(id, FetchOptions.DEFAULT));
+            manager.send(RunApi.report(id, new RunningReport(id, null)));
+            ReceiptJson receipt = manager.send(named(id, "host-run")).receipt();
+            assertThat(manager.send(ReceiptApi.verify(receipt.encoded())).valid())
+                    .isTrue();
+            manager.send(RunApi.stopCapsule(id));
+            assertThat(manager.list(RunApi.running()))
+                    .noneMatch(it -> it.capsuleId().equals(id));
+            manager.send(CapsuleApi.publish(new byte[1], "by the manager", "1"));
+
+            assertThatThrownBy(() -> manager.send(PublishTokenApi.list())).hasMessageContaining("admin-token");
+            assertThatThrownBy(() -> manager.send(CapsuleApi.remove(id))).hasMessageContaining("manager token");
+
+            host.client().send(RunApi.serve(site(), "", true));
+            String served = manager.list(RunApi.running())
+                    .filter(it -> !it.reported())
+                    .findFirst()
+                    .orElseThrow()
+                    .capsuleId();
+            assertThatThrownBy(() -> manager.send(RunApi.stopCapsule(served)))
+                    .isInstanceOf(AdminException.Refused.class);
+            assertThat(manager.send(RunApi.running(served)).reported()).isFalse();
+        }
+    }
+
+    private static String site() throws IOException {
+        ByteArrayOutputStream site = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(site)) {
+            zip.putNextEntry(new ZipEntry("index.html"));
+            zip.write('a');
+        }
+        return TestMesh.publishCapsule(host, site.toByteArray(), "site")
+                .capsule()
+                .capsuleId();
     }
 
     @ParameterizedTest

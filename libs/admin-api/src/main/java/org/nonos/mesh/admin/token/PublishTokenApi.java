@@ -4,7 +4,7 @@ import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.NoContent;
 import org.nonos.mesh.admin.Page;
 
-/** These calls manage the tokens that can publish under one label. All of them need the admin token. */
+/** These calls manage the tokens with limited rights. All of them need the admin token. */
 public final class PublishTokenApi {
 
     private PublishTokenApi() {}
@@ -13,6 +13,13 @@ public final class PublishTokenApi {
     public static Call<CreatedTokenJson> create(String label, String description) {
         return Call.post(CreatedTokenJson.class, "publish-tokens")
                 .query("label", label)
+                .query("description", description, "");
+    }
+
+    /** Creates a token for a program that runs capsules beside the node. The description may be empty. */
+    public static Call<CreatedTokenJson> createForManager(String description) {
+        return Call.post(CreatedTokenJson.class, "publish-tokens")
+                .query("scope", PublishTokenJson.MANAGER)
                 .query("description", description, "");
     }
 

@@ -1,9 +1,17 @@
 package org.nonos.mesh.admin.token;
 
 /**
- * Describes a token that can publish under one label, without its secret.
+ * Describes a token with limited rights, without its secret.
  *
- * @param label is written {@code LABEL.ZONE}
+ * @param scope is {@value #PUBLISH} or {@value #MANAGER}
+ * @param label is written {@code LABEL.ZONE}, and is empty for a manager
  * @param description is the operator's note, and may be empty
  */
-public record PublishTokenJson(String tokenId, String label, String description, long createdAtMillis) {}
+public record PublishTokenJson(String tokenId, String scope, String label, String description, long createdAtMillis) {
+
+    /** The token can publish under its label. */
+    public static final String PUBLISH = "publish";
+
+    /** The token can do what a program needs that runs capsules beside the node. */
+    public static final String MANAGER = "manager";
+}

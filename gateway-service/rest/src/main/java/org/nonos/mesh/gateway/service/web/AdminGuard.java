@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.token.PublishTokenJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.kit.http.AllowedHosts;
 import org.springframework.core.Ordered;
@@ -27,9 +28,6 @@ import reactor.core.publisher.Mono;
  * rebinding) gets nowhere, and the cookie when another origin's page made the request.
  */
 public final class AdminGuard implements WebFilter, Ordered {
-
-    /** The attribute that says whether a request has shown the admin token. */
-    static final String IS_ADMIN = "mesh.is-admin";
 
     private static final Set<HttpMethod> SAFE = Set.of(HttpMethod.GET, HttpMethod.HEAD);
     // Both name what is let through, since paths have other spellings: /%61pi is /api to the router.
@@ -92,30 +90,39 @@ public final class AdminGuard implements WebFilter, Ordered {
         if (isOpen(path) || !needsToken(path)) {
             return chain.filter(exchange);
         }
-        Optional<PublishTokens.Valid> publisher = bearer(request).flatMap(publishTokens::find);
-        if (publisher.isPresent()) {
-            return filterPublisher(publisher.get(), exchange, chain);
+        Optional<PublishTokens.Valid> scoped = bearer(request).flatMap(publishTokens::find);
+        if (scoped.isPresent()) {
+            return filterScoped(scoped.get(), exchange, chain);
         }
         CallFailure refusal = judge(exchange);
         return refusal == null ? chain.filter(exchange) : refuse(exchange, refusal);
     }
 
     /** An upload can last for hours, so a revocation also ends the requests that have already begun. */
-    private Mono<Void> filterPublisher(
-            PublishTokens.Valid publisher, ServerWebExchange exchange, WebFilterChain chain) {
-        String label = publisher.token().label();
-        exchange.getResponse().getHeaders().set(ACCESS_HEADER, "publish");
-        if (!PublishScope.admit(exchange.getRequest(), publisher.token())) {
+    private Mono<Void> filterScoped(PublishTokens.Valid scoped, ServerWebExchange exchange, WebFilterChain chain) {
+        PublishTokenJson shown = scoped.token();
+        exchange.getResponse().getHeaders().set(ACCESS_HEADER, shown.scope());
+        if (shown.scope().equals(PublishTokenJson.MANAGER)) {
+            if (!ManagerScope.admits(exchange.getRequest())) {
+                return refuse(
+                        exchange,
+                        new CallFailure(
+                                CallFailure.Kind.FORBIDDEN,
+                                ErrorCodes.MANAGER_ONLY_TOKEN,
+                                "A manager token may not make this call. Use the token in the file admin-token."));
+            }
+        } else if (!PublishScope.admit(exchange.getRequest(), shown)) {
             return refuse(
                     exchange,
                     new CallFailure(
                             CallFailure.Kind.FORBIDDEN,
                             ErrorCodes.PUBLISH_ONLY_TOKEN,
-                            "This token can only publish with --as " + label
+                            "This token can only publish with --as " + shown.label()
                                     + ", undo its own release, and read that label's status. Anything else needs the token in the file admin-token."));
         }
+        Caller.markToken(exchange, shown.tokenId());
         return Mono.firstWithSignal(
-                publisher.whenRevoked().then(Mono.error(AdminGuard::unauthorised)), chain.filter(exchange));
+                scoped.whenRevoked().then(Mono.error(AdminGuard::unauthorised)), chain.filter(exchange));
     }
 
     private Mono<Void> refuse(ServerWebExchange exchange, CallFailure refusal) {
@@ -153,7 +160,9 @@ public final class AdminGuard implements WebFilter, Ordered {
         if (!token.mayRead(shown)) {
             return unauthorised();
         }
-        exchange.getAttributes().put(IS_ADMIN, token.matches(shown));
+        if (token.matches(shown)) {
+            Caller.markOperator(exchange);
+        }
         exchange.getResponse().getHeaders().set(ACCESS_HEADER, token.matches(shown) ? "admin" : "read-only");
         if (!token.matches(shown) && !onlyLooks(request)) {
             return new CallFailure(
@@ -183,7 +192,7 @@ public final class AdminGuard implements WebFilter, Ordered {
     }
 
     /** A read with {@code fetch} builds circuits and may pay fares. */
-    private static boolean onlyLooks(ServerHttpRequest request) {
+    static boolean onlyLooks(ServerHttpRequest request) {
         return SAFE.contains(request.getMethod())
                 && request.getQueryParams().getOrDefault("fetch", List.of()).stream()
                         .allMatch("false"::equals);

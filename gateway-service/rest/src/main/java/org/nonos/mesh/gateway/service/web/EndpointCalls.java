@@ -30,7 +30,7 @@ final class EndpointCalls extends RequestMappingHandlerAdapter {
         if (annotation != null
                 && annotation.adminOnly()
                 && !PublishScope.limits(exchange.getRequest())
-                && !exchange.getAttributeOrDefault(AdminGuard.IS_ADMIN, false)) {
+                && !Caller.isOperator(exchange.getRequest())) {
             throw new CallFailure(
                     CallFailure.Kind.FORBIDDEN,
                     ErrorCodes.READ_ONLY_TOKEN,

@@ -24,7 +24,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Stores the tokens that can publish under one label. A token has 192 random bits, so a fast hash protects it, and comparing hashes
+ * Stores the tokens with limited rights: those that publish under one label, and those of capsule managers. A token has 192 random bits, so a fast hash protects it, and comparing hashes
  * reveals nothing about it. A change blocks until it is on the disk.
  */
 public final class PublishTokens {
@@ -36,7 +36,10 @@ public final class PublishTokens {
     private static final int MAX_DESCRIPTION_CHARS = 100;
     private static final int ID_CHARS = 12;
 
-    record Stored(String hash, PublishTokenJson token) {
+    /** @param label is empty for a manager's token */
+    record Details(String tokenId, String label, String description, long createdAtMillis) {}
+
+    record Stored(String hash, Details token) {
         Stored {
             Objects.requireNonNull(hash);
             Objects.requireNonNull(token.tokenId());
@@ -51,7 +54,9 @@ public final class PublishTokens {
         }
 
         PublishTokenJson token() {
-            return stored.token();
+            Details it = stored.token();
+            String scope = it.label().isEmpty() ? PublishTokenJson.MANAGER : PublishTokenJson.PUBLISH;
+            return new PublishTokenJson(it.tokenId(), scope, it.label(), it.description(), it.createdAtMillis());
         }
 
         Mono<Void> whenRevoked() {
@@ -85,6 +90,10 @@ public final class PublishTokens {
         }
     }
 
+    public CreatedTokenJson createForManager(String description) {
+        return create("", description);
+    }
+
     /** @param label must be a valid {@code LABEL.ZONE} in lower case */
     public synchronized CreatedTokenJson create(String label, String description) {
         if (description.length() > MAX_DESCRIPTION_CHARS || description.chars().anyMatch(Character::isISOControl)) {
@@ -100,11 +109,10 @@ public final class PublishTokens {
         }
         String secret = SecretText.generate(random);
         String hash = hash(secret);
-        PublishTokenJson token =
-                new PublishTokenJson(hash.substring(0, ID_CHARS), label, description, clock.getAsLong());
-        store(Stream.concat(valid.stream(), Stream.of(new Valid(new Stored(hash, token))))
-                .toList());
-        return new CreatedTokenJson(token, secret);
+        Valid created = new Valid(
+                new Stored(hash, new Details(hash.substring(0, ID_CHARS), label, description, clock.getAsLong())));
+        store(Stream.concat(valid.stream(), Stream.of(created)).toList());
+        return new CreatedTokenJson(created.token(), secret);
     }
 
     public List<PublishTokenJson> all() {

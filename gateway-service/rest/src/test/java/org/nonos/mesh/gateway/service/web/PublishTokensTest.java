@@ -16,11 +16,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.admin.token.CreatedTokenJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.http.AllowedHosts;
+import org.springframework.http.HttpMethod;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.mock.web.server.MockServerWebExchange;
 import reactor.core.publisher.Mono;
@@ -59,6 +61,41 @@ class PublishTokensTest {
                 .satisfies(failure -> assertThat(CallFailure.of(failure).detail())
                         .contains("repeat it")
                         .doesNotContain("automatically"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET, /events, true",
+        "POST, /capsules?name=a&version=1, true",
+        "POST, /capsules/ID/fetch?direct=false, true",
+        "GET, /capsules/ID/content?fetch=true, true",
+        "POST, /operator-events, true",
+        "POST, /receipts/verify, true",
+        "PUT, /bans/abc.mesh, true",
+        "POST, /capsules/ID/fetch?direct=true, false",
+        "POST, /capsules/ID/fetch?fare=3, false",
+        "POST, /capsules/ID/withdraw, false",
+        "POST, /capsules/ID/runs, false",
+        "DELETE, /capsules/ID, false",
+        "DELETE, /bans/abc.mesh, false",
+        "POST, /zones/shop/root, false",
+        "POST, /publish-tokens?scope=manager, false",
+        "POST, /rollouts/stable.shop/releases, false"
+    })
+    void aManagerTokenAllowsOnlyAManagersCalls(String method, String path, boolean admitted) {
+        String secret = open().createForManager("").secret();
+        AdminGuard guard = new AdminGuard(
+                AdminToken.open(folder, new SecureRandom()), open(), Set.of("localhost"), AllowedHosts.LOCAL, _ -> {});
+        MockServerWebExchange call = MockServerWebExchange.from(MockServerHttpRequest.method(
+                        HttpMethod.valueOf(method), "/api/v1" + path.replace("ID", "a".repeat(64)))
+                .header("Host", "localhost")
+                .header("Authorization", "Bearer " + secret));
+        AtomicBoolean passed = new AtomicBoolean();
+
+        guard.filter(call, _ -> Mono.fromRunnable(() -> passed.set(true))).block();
+
+        assertThat(passed.get()).isEqualTo(admitted);
+        assertThat(Caller.isOperator(call.getRequest())).isFalse();
     }
 
     @Test

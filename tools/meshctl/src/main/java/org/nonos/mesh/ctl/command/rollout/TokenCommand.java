@@ -1,6 +1,8 @@
 package org.nonos.mesh.ctl.command.rollout;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.token.CreatedTokenJson;
 import org.nonos.mesh.admin.token.PublishTokenApi;
 import org.nonos.mesh.admin.token.PublishTokenJson;
@@ -15,12 +17,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Creates, lists and revokes the tokens with which CI jobs publish. */
+/** Creates, lists and revokes the tokens of CI jobs and capsule managers. */
 @Command(
         name = "token",
         mixinStandardHelpOptions = true,
         description =
-                "Manages tokens for CI jobs. Each can publish under one label and read that label's status, and can do nothing else.")
+                "Manages tokens with limited rights. That of a CI job can publish under one label and read that label's status, and can do nothing else.")
 public final class TokenCommand {
 
     @Command(
@@ -30,18 +32,29 @@ public final class TokenCommand {
     int create(
             @Mixin NodeOptions node,
             @Parameters(
+                            arity = "0..1",
                             paramLabel = "LABEL.ZONE",
                             description = "The token can publish under this label, such as stable.shop.")
+                    @Nullable
                     String label,
+            @Option(
+                            names = "--manager",
+                            description =
+                                    "Instead of a label: create a token for a program that fetches, runs and attests capsules beside the node.")
+                    boolean manager,
             @Option(
                             names = "--description",
                             paramLabel = "TEXT",
                             defaultValue = "",
                             description = "Show this note in the list, for example to say who has the token.")
                     String description) {
-        String name = RolloutCommand.name(label).text();
-        return node.withClient(client -> node.show(
-                System.out, client.exchange(PublishTokenApi.create(name, description)), TokenCommand::printCreated));
+        if (manager == (label != null)) {
+            throw new CtlFailure(ExitCode.USAGE, "give either a label, such as stable.shop, or --manager");
+        }
+        Call<CreatedTokenJson> call = label == null
+                ? PublishTokenApi.createForManager(description)
+                : PublishTokenApi.create(RolloutCommand.name(label).text(), description);
+        return node.withClient(client -> node.show(System.out, client.exchange(call), TokenCommand::printCreated));
     }
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the tokens, without their secrets.")
@@ -74,8 +87,12 @@ public final class TokenCommand {
 
     private static void printCreated(CreatedTokenJson created) {
         System.out.println(created.secret());
-        System.err.println("This token can publish under " + created.token().label()
-                + ", and is shown only once. Give it to the job as " + NodeOptions.TOKEN_VARIABLE + ".");
+        System.err.println(
+                created.token().label().isEmpty()
+                        ? "This token is for a capsule manager, and is shown only once. The manager sends it as its bearer token."
+                        : "This token can publish under " + created.token().label()
+                                + ", and is shown only once. Give it to the job as " + NodeOptions.TOKEN_VARIABLE
+                                + ".");
         System.err.println(
                 "To end it, run: mesh rollout token revoke " + created.token().tokenId());
     }
@@ -86,8 +103,11 @@ public final class TokenCommand {
             return;
         }
         Table table = new Table("ID", "LABEL", "CREATED", "DESCRIPTION");
-        tokens.forEach(
-                it -> table.row(it.tokenId(), it.label(), ZoneText.time(it.createdAtMillis()), it.description()));
+        tokens.forEach(it -> table.row(
+                it.tokenId(),
+                it.label().isEmpty() ? "(manager)" : it.label(),
+                ZoneText.time(it.createdAtMillis()),
+                it.description()));
         table.print(System.out, "");
     }
 }

@@ -38,8 +38,8 @@ public final class HostRuns implements ReceiptCheck {
         }
     }
 
-    /** A report outlasts a restart of the node. */
-    private boolean isReportedNow(Bytes32 capsuleId) {
+    /** Returns whether the state layer has a report of the host, which outlasts a restart. The call blocks. */
+    public boolean isReportedNow(Bytes32 capsuleId) {
         return capsules.state().running(Empty.getDefaultInstance()).getCapsulesList().stream()
                 .anyMatch(entry -> CapsuleClient.id(entry.getCapsuleId()).equals(capsuleId) && !tree.isOwn(entry));
     }

@@ -12,7 +12,7 @@ import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.PublishScope;
+import org.nonos.mesh.gateway.service.web.Caller;
 import org.nonos.mesh.gateway.service.web.SlowUploads;
 import org.nonos.mesh.gateway.service.web.receipt.ReceiptMapper;
 import org.nonos.mesh.local.state.PublishHeader;
@@ -86,8 +86,7 @@ public final class PublishCapsule {
         if (Coding.ofDataShards(dataShards).isEmpty()) {
             throw CallFailure.badRequest(ErrorCodes.BAD_DATA_SHARDS, "dataShards must be 4 or 6.");
         }
-        // A refusal confirms a guess, so a publish token's upload is not compared with the passphrase.
-        SecretGuard guard = PublishScope.limits(request) ? secrets.withoutGuessable() : secrets;
+        SecretGuard guard = Caller.guardFor(request, secrets);
         guard.check("The name or version", name + " " + version);
         PublishHeader.Builder header = PublishHeader.newBuilder()
                 .setName(name)

@@ -2,6 +2,7 @@ package org.nonos.mesh.apps.releases.service.web.token;
 
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.token.CreatedTokenJson;
+import org.nonos.mesh.admin.token.PublishTokenJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
@@ -15,12 +16,23 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "Creates a token that can only publish under `label`, which is written `LABEL.ZONE`, undo its own release, and read that label's status. Only this response contains the secret.")
+                "Creates a token that can only publish under `label`, which is written `LABEL.ZONE`, undo its own release, and read that label's status. With `scope=manager` and no label, it creates [a capsule manager's token](#authentication). Only this response contains the secret.")
 record CreatePublishToken(PublishTokens tokens) {
 
     @PostMapping("/publish-tokens")
     @ResponseStatus(HttpStatus.CREATED)
-    Mono<CreatedTokenJson> create(@RequestParam String label, @RequestParam(defaultValue = "") String description) {
+    Mono<CreatedTokenJson> create(
+            @RequestParam(defaultValue = "") String label,
+            @RequestParam(defaultValue = "") String description,
+            @RequestParam(defaultValue = PublishTokenJson.PUBLISH) String scope) {
+        if (scope.equals(PublishTokenJson.MANAGER) && label.isEmpty()) {
+            return Blocking.call(() -> tokens.createForManager(description));
+        }
+        if (!scope.equals(PublishTokenJson.PUBLISH)) {
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_REQUEST,
+                    "The scope must be publish, which needs a label, or manager, which takes none.");
+        }
         LabelName name = LabelName.parse(label)
                 .asOptional()
                 .orElseThrow(() -> CallFailure.badRequest(

@@ -8,7 +8,8 @@ import org.nonos.mesh.gateway.service.web.PublishTokens;
 import org.springframework.web.bind.annotation.GetMapping;
 
 @ApiEndpoint(
-        summary = "Lists the publish tokens without their secrets, on a single page. It needs the admin token.",
+        summary =
+                "Lists the publish and manager tokens without their secrets, on a single page. It needs the admin token.",
         adminOnly = true)
 record ListPublishTokens(PublishTokens tokens) {
 

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "Revokes a publish token, and ends its running requests.")
+@ApiEndpoint(summary = "Revokes a publish or manager token, and ends its running requests.")
 record RevokePublishToken(PublishTokens tokens) {
 
     @DeleteMapping("/publish-tokens/{tokenId}")
