@@ -147,7 +147,7 @@ declare namespace Api {
   interface Process { layers: string[]; cpuPercent: number; memoryBytes: number; memoryLimitBytes: number; heapBytes: number; heapLimitBytes: number }
   interface Promotion { from?: string | null; retain?: number | null; allowShrink?: boolean | null; allowMissing?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; ifComplete?: boolean | null; capsuleId?: string | null; retry?: string | null }
   interface PublishTicket { ticket: number; capsuleName?: string | null; closed: boolean; needsApprovals: boolean; failedCapsuleId?: string | null; nextCycleInMillis: number }
-  interface PublishToken { tokenId: string; label: string; description: string; createdAtMillis: number }
+  interface PublishToken { tokenId: string; scope: string; label: string; description: string; createdAtMillis: number }
   interface Published { capsule: Capsule; receipt: Receipt }
   interface QrCode { qrCode?: string | null }
   interface Radio { ports: RadioPort[]; stations: Station[]; objects: AirObject[]; broadcasts: Broadcast[] }

@@ -194,4 +194,9 @@ public final class Call<T> {
     private static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
+
+    /** Makes a creating call repeatable. The node carries it out once for this key, and gives each retry the first answer. */
+    public Call<T> idempotencyKey(String key) {
+        return header("Idempotency-Key", key).repeatable();
+    }
 }

@@ -252,6 +252,12 @@ public final class ErrorCodes {
     public static final String NOT_RUN = "not-run";
     /** 409: this node has not published, seeded or relayed the capsule, so it makes no such receipt. */
     public static final String NOT_DONE = "not-done";
+    /** 409: the first request with this {@code Idempotency-Key} has not ended; try again after {@code Retry-After}. */
+    public static final String STILL_RUNNING = "still-running";
+    /** 409: the first request with this {@code Idempotency-Key} was interrupted, and may have been carried out. */
+    public static final String OUTCOME_UNKNOWN = "outcome-unknown";
+    /** 422: this {@code Idempotency-Key} was used for another request. */
+    public static final String KEY_REUSED = "key-reused";
     /** 409: the capsule is a private release, so it gets no receipt, and is fetched only through its label. */
     public static final String CAPSULE_PRIVATE = "capsule-private";
 

@@ -37,6 +37,7 @@ import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.admin.run.RunApi;
 import org.nonos.mesh.admin.run.RunningReport;
 import org.nonos.mesh.admin.token.PublishTokenApi;
+import org.nonos.mesh.admin.trust.ExplanationJson;
 import org.nonos.mesh.admin.trust.TrustApi;
 import org.nonos.mesh.proof.Attestation;
 import org.nonos.mesh.proof.ProverKey;
@@ -181,6 +182,37 @@ class HostStatementsIT {
             assertThatThrownBy(() -> manager.send(RunApi.stopCapsule(served)))
                     .isInstanceOf(AdminException.Refused.class);
             assertThat(manager.send(RunApi.running(served)).reported()).isFalse();
+        }
+    }
+
+    @Test
+    void aRetriedCallDoesNothingTwiceEvenAfterARestart() throws IOException {
+        try (TestMesh alone = TestMesh.of(1).start()) {
+            TestNode node = alone.node(1);
+            Call<ExplanationJson> report =
+                    TrustApi.report(TestMesh.address(host), "It has lied.").idempotencyKey("report");
+            Call<PublishedJson> upload =
+                    CapsuleApi.publish(new byte[1_000_000], "once", "1").idempotencyKey("upload");
+            node.client().send(report);
+            PublishedJson published = node.client().send(upload);
+            node.client().send(CapsuleApi.remove(published.capsule().capsuleId()));
+            node.restart();
+
+            node.client().send(report);
+            assertThat(node.client()
+                            .send(TrustApi.explain(TestMesh.address(host)))
+                            .tier())
+                    .isEqualTo(5);
+            assertThat(node.client().send(upload)).isEqualTo(published);
+            assertThat(node.client()
+                            .send(CapsuleApi.show(published.capsule().capsuleId()))
+                            .held())
+                    .isFalse();
+            assertRefused(
+                    node,
+                    CapsuleApi.publish(new byte[1], "once", "1").idempotencyKey("upload"),
+                    422,
+                    ErrorCodes.KEY_REUSED);
         }
     }
 

@@ -22,6 +22,9 @@ public record LayerRefusal(String code, String sentence, int retryAfterSeconds) 
     /** The state layer refuses with this code a receipt for something that this node has not done. */
     public static final String NOT_DONE = "not-done";
 
+    /** The layer is starting, and has done nothing about the call. */
+    public static final String STARTING = "starting";
+
     /** The state layer refuses with this code what it does only for a public capsule. */
     public static final String CAPSULE_PRIVATE = "capsule-private";
 

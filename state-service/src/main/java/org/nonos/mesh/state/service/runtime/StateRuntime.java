@@ -18,6 +18,7 @@ import org.nonos.mesh.kit.groth16.MemberProofs;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.GossipClient;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.kit.store.StoreException;
@@ -241,9 +242,10 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
     public StateEngine engine() {
         StateEngine running = engine;
         if (running == null) {
-            throw Status.UNAVAILABLE
-                    .withDescription("The state layer is waiting for this node's gateway; try again shortly.")
-                    .asRuntimeException();
+            throw new LayerRefusal(
+                            LayerRefusal.STARTING,
+                            "The state layer is waiting for this node's gateway; try again shortly.")
+                    .as(Status.UNAVAILABLE);
         }
         return running;
     }

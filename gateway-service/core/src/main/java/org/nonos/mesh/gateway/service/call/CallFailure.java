@@ -44,6 +44,7 @@ public final class CallFailure extends RuntimeException {
     private final Kind kind;
     private final String code;
     private final int retryAfterSeconds;
+    private final boolean outcomeUnknown;
 
     /** @param detail a sentence for people */
     public CallFailure(Kind kind, String code, String detail) {
@@ -51,7 +52,17 @@ public final class CallFailure extends RuntimeException {
     }
 
     private CallFailure(Kind kind, String code, String detail, int retryAfterSeconds) {
+        this(
+                kind,
+                code,
+                detail,
+                retryAfterSeconds,
+                code.equals(ErrorCodes.INTERNAL) || code.equals(ErrorCodes.LAYER_FAILED));
+    }
+
+    private CallFailure(Kind kind, String code, String detail, int retryAfterSeconds, boolean outcomeUnknown) {
         super(detail, null, false, false);
+        this.outcomeUnknown = outcomeUnknown;
         this.retryAfterSeconds = retryAfterSeconds;
         this.kind = kind;
         this.code = code;
@@ -123,6 +134,7 @@ public final class CallFailure extends RuntimeException {
                                 Kind.TOO_SOON, ErrorCodes.RECEIPT_NOT_ANONYMOUS, sentence, refusal.retryAfterSeconds());
                     case LayerRefusal.NOT_DONE -> conflict(ErrorCodes.NOT_DONE, sentence);
                     case LayerRefusal.CAPSULE_PRIVATE -> conflict(ErrorCodes.CAPSULE_PRIVATE, sentence);
+                    case LayerRefusal.STARTING -> busy(sentence);
                     default -> null;
                 });
     }
@@ -138,13 +150,30 @@ public final class CallFailure extends RuntimeException {
             case INVALID_ARGUMENT, OUT_OF_RANGE -> badRequest(ErrorCodes.BAD_REQUEST, detail);
             case FAILED_PRECONDITION, ALREADY_EXISTS, ABORTED -> conflict(ErrorCodes.CONFLICT, detail);
             case RESOURCE_EXHAUSTED -> new CallFailure(Kind.NO_ROOM, ErrorCodes.RESOURCE_EXHAUSTED, detail);
-            case DEADLINE_EXCEEDED -> busy("The layer that this call needs is busy; try again.");
+            case DEADLINE_EXCEEDED ->
+                busy("The layer that this call needs is busy; try again.").afterSending();
             case UNAVAILABLE, UNIMPLEMENTED, CANCELLED ->
-                away("The layer that this call needs does not answer. Run mesh status to see which layer is down.");
+                away("The layer that this call needs does not answer. Run mesh status to see which layer is down.")
+                        .afterSending();
             default ->
                 new CallFailure(
                         Kind.UPSTREAM_FAILED, ErrorCodes.LAYER_FAILED, "A layer failed on this call: " + detail);
         };
+    }
+
+    /** Returns the same failure for a call that has reached its layer, which may therefore have carried it out. */
+    CallFailure afterSending() {
+        return new CallFailure(kind, code, detail(), retryAfterSeconds, true);
+    }
+
+    /** Returns whether the request may have been carried out although it has failed. */
+    public boolean isOutcomeUnknown() {
+        return outcomeUnknown;
+    }
+
+    /** Refuses a request that clashes with one that is still running. */
+    public static CallFailure stillRunning(String detail) {
+        return new CallFailure(Kind.CONFLICT, ErrorCodes.STILL_RUNNING, detail, 1);
     }
 
     public Kind kind() {

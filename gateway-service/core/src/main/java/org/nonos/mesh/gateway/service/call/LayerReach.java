@@ -12,6 +12,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.layer.Layer;
 
@@ -85,9 +86,11 @@ final class LayerReach implements ClientInterceptor {
     }
 
     private Status explained(Status status, Way way) {
+        UnaryOperator<CallFailure> marked = failure -> way.sent ? failure.afterSending() : failure;
         return switch (status.getCode()) {
-            case DEADLINE_EXCEEDED -> status.withCause(way.sent || connected.test(layer) ? busy("") : away());
-            case UNAVAILABLE -> status.withCause(way.answered ? busy(status.getDescription()) : away());
+            case DEADLINE_EXCEEDED ->
+                status.withCause(marked.apply(way.sent || connected.test(layer) ? busy("") : away()));
+            case UNAVAILABLE -> status.withCause(marked.apply(way.answered ? busy(status.getDescription()) : away()));
             case UNIMPLEMENTED -> status.withCause(away());
             default -> status;
         };

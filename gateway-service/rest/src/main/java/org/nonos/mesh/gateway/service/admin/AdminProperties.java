@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.nonos.mesh.gateway.service.feature.FeatureSettings;
 import org.nonos.mesh.gateway.service.feature.ListeningPort;
+import org.nonos.mesh.gateway.service.web.AnswerTable;
 import org.nonos.mesh.gateway.service.web.PublishTokens;
 import org.nonos.mesh.protocol.backup.BackupRules;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -53,7 +54,8 @@ public record AdminProperties(
 
     @Override
     public BackupRules backupRules() {
-        // A restored backup must not bring back a token that was revoked since.
-        return new BackupRules(Set.of(), Set.of("admin-url", PublishTokens.FILE));
+        // A restored backup must not bring back a token that was revoked since, or an answer about something that it
+        // lacks.
+        return new BackupRules(Set.of(), Set.of("admin-url", PublishTokens.FILE, AnswerTable.FILE));
     }
 }

@@ -22,9 +22,11 @@ import org.nonos.mesh.gateway.service.web.AdminRequests;
 import org.nonos.mesh.gateway.service.web.AdminServer;
 import org.nonos.mesh.gateway.service.web.AdminToken;
 import org.nonos.mesh.gateway.service.web.AdminUrlFile;
+import org.nonos.mesh.gateway.service.web.AnswerTable;
 import org.nonos.mesh.gateway.service.web.ApiDescription;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.EndMarkerFilter;
+import org.nonos.mesh.gateway.service.web.IdempotencyFilter;
 import org.nonos.mesh.gateway.service.web.LateDescription;
 import org.nonos.mesh.gateway.service.web.LoginController;
 import org.nonos.mesh.gateway.service.web.ProblemHandler;
@@ -101,6 +103,21 @@ public class GatewayWebConfiguration {
         List<String> more = properties.adminHosts();
         more.forEach(host -> hosts.add(host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "")));
         return new AdminGuard(gatewayAdminToken, publishTokens, hosts, allowedHosts, gatewayRefusals::count);
+    }
+
+    @Bean
+    AnswerTable gatewayAnswers(IdentityCustody gatewayIdentity, SecureRandom gatewayRandom, LocalChannels channels) {
+        return new AnswerTable(
+                () -> gatewayIdentity.folder().store(AnswerTable.FILE),
+                gatewayIdentity.key().deriveSecret("idempotency"),
+                gatewayRandom,
+                channels.clock(),
+                AnswerTable.Limits.DEFAULTS);
+    }
+
+    @Bean
+    IdempotencyFilter gatewayIdempotencyFilter(AnswerTable answers) {
+        return new IdempotencyFilter(answers);
     }
 
     @Bean

@@ -10,6 +10,7 @@ import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.ObjectSchema;
 import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.media.StringSchema;
+import io.swagger.v3.oas.models.parameters.HeaderParameter;
 import io.swagger.v3.oas.models.parameters.RequestBody;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
@@ -23,6 +24,8 @@ import org.springdoc.core.customizers.GlobalOperationCustomizer;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.util.StringUtils;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.method.HandlerMethod;
 
 /** Puts what endpoints say of themselves into the OpenAPI description, under their topic: the package that they are in. */
@@ -40,6 +43,16 @@ public final class ApiDescription implements GlobalOperationCustomizer, GlobalOp
         Stream.ofNullable(operation.getParameters())
                 .flatMap(List::stream)
                 .forEach(parameter -> refuseNull(parameter.getSchema()));
+        ResponseStatus status = method.getMethodAnnotation(ResponseStatus.class);
+        if (status != null
+                && method.hasMethodAnnotation(PostMapping.class)
+                && IdempotencyFilter.isCreating(status.value().value())) {
+            operation.addParametersItem(new HeaderParameter()
+                    .name(IdempotencyFilter.HEADER)
+                    .required(false)
+                    .description("A retry with the same key gets the first answer, and does nothing again.")
+                    .schema(new StringSchema()));
+        }
         List<Class<?>> taken = List.of(method.getMethod().getParameterTypes());
         // An endpoint with a JSON body may take the request only to learn who is calling.
         if (taken.contains(ServerHttpRequest.class) && operation.getRequestBody() == null) {

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web;
 
+import java.util.Optional;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.web.server.ServerWebExchange;
@@ -28,5 +29,10 @@ public final class Caller {
     /** Returns the guard for what this caller publishes. A refusal confirms a guess, so only the operator's bytes are compared with the passphrase. */
     public static SecretGuard guardFor(ServerHttpRequest request, SecretGuard secrets) {
         return isOperator(request) ? secrets : secrets.withoutGuessable();
+    }
+
+    /** Names the token of a request that may change something. */
+    static Optional<String> of(ServerHttpRequest request) {
+        return Optional.ofNullable((String) request.getAttributes().get(ATTRIBUTE));
     }
 }
