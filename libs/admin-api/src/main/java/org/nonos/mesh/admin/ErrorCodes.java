@@ -252,6 +252,21 @@ public final class ErrorCodes {
     public static final String NOT_RUN = "not-run";
     /** 409: this node has not published, seeded or relayed the capsule, so it makes no such receipt. */
     public static final String NOT_DONE = "not-done";
+    /** 409: a table is full, and stays so until something is removed. */
+    public static final String LIMIT_REACHED = "limit-reached";
+    /** 409: the publisher has withdrawn the capsule. */
+    public static final String CAPSULE_WITHDRAWN = "capsule-withdrawn";
+    /** 409: the capsule is larger than this node accepts. */
+    public static final String CAPSULE_TOO_LARGE = "capsule-too-large";
+    /** 409: the same bytes, name and version have just been withdrawn, or published with another proof. */
+    public static final String CAPSULE_EXISTS = "capsule-exists";
+    /** 409: only its publisher can withdraw a capsule. */
+    public static final String NOT_OWN_CAPSULE = "not-own-capsule";
+    /** 409: the imported receipt is false or has expired. */
+    public static final String RECEIPT_INVALID = "receipt-invalid";
+    /** 409: this node cannot make or verify proofs, because the curve library does not load or the node is starting. */
+    public static final String CANNOT_PROVE = "cannot-prove";
+
     /** 409: the first request with this {@code Idempotency-Key} has not ended; try again after {@code Retry-After}. */
     public static final String STILL_RUNNING = "still-running";
     /** 409: the first request with this {@code Idempotency-Key} was interrupted, and may have been carried out. */
@@ -264,10 +279,10 @@ public final class ErrorCodes {
     /** 409: the node does not have all of its chunks. */
     public static final String CAPSULE_NOT_HELD = "capsule-not-held";
 
-    /** 409: a layer cannot do it in its current state. */
+    /** 409: the call's own description says what this means; or a layer cannot do it in its current state. */
     public static final String CONFLICT = "conflict";
 
-    /** 507: a limit of a layer is reached, or the disk is full. */
+    /** 507: the disk or a quota is full. */
     public static final String RESOURCE_EXHAUSTED = "resource-exhausted";
 
     /**
@@ -283,7 +298,7 @@ public final class ErrorCodes {
     public static final String TRAFFIC_POSTPONED = "traffic-postponed";
 
     /**
-     * 503: the layer that the call needs timed out; the header {@code Retry-After} says after how many seconds to try
+     * 503: the layer that the call needs timed out, or has no free place for it; the header {@code Retry-After} says after how many seconds to try
      * again.
      */
     public static final String LAYER_BUSY = "layer-busy";

@@ -446,7 +446,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             out.add(new Answer<>(
                     fetch.ask(),
                     Reply.refused(
-                            Reply.Why.BAD_REQUEST,
+                            Reply.Why.INVALID,
                             "An unlisted fetch cannot be direct, because its sources would see this node.")));
             return;
         }

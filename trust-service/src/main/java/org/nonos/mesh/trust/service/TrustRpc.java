@@ -204,7 +204,7 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
 
     static Status status(Throwable failure) {
         return failure instanceof BusyException || failure.getCause() instanceof BusyException
-                ? Status.RESOURCE_EXHAUSTED.withDescription("trust is overloaded; try again")
+                ? Status.UNAVAILABLE.withDescription("trust is overloaded; try again")
                 : Status.UNAVAILABLE.withDescription("trust does not answer; try again");
     }
 }

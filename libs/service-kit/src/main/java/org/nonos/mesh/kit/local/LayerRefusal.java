@@ -19,14 +19,23 @@ public record LayerRefusal(String code, String sentence, int retryAfterSeconds) 
     /** The state layer refuses with this code a receipt that should be anonymous, and cannot be just now. */
     public static final String NOT_ANONYMOUS = "not-anonymous";
 
-    /** The state layer refuses with this code a receipt for something that this node has not done. */
-    public static final String NOT_DONE = "not-done";
-
     /** The layer is starting, and has done nothing about the call. */
     public static final String STARTING = "starting";
 
-    /** The state layer refuses with this code what it does only for a public capsule. */
+    /** All places for such calls are taken just now. */
+    public static final String NO_FREE_PLACE = "no-free-place";
+
+    // The REST API answers with the following codes as they are, and its reference explains them.
+    public static final String NOT_DONE = "not-done";
     public static final String CAPSULE_PRIVATE = "capsule-private";
+    public static final String CAPSULE_NOT_HELD = "capsule-not-held";
+    public static final String LIMIT_REACHED = "limit-reached";
+    public static final String CAPSULE_WITHDRAWN = "capsule-withdrawn";
+    public static final String CAPSULE_TOO_LARGE = "capsule-too-large";
+    public static final String CAPSULE_EXISTS = "capsule-exists";
+    public static final String NOT_OWN_CAPSULE = "not-own-capsule";
+    public static final String RECEIPT_INVALID = "receipt-invalid";
+    public static final String CANNOT_PROVE = "cannot-prove";
 
     private static final Metadata.Key<String> RETRY_AFTER =
             Metadata.Key.of("mesh-retry-after", Metadata.ASCII_STRING_MARSHALLER);
@@ -57,5 +66,15 @@ public record LayerRefusal(String code, String sentence, int retryAfterSeconds) 
         trailers.put(CODE, code);
         trailers.put(RETRY_AFTER, Integer.toString(retryAfterSeconds));
         return status.withDescription(sentence).asRuntimeException(trailers);
+    }
+
+    /** Returns the error for a call that cannot be carried out as things stand. */
+    public static StatusRuntimeException conflict(String code, String sentence) {
+        return new LayerRefusal(code, sentence).as(Status.FAILED_PRECONDITION);
+    }
+
+    /** Returns the error for a call that has done nothing, and may succeed in a moment. */
+    public static StatusRuntimeException noFreePlace(String sentence) {
+        return new LayerRefusal(NO_FREE_PLACE, sentence).as(Status.RESOURCE_EXHAUSTED);
     }
 }

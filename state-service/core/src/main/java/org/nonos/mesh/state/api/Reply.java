@@ -15,9 +15,22 @@ public sealed interface Reply<A> {
     /** Kinds of refusal, as callers tell them apart. */
     enum Why {
         NOT_FOUND,
+        /** The request cannot be carried out as things stand, for a reason that has no kind of its own. */
         BAD_REQUEST,
+        /** The request contradicts itself. */
+        INVALID,
+        /** A table is full, and stays so until something is removed. */
         TOO_MANY,
-        DENIED
+        /** All places are taken just now. */
+        BUSY,
+        DENIED,
+        NOT_HELD,
+        WITHDRAWN,
+        PRIVATE,
+        TOO_LARGE,
+        /** A capsule with the same id has just been published in another way, or withdrawn. */
+        ID_TAKEN,
+        INVALID_RECEIPT
     }
 
     static <A> Reply<A> given(A answer) {

@@ -92,7 +92,7 @@ public final class HolderInquiries {
             Effects<StateEffect> out) {
         if (running >= MAX_INQUIRIES) {
             out.add(new StateEffect.Answer<>(
-                    ask, Reply.refused(Reply.Why.TOO_MANY, "Too many other nodes are being asked; try again.")));
+                    ask, Reply.refused(Reply.Why.BUSY, "Too many other nodes are being asked; try again.")));
             return Optional.empty();
         }
         running++;

@@ -102,7 +102,7 @@ public final class Lookups {
             out.add(new StateEffect.Answer<>(
                     fetch.ask(),
                     Reply.refused(
-                            Reply.Why.TOO_MANY, "Too many capsules are being looked for; try again in ten seconds.")));
+                            Reply.Why.BUSY, "Too many capsules are being looked for; try again in ten seconds.")));
         }
     }
 

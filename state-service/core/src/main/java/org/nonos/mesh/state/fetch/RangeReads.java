@@ -52,7 +52,7 @@ public final class RangeReads {
                             + " announcement has arrived.");
         }
         if (reads.size() >= MAX_READS) {
-            return Reply.refused(Reply.Why.TOO_MANY, MAX_READS + " ranges are being fetched already; try again.");
+            return Reply.refused(Reply.Why.BUSY, MAX_READS + " ranges are being fetched already; try again.");
         }
         RangeRead read = new RangeRead(stored.manifest(), open.first(), open.last(), parts, nowMillis);
         reads.put(open.read(), read);

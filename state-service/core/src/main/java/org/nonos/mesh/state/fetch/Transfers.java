@@ -86,16 +86,16 @@ public final class Transfers {
         }
         Manifest manifest = stored.manifest();
         if (parts.catalogue().isWithdrawn(manifest)) {
-            return Reply.refused(Why.BAD_REQUEST, "The publisher has withdrawn this capsule, so no node serves it.");
+            return Reply.refused(Why.WITHDRAWN, "The publisher has withdrawn this capsule, so no node serves it.");
         }
         if (manifest.isPrivate() && parts.catalogue().access().key(capsuleId).isEmpty()) {
             return Reply.refused(
-                    Why.BAD_REQUEST,
+                    Why.PRIVATE,
                     "This capsule is a private release, and this node has no valid link for it. Fetch it through its label.");
         }
         if (manifest.description().length() > parts.limits().maxCapsuleBytes()) {
             return Reply.refused(
-                    Why.BAD_REQUEST,
+                    Why.TOO_LARGE,
                     "The capsule has " + manifest.description().length() + " bytes; this node accepts at most "
                             + parts.limits().maxCapsuleBytes() + " (mesh.state.limits.max-capsule-bytes).");
         }
@@ -106,7 +106,7 @@ public final class Transfers {
         }
         if (live.size() >= parts.limits().maxTransfers() + parts.limits().maxQueuedTransfers()) {
             return Reply.refused(
-                    Why.TOO_MANY,
+                    Why.BUSY,
                     Plurals.count(live.size(), "fetch is", "fetches are")
                             + " already running or waiting; try again later.");
         }

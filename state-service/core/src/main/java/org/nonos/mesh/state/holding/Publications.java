@@ -62,7 +62,7 @@ public final class Publications {
                     new Answer<>(
                             publish.ask(),
                             Reply.refused(
-                                    Why.BAD_REQUEST,
+                                    Why.ID_TAKEN,
                                     "This node has just published the same bytes, name and version with another proof. Give this capsule another name or version.")));
             return false;
         }
@@ -71,7 +71,7 @@ public final class Publications {
                     new Answer<>(
                             publish.ask(),
                             Reply.refused(
-                                    Why.BAD_REQUEST,
+                                    Why.ID_TAKEN,
                                     "This node has just withdrawn a capsule with the same bytes, name and version. Give this one another version.")));
             return false;
         }
@@ -139,6 +139,6 @@ public final class Publications {
     }
 
     private static void refuse(StateInput.Publish publish, String sentence, Effects<StateEffect> out) {
-        out.add(new Answer<>(publish.ask(), Reply.refused(Why.TOO_MANY, sentence)));
+        out.add(new Answer<>(publish.ask(), Reply.refused(Why.BUSY, sentence)));
     }
 }

@@ -188,7 +188,7 @@ public final class Retention {
         cache.used(id, nowMillis);
         return catalogue.leases().open(lease, id)
                 ? Reply.given(id)
-                : Reply.refused(Reply.Why.TOO_MANY, "Too many capsules are being read at once; try again.");
+                : Reply.refused(Reply.Why.BUSY, "Too many capsules are being read at once; try again.");
     }
 
     private Reply<Bytes32> pin(Bytes32 id, boolean pinned, Effects<StateEffect> out) {
@@ -196,7 +196,7 @@ public final class Retention {
             return unknown();
         }
         if (pinned && !catalogue.holds(id)) {
-            return Reply.refused(Reply.Why.BAD_REQUEST, "This node does not hold the capsule; fetch it first.");
+            return Reply.refused(Reply.Why.NOT_HELD, "This node does not hold the capsule; fetch it first.");
         }
         ownership.pin(id, pinned, out);
         return Reply.given(id);

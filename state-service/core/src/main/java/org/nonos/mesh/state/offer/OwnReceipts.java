@@ -93,10 +93,10 @@ public final class OwnReceipts {
         long currentCycle = cycles.current();
         return switch (checker.check(encoded, currentCycle)) {
             case ReceiptChecker.Checked.Bad(String code, boolean _) ->
-                Reply.refused(Why.BAD_REQUEST, "The receipt is refused: " + code + ".");
+                Reply.refused(Why.INVALID_RECEIPT, "The receipt is refused: " + code + ".");
             case ReceiptChecker.Checked.Good(ReceiptFacts receipt) ->
                 receipt.expiresCycle() < currentCycle
-                        ? Reply.refused(Why.BAD_REQUEST, "The receipt is refused: expired.")
+                        ? Reply.refused(Why.INVALID_RECEIPT, "The receipt is refused: expired.")
                         : outcome(
                                 outbox.get(receipt.id()).isPresent() ? Result.KNOWN : intake.receipt(receipt, out),
                                 receipt,

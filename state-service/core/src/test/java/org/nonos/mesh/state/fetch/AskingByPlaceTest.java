@@ -173,7 +173,7 @@ class AskingByPlaceTest {
         for (byte i = 0; i <= Lookups.MOST; i++) {
             reader.step(new StateInput.Fetch(Hashes.sha256(new byte[] {i}), FetchOptions.DEFAULT, answers::add));
         }
-        assertThat(refusals()).containsExactly(Reply.Why.TOO_MANY);
+        assertThat(refusals()).containsExactly(Reply.Why.BUSY);
         mesh.run(Lookup.PATIENCE_MILLIS);
 
         assertThat(refusals()).hasSize(Lookups.MOST + 1).endsWith(Reply.Why.NOT_FOUND);

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.kit.loop.LayerLoop.BusyException;
 import org.nonos.mesh.protocol.core.Ask;
@@ -41,17 +42,25 @@ public final class CoreCalls {
     public <A> A request(Function<Ask<Reply<A>>, StateInput> request, long timeoutMillis) {
         return switch (ask(request, timeoutMillis)) {
             case Reply.Given<A>(A answer) -> answer;
-            case Reply.Refused<A>(Reply.Why why, String sentence) ->
-                throw status(why).withDescription(sentence).asRuntimeException();
+            case Reply.Refused<A>(Reply.Why why, String sentence) -> throw refusal(why, sentence);
         };
     }
 
-    private static Status status(Reply.Why why) {
+    private static StatusRuntimeException refusal(Reply.Why why, String sentence) {
         return switch (why) {
-            case NOT_FOUND -> Status.NOT_FOUND;
-            case BAD_REQUEST -> Status.FAILED_PRECONDITION;
-            case DENIED -> Status.PERMISSION_DENIED;
-            case TOO_MANY -> Status.RESOURCE_EXHAUSTED;
+            case NOT_FOUND -> Status.NOT_FOUND.withDescription(sentence).asRuntimeException();
+            case BAD_REQUEST ->
+                Status.FAILED_PRECONDITION.withDescription(sentence).asRuntimeException();
+            case INVALID -> Status.INVALID_ARGUMENT.withDescription(sentence).asRuntimeException();
+            case DENIED -> Status.PERMISSION_DENIED.withDescription(sentence).asRuntimeException();
+            case TOO_MANY -> new LayerRefusal(LayerRefusal.LIMIT_REACHED, sentence).as(Status.RESOURCE_EXHAUSTED);
+            case BUSY -> LayerRefusal.noFreePlace(sentence);
+            case NOT_HELD -> LayerRefusal.conflict(LayerRefusal.CAPSULE_NOT_HELD, sentence);
+            case WITHDRAWN -> LayerRefusal.conflict(LayerRefusal.CAPSULE_WITHDRAWN, sentence);
+            case PRIVATE -> LayerRefusal.conflict(LayerRefusal.CAPSULE_PRIVATE, sentence);
+            case TOO_LARGE -> LayerRefusal.conflict(LayerRefusal.CAPSULE_TOO_LARGE, sentence);
+            case ID_TAKEN -> LayerRefusal.conflict(LayerRefusal.CAPSULE_EXISTS, sentence);
+            case INVALID_RECEIPT -> LayerRefusal.conflict(LayerRefusal.RECEIPT_INVALID, sentence);
         };
     }
 
@@ -59,17 +68,15 @@ public final class CoreCalls {
         try {
             return loop.ask(question, patienceMillis).get();
         } catch (ExecutionException e) {
-            throw status(e).withCause(e).asRuntimeException();
+            throw e.getCause() instanceof BusyException
+                    ? LayerRefusal.noFreePlace("The state layer is overloaded; try again.")
+                    : Status.UNAVAILABLE
+                            .withDescription("The state layer did not answer in time; its disk may be full or slow.")
+                            .withCause(e)
+                            .asRuntimeException();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Status.CANCELLED.withCause(e).asRuntimeException();
         }
-    }
-
-    private static Status status(ExecutionException failure) {
-        return failure.getCause() instanceof BusyException
-                ? Status.RESOURCE_EXHAUSTED.withDescription("The state layer is overloaded; try again.")
-                : Status.UNAVAILABLE.withDescription(
-                        "The state layer did not answer in time; its disk may be full or slow.");
     }
 }

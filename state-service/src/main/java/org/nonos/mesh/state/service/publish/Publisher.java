@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
@@ -108,10 +109,9 @@ public final class Publisher implements AutoCloseable {
                     .asRuntimeException();
         }
         if (receipts.problem().isPresent()) {
-            throw Status.FAILED_PRECONDITION
-                    .withDescription("This node cannot make receipts: "
-                            + receipts.problem().get())
-                    .asRuntimeException();
+            throw LayerRefusal.conflict(
+                    LayerRefusal.CANNOT_PROVE,
+                    "This node cannot make receipts: " + receipts.problem().get());
         }
         return draft(coding, length);
     }
@@ -140,10 +140,8 @@ public final class Publisher implements AutoCloseable {
     public Publication draft(Coding coding, long length) throws IOException {
         refuseTooLong(length);
         if (!places.tryAcquire()) {
-            throw Status.RESOURCE_EXHAUSTED
-                    .withDescription(
-                            "This node has reached its limit of simultaneous publications. Try again when one has finished.")
-                    .asRuntimeException();
+            throw LayerRefusal.noFreePlace(
+                    "This node has reached its limit of simultaneous publications. Try again when one has finished.");
         }
         boolean begun = false;
         try {
@@ -204,10 +202,9 @@ public final class Publisher implements AutoCloseable {
     public void withdraw(CapsuleInfo capsule) {
         Manifest target = capsule.manifest();
         if (!target.description().publisher().equals(signer.nodeId())) {
-            throw Status.FAILED_PRECONDITION
-                    .withDescription(
-                            "Only the node that has published a capsule can withdraw it. To refuse the capsule on this node, use mesh deny.")
-                    .asRuntimeException();
+            throw LayerRefusal.conflict(
+                    LayerRefusal.NOT_OWN_CAPSULE,
+                    "Only the node that has published a capsule can withdraw it. To refuse the capsule on this node, use mesh deny.");
         }
         if (PatchName.isPatch(target) || WithdrawalName.of(target.description()).isPresent()) {
             throw Status.FAILED_PRECONDITION
@@ -255,9 +252,9 @@ public final class Publisher implements AutoCloseable {
                     .asRuntimeException();
         }
         ReceiptFacts receipt = receipts.issue(ReceiptKind.PUBLISHED, manifest.capsuleId(), cycle, roots.anchor())
-                .orElseThrow(() -> Status.FAILED_PRECONDITION
-                        .withDescription("This node cannot make receipts yet. Try again when it has finished starting.")
-                        .asRuntimeException());
+                .orElseThrow(() -> LayerRefusal.conflict(
+                        LayerRefusal.CANNOT_PROVE,
+                        "This node cannot make receipts yet. Try again when it has finished starting."));
         publication.become(manifest.capsuleId());
         Holder holder = Holder.sign(manifest.capsuleId(), cycle, cycle + timing.holderLeaseCycles(), signer);
         CapsuleInfo published = core.request(

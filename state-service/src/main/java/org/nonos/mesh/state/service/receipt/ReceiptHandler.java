@@ -52,7 +52,7 @@ public final class ReceiptHandler {
         CapsuleInfo capsule = core.request(ask -> new StateInput.AskCapsule(capsuleId, ask));
         long uploadedBytes = core.<Long>ask(ask -> new StateInput.AskUploaded(capsuleId, ask));
         new OwnDeeds(self, capsule, uploadedBytes).objectionTo(kind).ifPresent(objection -> {
-            throw new LayerRefusal(LayerRefusal.NOT_DONE, objection).as(Status.FAILED_PRECONDITION);
+            throw LayerRefusal.conflict(LayerRefusal.NOT_DONE, objection);
         });
         RootsInfo roots = core.ask(StateInput.AskRoots::new);
         // The manifest names its publisher anyway.
@@ -86,10 +86,9 @@ public final class ReceiptHandler {
         if (core.<CapsuleInfo>request(ask -> new StateInput.AskCapsule(capsuleId, ask))
                 .manifest()
                 .isPrivate()) {
-            throw new LayerRefusal(
-                            LayerRefusal.CAPSULE_PRIVATE,
-                            "The capsule is a private release, and a receipt would show its id to all nodes.")
-                    .as(Status.FAILED_PRECONDITION);
+            throw LayerRefusal.conflict(
+                    LayerRefusal.CAPSULE_PRIVATE,
+                    "The capsule is a private release, and a receipt would show its id to all nodes.");
         }
     }
 
@@ -108,7 +107,10 @@ public final class ReceiptHandler {
         try {
             return core.request(ask -> new StateInput.Attest(made, ask));
         } catch (StatusRuntimeException e) {
-            if (made.prover().isEmpty() && e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {
+            if (made.prover().isEmpty()
+                    && LayerRefusal.in(e)
+                            .filter(it -> it.code().equals(LayerRefusal.LIMIT_REACHED))
+                            .isPresent()) {
                 throw notAnonymous("this node has no room for it until other nodes have taken its earlier ones");
             }
             throw e;
@@ -128,10 +130,10 @@ public final class ReceiptHandler {
     private ReceiptFacts prove(Supplier<Optional<ReceiptFacts>> issue) {
         try {
             return issue.get()
-                    .orElseThrow(() -> Status.FAILED_PRECONDITION
-                            .withDescription("This node cannot make receipts"
-                                    + receipts.problem().map(why -> ": " + why).orElse(" yet."))
-                            .asRuntimeException());
+                    .orElseThrow(() -> LayerRefusal.conflict(
+                            LayerRefusal.CANNOT_PROVE,
+                            "This node cannot make receipts"
+                                    + receipts.problem().map(why -> ": " + why).orElse(" yet.")));
         } catch (NotAnonymousException e) {
             throw notAnonymous(String.valueOf(e.getMessage()));
         } catch (Signer.SigningUnavailableException e) {

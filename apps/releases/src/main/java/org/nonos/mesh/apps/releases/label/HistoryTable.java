@@ -76,7 +76,7 @@ public final class HistoryTable {
                 .filter(it -> it.kept().isEmpty())
                 .min(Comparator.comparingLong(LabelHistory::ticket))
                 .orElseThrow(() -> new ZoneFailure(
-                        ZoneFailure.Reason.NO_ROOM,
+                        ZoneFailure.Reason.LIMIT_REACHED,
                         "This node keeps releases for at most " + MAX_LABELS
                                 + " labels. Remove one with mesh zone unset."));
         rows.remove(key(oldest.name()));

@@ -72,7 +72,7 @@ public final class AcceptedNodes {
         if (nodes.size() > MAX_NODES
                 || (!rows.keys().contains(key) && rows.keys().size() >= MAX_LABELS)) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.NO_ROOM,
+                    ZoneFailure.Reason.LIMIT_REACHED,
                     "A node keeps such lists for " + MAX_LABELS + " labels, with up to " + MAX_NODES
                             + " nodes in each. Remove some first.");
         }

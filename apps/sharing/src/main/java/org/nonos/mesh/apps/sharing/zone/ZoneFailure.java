@@ -31,7 +31,11 @@ public final class ZoneFailure extends RuntimeException {
         SUPERSEDED,
         KNOWN_BAD,
         UNAPPROVED,
-        NO_ROOM
+        NO_ROOM,
+        /** A table is full, and stays so until something is removed. */
+        LIMIT_REACHED,
+        /** All places are taken just now. */
+        BUSY
     }
 
     private final Reason reason;

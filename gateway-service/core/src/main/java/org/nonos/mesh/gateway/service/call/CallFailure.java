@@ -132,9 +132,18 @@ public final class CallFailure extends RuntimeException {
                     case LayerRefusal.NOT_ANONYMOUS ->
                         new CallFailure(
                                 Kind.TOO_SOON, ErrorCodes.RECEIPT_NOT_ANONYMOUS, sentence, refusal.retryAfterSeconds());
-                    case LayerRefusal.NOT_DONE -> conflict(ErrorCodes.NOT_DONE, sentence);
-                    case LayerRefusal.CAPSULE_PRIVATE -> conflict(ErrorCodes.CAPSULE_PRIVATE, sentence);
-                    case LayerRefusal.STARTING -> busy(sentence);
+                    case LayerRefusal.NOT_DONE,
+                            LayerRefusal.CAPSULE_PRIVATE,
+                            LayerRefusal.CAPSULE_NOT_HELD,
+                            LayerRefusal.LIMIT_REACHED,
+                            LayerRefusal.CAPSULE_WITHDRAWN,
+                            LayerRefusal.CAPSULE_TOO_LARGE,
+                            LayerRefusal.CAPSULE_EXISTS,
+                            LayerRefusal.NOT_OWN_CAPSULE,
+                            LayerRefusal.RECEIPT_INVALID,
+                            LayerRefusal.CANNOT_PROVE -> conflict(refusal.code(), sentence);
+
+                    case LayerRefusal.STARTING, LayerRefusal.NO_FREE_PLACE -> busy(sentence);
                     default -> null;
                 });
     }

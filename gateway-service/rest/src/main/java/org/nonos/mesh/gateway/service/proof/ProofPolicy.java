@@ -111,7 +111,7 @@ public final class ProofPolicy {
         try {
             return work.get();
         } catch (BlsUnavailableException e) {
-            throw CallFailure.conflict(ErrorCodes.CONFLICT, String.valueOf(e.getMessage()));
+            throw CallFailure.conflict(ErrorCodes.CANNOT_PROVE, String.valueOf(e.getMessage()));
         }
     }
 

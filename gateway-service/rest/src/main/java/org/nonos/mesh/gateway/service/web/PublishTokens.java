@@ -103,7 +103,7 @@ public final class PublishTokens {
         }
         if (valid.size() >= MAX_TOKENS) {
             throw CallFailure.conflict(
-                    ErrorCodes.CONFLICT,
+                    ErrorCodes.LIMIT_REACHED,
                     "This node has reached its limit of " + MAX_TOKENS
                             + " publish tokens; remove one with mesh rollout token revoke.");
         }

@@ -53,6 +53,7 @@ public final class NodeCapsules implements CapsuleHost {
             ErrorCodes.PORT_IN_USE,
             ErrorCodes.FOLDER_UNWRITABLE,
             ErrorCodes.RESOURCE_EXHAUSTED,
+            ErrorCodes.LIMIT_REACHED,
             ErrorCodes.TRAFFIC_POSTPONED);
 
     private record Check(Bytes32 capsule, String allowed) {}

@@ -92,7 +92,7 @@ public final class GrantTable {
     synchronized Grant put(Grant grant) {
         if (!table.keys().contains(grant.id()) && table.keys().size() >= MAX_GRANTS) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.NO_ROOM,
+                    ZoneFailure.Reason.LIMIT_REACHED,
                     "This node has reached its limit of " + MAX_GRANTS
                             + " tickets and seeds; remove one with mesh mirror revoke --purge.");
         }

@@ -303,7 +303,7 @@ public final class OwnerStore {
         }
         if (!table.keys().contains(zone) && table.keys().size() + staged.zones().size() >= MAX_ZONES) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.NO_ROOM,
+                    ZoneFailure.Reason.LIMIT_REACHED,
                     "This node has reached its limit of " + MAX_ZONES
                             + " zones; update one with --as, or wait until some have expired.");
         }

@@ -37,7 +37,7 @@ final class DownloadQueue {
     private synchronized void enter(Mailbox<Boolean> turn) {
         if (turns.size() >= MAX_RUNNING + MAX_WAITING) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.NO_ROOM, MAX_WAITING + " downloads are waiting on this node; try again later.");
+                    ZoneFailure.Reason.BUSY, MAX_WAITING + " downloads are waiting on this node; try again later.");
         }
         turns.add(turn);
         if (turns.size() <= MAX_RUNNING) {

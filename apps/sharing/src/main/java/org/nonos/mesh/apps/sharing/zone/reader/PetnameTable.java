@@ -50,7 +50,7 @@ public final class PetnameTable {
         }
         if (old.isEmpty() && table.keys().size() >= MAX_NAMES) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.NO_ROOM,
+                    ZoneFailure.Reason.LIMIT_REACHED,
                     "This node has reached its limit of " + MAX_NAMES + " names; remove some.");
         }
         ZoneVersion min = old.filter(it -> it.address().equals(link.address()))

@@ -200,7 +200,7 @@ public final class ZoneResolver {
         }
         if (highest.keys().size() >= MAX_HEADS) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.NO_ROOM,
+                    ZoneFailure.Reason.LIMIT_REACHED,
                     "This node has reached its limit of " + MAX_HEADS
                             + " zones whose versions it remembers. It cannot read further zones until some of those"
                             + " records are four months old.");

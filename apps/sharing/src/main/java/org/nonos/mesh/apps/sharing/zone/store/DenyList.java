@@ -47,7 +47,7 @@ public final class DenyList {
         zones.forEach(deny ? next::add : next::remove);
         if (next.size() > MAX_ENTRIES) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.NO_ROOM,
+                    ZoneFailure.Reason.LIMIT_REACHED,
                     "The deny list holds at most " + MAX_ENTRIES + " zones; remove some with mesh deny --undo.");
         }
         table.put(Bytes32.ZERO, next);

@@ -93,6 +93,6 @@ class DownloadQueueTest implements ZoneExecutor {
         begin(8 + 256);
         assertThatThrownBy(() -> queue.run(() -> {}))
                 .isInstanceOfSatisfying(
-                        ZoneFailure.class, e -> assertThat(e.reason()).isEqualTo(ZoneFailure.Reason.NO_ROOM));
+                        ZoneFailure.class, e -> assertThat(e.reason()).isEqualTo(ZoneFailure.Reason.BUSY));
     }
 }

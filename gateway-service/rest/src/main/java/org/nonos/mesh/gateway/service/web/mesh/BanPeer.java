@@ -34,10 +34,8 @@ final class BanPeer {
         }
         return Blocking.run(() -> {
             if (!bans.ban(Params.node(node))) {
-                throw new CallFailure(
-                        CallFailure.Kind.NO_ROOM,
-                        ErrorCodes.RESOURCE_EXHAUSTED,
-                        "At most " + BanStore.MOST + " nodes can be banned; unban some.");
+                throw CallFailure.conflict(
+                        ErrorCodes.LIMIT_REACHED, "At most " + BanStore.MOST + " nodes can be banned; unban some.");
             }
         });
     }

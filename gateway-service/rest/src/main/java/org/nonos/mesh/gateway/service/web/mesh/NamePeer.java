@@ -33,9 +33,8 @@ record NamePeer(PeerNames names) {
                             ErrorCodes.CONFLICT,
                             "Another node has that name. Choose a different one, or first remove it with mesh peers unname.");
                 case FULL ->
-                    throw new CallFailure(
-                            CallFailure.Kind.NO_ROOM,
-                            ErrorCodes.RESOURCE_EXHAUSTED,
+                    throw CallFailure.conflict(
+                            ErrorCodes.LIMIT_REACHED,
                             "At most " + PeerNames.MAX_NAMES + " nodes can have names; remove some.");
             }
         });

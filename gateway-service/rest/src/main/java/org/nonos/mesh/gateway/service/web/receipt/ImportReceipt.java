@@ -13,7 +13,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary = "Verifies and stores a receipt from outside the mesh, and sends it to all nodes. If it"
-                + " is refused, the status is 409 and the response gives the reason.")
+                + " is refused, the status is 409 `receipt-invalid` and the response gives the reason.")
 final class ImportReceipt {
 
     private final LayerCalls layers;

@@ -115,6 +115,8 @@ public final class ZoneCalls {
             case SUPERSEDED -> CallFailure.conflict(ErrorCodes.RELEASE_SUPERSEDED, detail);
             case KNOWN_BAD -> CallFailure.conflict(ErrorCodes.RELEASE_FAILED, detail);
             case UNAPPROVED -> new CallFailure(CallFailure.Kind.UNPROCESSABLE, ErrorCodes.PROOF_REQUIRED, detail);
+            case LIMIT_REACHED -> CallFailure.conflict(ErrorCodes.LIMIT_REACHED, detail);
+            case BUSY -> CallFailure.busy(detail);
             case NO_ROOM -> new CallFailure(CallFailure.Kind.NO_ROOM, ErrorCodes.RESOURCE_EXHAUSTED, detail);
         };
     }
