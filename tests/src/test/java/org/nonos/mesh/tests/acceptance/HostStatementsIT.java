@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -213,6 +214,46 @@ class HostStatementsIT {
                     CapsuleApi.publish(new byte[1], "once", "1").idempotencyKey("upload"),
                     422,
                     ErrorCodes.KEY_REUSED);
+        }
+    }
+
+    @Test
+    void refusalsHaveCodesOfTheirOwnAndAdviseNoOptions() throws IOException {
+        String id = publish("refusals");
+        assertRefused(host, CapsuleApi.pin(id), 409, ErrorCodes.CAPSULE_NOT_HELD);
+        assertRefused(host, CapsuleApi.withdraw(id), 409, ErrorCodes.NOT_OWN_CAPSULE);
+        assertRefused(host, ReceiptApi.importReceipt("00"), 409, ErrorCodes.RECEIPT_INVALID);
+        assertRefused(publisher, CapsuleApi.fetch(id, FetchOptions.DEFAULT), 409, ErrorCodes.CONFLICT);
+
+        assertThatThrownBy(() -> host.client().send(named(id, "executed"))).hasMessageContaining("--receipt");
+        try (AdminClient program = AdminClient.ofDataFolder(host.folder())) {
+            assertThatThrownBy(() -> program.send(named(id, "executed")))
+                    .hasMessage("This node attests only a run record that it has run.");
+        }
+    }
+
+    @Test
+    void aFetchWithoutAFreePlaceIsToldWhenToTryAgain() throws IOException {
+        try (TestMesh two = TestMesh.of(2)
+                        .settings("--mesh.state.limits.max-transfers=1", "--mesh.state.limits.max-queued-transfers=0")
+                        .start();
+                AdminClient program = AdminClient.ofDataFolder(two.node(2).folder())) {
+            two.awaitLinked();
+            List<String> ids = IntStream.range(0, 3)
+                    .mapToObj(number -> TestMesh.publishCapsule(two.node(1), new byte[1], "c" + number)
+                            .capsule()
+                            .capsuleId())
+                    .toList();
+            await().atMost(TestMesh.LIMIT)
+                    .until(() -> TestMesh.capsuleIds(two.node(2)).containsAll(ids));
+            two.node(1).stop();
+
+            assertThatThrownBy(() -> ids.forEach(id -> program.send(CapsuleApi.fetch(id, FetchOptions.DEFAULT))))
+                    .isInstanceOfSatisfying(AdminException.Refused.class, refused -> {
+                        assertThat(refused.status()).isEqualTo(503);
+                        assertThat(refused.retryAfter()).isPresent();
+                        assertThat(refused).hasMessageContaining("fetches are already running");
+                    });
         }
     }
 

@@ -153,6 +153,6 @@ final class Ownership {
                 ? "The follow " + name + " needs this copy. End the follow with mesh capsule stop " + name + "."
                 : "The label " + name
                         + " points to this capsule, and this copy may be the only one. Point the label elsewhere or remove"
-                        + " it, or use --force to delete the copy anyway.";
+                        + " it, or use --force (force=true over REST) to delete the copy anyway.";
     }
 }

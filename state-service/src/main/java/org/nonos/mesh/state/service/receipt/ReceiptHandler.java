@@ -122,7 +122,7 @@ public final class ReceiptHandler {
         return new LayerRefusal(
                         LayerRefusal.NOT_ANONYMOUS,
                         "The receipt cannot be anonymous, because " + reason + ". Try again in " + seconds
-                                + " s, or ask for a receipt that names this node (mesh receipt prove --named).",
+                                + " s, or ask for a receipt that names this node with --named (anonymous=false over REST).",
                         seconds)
                 .as(Status.RESOURCE_EXHAUSTED);
     }

@@ -129,7 +129,7 @@ public final class LabelApprovals {
                         + " was not moved, because each move needs new approvals, even one that goes back. Run mesh approval request --capsule "
                         + capsule.hex() + " --as " + name.text()
                         + " --policy POLICY -o request, and have the maintainers run mesh approval sign."
-                        + " Then publish, undo or promote with --approval for each of their files (approvals over REST)."
+                        + " Then publish, undo or promote with each of their files in --approval (approvals over REST)."
                         + " If no server requires approvals, end them with mesh zone unset "
                         + name.zone().text() + " " + companionOf(name).label().text() + ".");
     }

@@ -144,7 +144,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         if (links.isHidden()) {
             throw CallFailure.conflict(
                     ErrorCodes.NODE_IS_HIDDEN,
-                    "With --overlay-only the node opens no radio port; use mesh receive FILE instead.");
+                    "A node that only uses its overlay opens no radio port; use mesh receive FILE instead.");
         }
         if (ports.size() >= RadioSettings.MAX_PORTS) {
             throw CallFailure.conflict(

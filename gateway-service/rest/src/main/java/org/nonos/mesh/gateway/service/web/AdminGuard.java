@@ -40,7 +40,7 @@ public final class AdminGuard implements WebFilter, Ordered {
     private static final String ACCESS_HEADER = "X-Mesh-Access";
 
     /** No other origin's page can send it: a browser would ask first, and this node allows none. */
-    private static final String OWN_PAGE_HEADER = "X-Mesh-Page";
+    static final String OWN_PAGE_HEADER = "X-Mesh-Page";
 
     /** Among the hosts, for a node behind address translation. DNS rebinding needs a name, so it stays impossible. */
     private static final String ANY_ADDRESS = "ip:*";
@@ -117,7 +117,7 @@ public final class AdminGuard implements WebFilter, Ordered {
                     new CallFailure(
                             CallFailure.Kind.FORBIDDEN,
                             ErrorCodes.PUBLISH_ONLY_TOKEN,
-                            "This token can only publish with --as " + shown.label()
+                            "This token can only publish under " + shown.label()
                                     + ", undo its own release, and read that label's status. Anything else needs the token in the file admin-token."));
         }
         Caller.markToken(exchange, shown.tokenId());

@@ -64,7 +64,7 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
                 problem.status().getReasonPhrase(),
                 problem.status().value(),
                 problem.code(),
-                problem.detail());
+                wantsCommandAdvice(exchange) ? problem.detail() : CommandAdvice.removeFrom(problem.detail()));
         ServerHttpResponse response = exchange.getResponse();
         response.setStatusCode(problem.status());
         response.getHeaders().setContentType(MediaType.APPLICATION_PROBLEM_JSON);
@@ -81,6 +81,12 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
         }
         return response.writeWith(
                 Mono.fromSupplier(() -> response.bufferFactory().wrap(JSON.writeValueAsBytes(body))));
+    }
+
+    /** The command shows a refusal to somebody who can type its options, and so does the node's page. */
+    private static boolean wantsCommandAdvice(ServerWebExchange exchange) {
+        HttpHeaders headers = exchange.getRequest().getHeaders();
+        return headers.containsHeader(ProblemJson.COMMAND_HEADER) || headers.containsHeader(AdminGuard.OWN_PAGE_HEADER);
     }
 
     private static Problem ofWeb(ResponseStatusException web) {

@@ -22,6 +22,7 @@ import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.Content;
 import org.nonos.mesh.admin.PagedList;
+import org.nonos.mesh.admin.ProblemJson;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -129,7 +130,7 @@ public final class NodeClient implements AutoCloseable {
         Polling polling = new Polling();
         while (true) {
             try {
-                return admin().exchange(call);
+                return admin().exchange(call.header(ProblemJson.COMMAND_HEADER, "1"));
             } catch (AdminException e) {
                 if (!(call.isRepeatable() && e.getCause() instanceof HttpTimeoutException && isOnlySlow(polling))) {
                     throw failure(e);

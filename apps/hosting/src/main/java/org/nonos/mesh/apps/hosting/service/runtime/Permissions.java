@@ -36,7 +36,7 @@ public final class Permissions {
                     ErrorCodes.NEEDS_PERMISSION,
                     "The capsule asks for: " + asks
                             + ". A run with that access cannot get a receipt. To allow it, add --allow " + asks
-                            + " (in the REST API, ?allow=" + asks + ").");
+                            + " (allow=" + asks + " over REST).");
         }
     }
 

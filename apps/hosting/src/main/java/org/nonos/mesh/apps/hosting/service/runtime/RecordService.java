@@ -111,7 +111,7 @@ public final class RecordService implements ReceiptCheck {
         if (kind.equals(EXECUTED) && !ranHere.contains(capsuleId)) {
             throw CallFailure.conflict(
                     ErrorCodes.NOT_RUN,
-                    "This node attests only a run record that it has run: use mesh capsule run --receipt, or mesh capsule check first.");
+                    "This node attests only a run record that it has run; use mesh capsule run --receipt, or mesh capsule check first.");
         }
     }
 

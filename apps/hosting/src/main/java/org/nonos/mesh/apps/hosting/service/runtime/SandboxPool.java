@@ -98,7 +98,7 @@ public final class SandboxPool implements AutoCloseable {
             throw CallFailure.conflict(
                     ErrorCodes.NEEDS_PERMISSION,
                     "This system has no sandbox for programs, so a fault of the WebAssembly engine would expose the node's keys."
-                            + " If you trust this program, add --allow unconfined (in the REST API, ?allow=unconfined)."
+                            + " If you trust this program, add --allow unconfined (allow=unconfined over REST)."
                             + " Otherwise require a proof, or run it under Compose or on Linux on x86-64.");
         }
     }

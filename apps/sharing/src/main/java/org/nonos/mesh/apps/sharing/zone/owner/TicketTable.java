@@ -100,7 +100,7 @@ public final class TicketTable {
         if (!isNew && !mirrors.equals(Set.copyOf(invitedFor(zone)))) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,
-                    "This zone is already stored on other mirrors, and --mirror applies only to a new link;"
+                    "This zone is already stored on other mirrors, and --mirror (mirrors over REST) applies only to a new link;"
                             + " leave out --mirror, or share under a new name.");
         }
     }

@@ -66,7 +66,7 @@ final class ExposeService {
                     ErrorCodes.HOST_NOT_HIDDEN,
                     "This mesh of " + Plurals.count(mesh.getNodes(), "node")
                             + " cannot hide the service's host, which takes five nodes and paths with"
-                            + " two relays. Wait for more nodes, or accept that visitors can identify this node with --reduced-anonymity.");
+                            + " two relays. Wait for more nodes, or accept that visitors can identify this node with --reduced-anonymity (reducedAnonymity over REST).");
         }
     }
 }
