@@ -172,8 +172,8 @@ declare namespace Api {
   interface Run { runId: string; capsuleId: string; state: string; exitCode?: number | null; steps: number; mostSteps: number; failure?: string | null; startedAtMillis: number; outputFiles?: number | null }
   interface RunStatement { text: string; cycle: number; expiresCycle: number }
   interface Runnable { kind: string; asks: string[]; memoryMib: number }
-  interface Running { capsuleId: string; digest: string; sinceMillis: number; reported: boolean; kind: string; address: string; localPort: number; replacedCapsuleId?: string | null }
-  interface RunningReport { digest?: string | null; sinceMillis?: number | null }
+  interface Running { capsuleId: string; digest: string; sinceMillis: number; reported: boolean; kind: string; address: string; localPort: number; replacedCapsuleId?: string | null; expiresAtMillis?: number | null }
+  interface RunningReport { digest?: string | null; sinceMillis?: number | null; leaseSeconds?: number | null }
   interface Score { onionAddress: string; verdict: string; score: number; tier: number; banned: boolean }
   interface Selection { leftOut: Record<string, string> }
   interface Service { id: string; address: string; atNode: boolean; port: number; targetPort: number; clients: string[]; state: string; introductionPoints: number; directories: number; targetHost: string }

@@ -101,7 +101,7 @@ public final class ErrorCodes {
     /** 400: not a receiver's address. */
     public static final String BAD_RADIO_PORT = "bad-radio-port";
 
-    /** 400: a broadcast lasts from a second to 30 days. */
+    /** 400: the duration of a broadcast or a lease is outside its range. */
     public static final String BAD_SECONDS = "bad-seconds";
 
     /** 400: frameBytes is not 200 to 1464. */

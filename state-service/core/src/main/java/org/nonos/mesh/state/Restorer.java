@@ -96,6 +96,10 @@ final class Restorer {
                 taken(
                         Tables.readRunning(table, Bytes32.of(key), value),
                         running -> catalogue.running().add(running, writes) ? Outcome.NEW : Outcome.GIVES_WAY);
+            case Tables.RUNNING_LEASE ->
+                taken(
+                        Tables.readLease(value),
+                        until -> catalogue.running().restoreLease(Bytes32.of(key), until) ? Outcome.NEW : Outcome.OVER);
             case Tables.CYCLE ->
                 taken(Tables.readAnchor(value), closed -> {
                     cycles.restore(closed);

@@ -369,7 +369,14 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 : nowMillis;
         dueMillis = Math.min(dueMillis, Math.min(missingProofs.dueMillis(), retention.dueMillis()));
         dueMillis = Math.min(dueMillis, missingHolders.dueMillis());
-        return Math.clamp(dueMillis, nowMillis, nowMillis + cycles.millisLeft(clocks.wallMillis())) - nowMillis;
+        return Math.clamp(
+                        dueMillis,
+                        nowMillis,
+                        nowMillis
+                                + Math.min(
+                                        cycles.millisLeft(clocks.wallMillis()),
+                                        running.idleMillis(clocks.wallMillis())))
+                - nowMillis;
     }
 
     /** Much may have ended while the node did not run. */
@@ -423,6 +430,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         handovers.tick(nowMillis, out);
         transfers.tick(nowMillis, out);
         retention.tick(nowMillis, out);
+        running.expire(time.nowMillis(), out);
         damaged.tick(out);
         intake.declined().tick(nowMillis);
         exchange.tick(nowMillis, out);

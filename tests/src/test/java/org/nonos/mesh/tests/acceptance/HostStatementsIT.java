@@ -257,6 +257,19 @@ class HostStatementsIT {
         }
     }
 
+    @Test
+    void aReportEndsWithItsLease() {
+        String id = publish("leased");
+        assertRefused(host, RunApi.report(id, new RunningReport(id, null, 0L)), 400, ErrorCodes.BAD_SECONDS);
+        host.client().send(RunApi.report(id, new RunningReport(id, null, 3_600L)));
+        assertThat(host.client().send(RunApi.running(id)).expiresAtMillis()).isNotNull();
+        host.client().send(RunApi.report(id, new RunningReport(id, null, 1L)));
+        await().atMost(TestMesh.LIMIT)
+                .until(() -> host.client()
+                        .list(RunApi.running())
+                        .noneMatch(it -> it.capsuleId().equals(id)));
+    }
+
     private static String site() throws IOException {
         ByteArrayOutputStream site = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(site)) {

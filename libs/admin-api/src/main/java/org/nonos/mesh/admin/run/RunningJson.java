@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind as in {@link RunnableJson}; empty if reported
  * @param address of a site or web capsule
  * @param replacedCapsuleId in the answer to a start: the earlier version, whose address it has taken over
+ * @param expiresAtMillis when the lease of a report ends; null without a lease
  */
 public record RunningJson(
         String capsuleId,
@@ -18,4 +19,5 @@ public record RunningJson(
         String kind,
         String address,
         int localPort,
-        @Nullable String replacedCapsuleId) {}
+        @Nullable String replacedCapsuleId,
+        @Nullable Long expiresAtMillis) {}

@@ -2,6 +2,7 @@ package org.nonos.mesh.state.catalogue;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Write;
@@ -48,6 +49,11 @@ public final class RunningTable {
                             capsule.digest().toArray()));
         }
         writes.add(Tables.running(capsule));
+        if (capsule.hasLease()) {
+            writes.add(Tables.lease(capsule));
+        } else if (before != null && before.hasLease()) {
+            writes.add(Tables.noLease(capsule.capsuleId()));
+        }
         return true;
     }
 
@@ -59,8 +65,20 @@ public final class RunningTable {
                 tree.remove(capsuleId);
             }
             writes.add(Tables.notRunning(stopped));
+            if (stopped.hasLease()) {
+                writes.add(Tables.noLease(capsuleId));
+            }
         }
         return stopped;
+    }
+
+    public Optional<Running> find(Bytes32 capsuleId) {
+        return Optional.ofNullable(capsules.get(capsuleId));
+    }
+
+    /** Takes back a stored lease, and returns whether its capsule is in the table. */
+    public boolean restoreLease(Bytes32 capsuleId, long expiresAtMillis) {
+        return capsules.computeIfPresent(capsuleId, (_, it) -> it.leasedUntil(expiresAtMillis)) != null;
     }
 
     public boolean contains(Bytes32 capsuleId) {

@@ -109,6 +109,9 @@ public final class Tables {
     /** This table has the form of {@link #RUNNING}, and holds the entries of the tree whose root peers see. */
     public static final String PUBLIC_RUNNING = "public_running";
 
+    /** Maps the id of a running capsule to the end of its lease, i64. */
+    public static final String RUNNING_LEASE = "running_lease";
+
     /** Transfer id in ASCII → see {@link #transfer}. */
     public static final String TRANSFER = "transfer";
 
@@ -140,6 +143,7 @@ public final class Tables {
             HOLDER,
             RUNNING,
             PUBLIC_RUNNING,
+            RUNNING_LEASE,
             LOST,
             MARK,
             CACHE,
@@ -280,6 +284,23 @@ public final class Tables {
 
     static Write notRunning(Running running) {
         return Write.delete(runningTable(running), running.capsuleId().toArray());
+    }
+
+    static Write lease(Running running) {
+        return Write.put(
+                RUNNING_LEASE,
+                running.capsuleId().toArray(),
+                new ByteWriter(8).i64(running.expiresAtMillis()).toArray());
+    }
+
+    static Write noLease(Bytes32 capsuleId) {
+        return Write.delete(RUNNING_LEASE, capsuleId.toArray());
+    }
+
+    public static Decoded<Long> readLease(byte[] value) {
+        ByteReader reader = new ByteReader(value);
+        long expiresAtMillis = reader.i64();
+        return reader.finish(() -> expiresAtMillis);
     }
 
     private static String runningTable(Running running) {

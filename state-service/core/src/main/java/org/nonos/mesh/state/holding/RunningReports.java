@@ -3,6 +3,7 @@ package org.nonos.mesh.state.holding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.state.api.Reply;
@@ -20,13 +21,21 @@ public final class RunningReports {
 
     private final RunningTable table;
 
+    /** No lease ends before this time of day. */
+    private long nextExpiryMillis = Long.MIN_VALUE;
+
     public RunningReports(RunningTable table) {
         this.table = table;
     }
 
     public void report(StateInput.ReportRunning report, Effects<StateEffect> out) {
+        Running reported = report.capsule();
+        Optional<Running> renewed = table.find(reported.capsuleId())
+                .filter(it ->
+                        it.hasLease() && reported.hasLease() && it.digest().equals(reported.digest()))
+                .map(it -> it.leasedUntil(reported.expiresAtMillis()));
         List<Write> writes = new ArrayList<>();
-        if (!table.add(report.capsule(), writes)) {
+        if (!table.add(renewed.orElse(reported), writes)) {
             out.add(new Answer<>(
                     report.ask(),
                     Reply.refused(
@@ -36,6 +45,12 @@ public final class RunningReports {
         }
         out.add(new Persist(writes));
         out.add(new Answer<>(report.ask(), Reply.given(report.capsule())));
+        if (reported.hasLease()) {
+            nextExpiryMillis = Math.min(nextExpiryMillis, reported.expiresAtMillis());
+        }
+        if (renewed.isPresent()) {
+            return;
+        }
         out.add(new Notify(
                 "capsule-running",
                 Map.of("capsuleId", report.capsule().capsuleId().hex())));
@@ -51,6 +66,33 @@ public final class RunningReports {
         }
         out.add(new Persist(writes));
         out.add(new Answer<>(remove.ask(), Reply.given(stopped)));
+        announceStop(stopped, out);
+    }
+
+    /** Removes the reports whose leases have ended by this time of day. */
+    public void expire(long wallMillis, Effects<StateEffect> out) {
+        if (wallMillis < nextExpiryMillis) {
+            return;
+        }
+        nextExpiryMillis = Long.MAX_VALUE;
+        for (Running leased : table.all().stream().filter(Running::hasLease).toList()) {
+            if (leased.expiresAtMillis() > wallMillis) {
+                nextExpiryMillis = Math.min(nextExpiryMillis, leased.expiresAtMillis());
+            } else {
+                List<Write> writes = new ArrayList<>();
+                table.remove(leased.capsuleId(), writes);
+                out.add(new Persist(writes));
+                announceStop(leased, out);
+            }
+        }
+    }
+
+    /** Returns for how long {@link #expire} has nothing to do. */
+    public long idleMillis(long wallMillis) {
+        return Math.max(wallMillis, nextExpiryMillis) - wallMillis;
+    }
+
+    private static void announceStop(Running stopped, Effects<StateEffect> out) {
         out.add(new Notify(
                 "capsule-stopped", Map.of("capsuleId", stopped.capsuleId().hex())));
     }

@@ -212,6 +212,7 @@ public final class StateViews {
                 .setDigest(bytes(running.digest()))
                 .setSinceMillis(running.sinceMillis())
                 .setHidden(running.hidden())
+                .setExpiresAtMillis(running.expiresAtMillis())
                 .build();
     }
 

@@ -465,7 +465,11 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     public void reportRunning(RunningCapsule request, StreamObserver<Empty> answer) {
         reply(answer, () -> {
             Running capsule = new Running(
-                    id(request.getCapsuleId()), id(request.getDigest()), request.getSinceMillis(), request.getHidden());
+                    id(request.getCapsuleId()),
+                    id(request.getDigest()),
+                    request.getSinceMillis(),
+                    request.getHidden(),
+                    request.getExpiresAtMillis());
             core().<Running>request(ask -> new StateInput.ReportRunning(capsule, ask));
             return Empty.getDefaultInstance();
         });

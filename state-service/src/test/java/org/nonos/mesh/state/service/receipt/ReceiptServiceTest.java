@@ -26,6 +26,7 @@ import org.nonos.mesh.proof.circuit.ConstraintSystem;
 import org.nonos.mesh.proof.circuit.MembershipTree;
 import org.nonos.mesh.proof.groth16.Groth16;
 import org.nonos.mesh.proof.groth16.MemberKey;
+import org.nonos.mesh.proof.receipt.HostRun;
 import org.nonos.mesh.proof.receipt.SlashingRecord;
 import org.nonos.mesh.proof.receipt.SlotStore;
 import org.nonos.mesh.proof.triptych.Ring;
@@ -66,6 +67,29 @@ class ReceiptServiceTest {
         assertThat(receipt.slot()).isPresent();
         assertThat(receipt.anchor()).isEqualTo(Bytes32.ZERO);
         assertThat(receipts.checker().check(receipt.encoded(), CYCLE)).isEqualTo(new Checked.Good(receipt));
+    }
+
+    @Test
+    void aHostRunCanBeAnonymousAndTravelsAsAKindThatEveryReleaseStores() {
+        chooseRing();
+        ReceiptService receipts = receipts((_, _, _, _) -> OptionalInt.of(2));
+        ReceiptFacts receipt = receipts.issue(HostRun.wish(Bytes32.ZERO, CYCLE, Optional.empty()), Naming.ANONYMOUS)
+                .orElseThrow();
+        assertThat(receipt.kindName()).isEqualTo("host-run");
+        assertThat(receipt.kindNumber()).isEqualTo(1);
+        assertThat(receipt.prover()).isEmpty();
+        assertThat(receipts.checker().check(receipt.encoded(), CYCLE)).isEqualTo(new Checked.Good(receipt));
+    }
+
+    @Test
+    void noSettingTurnsASandboxedRunIntoAHostRun() {
+        ReceiptService receipts = new ReceiptService(
+                MESH, HostRun.LIFETIME_CYCLES, rings, MemberProofs.off(), (_, _, from, _) -> OptionalInt.of(from));
+        receipts.unlock(filled(2), KEY);
+        assertThat(receipts.issue(ReceiptKind.EXECUTED, Bytes32.ZERO, CYCLE, Bytes32.ZERO, Naming.NAMED)
+                        .orElseThrow()
+                        .kindName())
+                .isEqualTo("executed");
     }
 
     @Test

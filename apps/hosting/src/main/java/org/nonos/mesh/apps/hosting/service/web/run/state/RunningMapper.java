@@ -30,7 +30,8 @@ final class RunningMapper {
                 "",
                 "",
                 0,
-                null);
+                null,
+                running.getExpiresAtMillis() == 0 ? null : running.getExpiresAtMillis());
     }
 
     static RunningJson of(RunningTree.Activity it, RunningTree tree, Optional<String> replaced) {
@@ -42,7 +43,8 @@ final class RunningMapper {
                 it.kind(),
                 it.address(),
                 it.localPort(),
-                replaced.orElse(null));
+                replaced.orElse(null),
+                null);
     }
 
     /** In the order of their ids. */
