@@ -10,7 +10,7 @@ record ScoredViews(Scores scores, EvidenceSet evidence) implements Views {
 
     @Override
     public TrustLevel level(NodeId node) {
-        return scores.level(node);
+        return scores.withoutJudgements(node).verdict();
     }
 
     @Override
@@ -20,7 +20,7 @@ record ScoredViews(Scores scores, EvidenceSet evidence) implements Views {
 
     @Override
     public double score(NodeId node) {
-        return scores.of(node).score();
+        return scores.withoutJudgements(node).score();
     }
 
     @Override

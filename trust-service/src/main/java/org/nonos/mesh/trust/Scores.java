@@ -36,6 +36,9 @@ final class Scores {
     /** By this node's own observations, and the host's judgements. */
     private final Map<NodeId, TrustScore> current = new HashMap<>();
 
+    /** For the nodes that the host has judged, this holds the scores that they would have otherwise. */
+    private final Map<NodeId, TrustScore> unjudged = new HashMap<>();
+
     private final Map<NodeId, TrustScore> announced = new HashMap<>();
     private final Deque<NodeId> toRefresh = new ArrayDeque<>();
     private final Map<NodeId, Double> gathered = new HashMap<>();
@@ -64,6 +67,7 @@ final class Scores {
     void begin(long wallMillis) {
         subjects().forEach(subject -> announced.put(subject, score(subject, wallMillis)));
         current.putAll(announced);
+        judgements.reported().forEach(node -> unjudged.put(node, earned(node, wallMillis)));
         sweptAtMillis = wallMillis;
     }
 
@@ -86,7 +90,7 @@ final class Scores {
                 || last.score() < scoring.trustedFrom() && last.score() + gain >= scoring.trustedFrom();
     }
 
-    /** Rises whenever a node's level changes. */
+    /** Rises whenever the level that a node has earned changes. */
     long levelChanges() {
         return levelChanges;
     }
@@ -112,8 +116,14 @@ final class Scores {
     }
 
     void refresh(NodeId subject, long wallMillis, Step out) {
-        TrustScore now = score(subject, wallMillis);
-        levelChanges += now.verdict() == level(subject) ? 0 : 1;
+        TrustScore earned = earned(subject, wallMillis);
+        TrustScore now = judgements.applyTo(earned, wallMillis);
+        levelChanges += earned.verdict() == withoutJudgements(subject).verdict() ? 0 : 1;
+        if (judgements.isJudged(subject)) {
+            unjudged.put(subject, earned);
+        } else {
+            unjudged.remove(subject);
+        }
         gathered.remove(subject);
         if (observations.of(subject).isEmpty() && !judgements.isJudged(subject)) {
             current.remove(subject);
@@ -192,6 +202,12 @@ final class Scores {
     TrustScore of(NodeId node) {
         TrustScore direct = current.getOrDefault(node, TrustScore.unknown(node));
         return direct.plus(indirect.added(direct));
+    }
+
+    /** Rings go by this score. A program on the host could otherwise report the other members, and shrink the ring that hides this node. */
+    TrustScore withoutJudgements(NodeId node) {
+        TrustScore earned = unjudged.get(node);
+        return earned == null ? of(node) : earned.plus(indirect.added(earned));
     }
 
     TrustLevel level(NodeId node) {

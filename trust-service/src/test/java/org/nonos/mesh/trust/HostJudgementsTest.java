@@ -75,12 +75,17 @@ class HostJudgementsTest {
     }
 
     @Test
-    void aReportHalvesWhatANodeHasEarned() {
+    void aReportHalvesWhatANodeHasEarnedButRingsIgnoreEveryJudgement() {
         step(new TrustInput.Observed(List.of(new Observation(PEER, EvidenceClass.UPTIME, 288, 0, "probe")), _ -> true));
         double earned = core.scores().of(PEER).score();
         assertThat(core.scores().level(PEER)).isEqualTo(TrustLevel.TRUSTED);
         report(PEER);
         assertThat(core.scores().of(PEER)).isEqualTo(new TrustScore(PEER, TrustLevel.UNSCORED, earned / 2, 5));
+
+        step(new TrustInput.BansChanged(Set.of(PEER)));
+        ScoredViews ofRings = new ScoredViews(core.scores(), new EvidenceSet(TrustLimits.defaults()));
+        assertThat(ofRings.level(PEER)).isEqualTo(TrustLevel.TRUSTED);
+        assertThat(ofRings.score(PEER)).isEqualTo(earned);
     }
 
     @Test

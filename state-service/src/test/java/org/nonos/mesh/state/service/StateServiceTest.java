@@ -344,7 +344,7 @@ public class StateServiceTest {
         assertThatThrownBy(() -> first.state()
                         .makeReceipt(
                                 unknownCapsule.toBuilder().setKind("imagined").build()))
-                .hasMessageContaining("executed, published, relayed or seeded");
+                .hasMessageContaining("executed, host-run, published, relayed or seeded");
         assertThatThrownBy(() -> first.state().verifyReceipt(ReceiptBytes.getDefaultInstance()))
                 .hasMessageContaining("A receipt must have 1 to");
         assertThatThrownBy(() -> first.state()

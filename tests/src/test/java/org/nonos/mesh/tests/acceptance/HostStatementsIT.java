@@ -252,7 +252,7 @@ class HostStatementsIT {
                     .isInstanceOfSatisfying(AdminException.Refused.class, refused -> {
                         assertThat(refused.status()).isEqualTo(503);
                         assertThat(refused.retryAfter()).isPresent();
-                        assertThat(refused).hasMessageContaining("fetches are already running");
+                        assertThat(refused).hasMessageContaining("already running or waiting");
                     });
         }
     }
