@@ -89,6 +89,7 @@ declare namespace Api {
   interface Earnings { fromMillis: number; relaying: number; seeding: number; proofs: number; spentOnCircuits: number; spentOnProofs: number }
   interface Edge { a: string; b: string; bothSigned: boolean; rttMicros: number }
   interface Encoded { encoded?: string | null }
+  interface EventStatement { text: string }
   interface Explanation { onionAddress: string; verdict: string; score: number; tier: number; banned: boolean; classes: Class[]; reasons: string[]; issuers: number }
   interface ExportedProof { proof: AttachedProof; keyFile: string; inputsFile: string; proofFile: string }
   interface Fare { fare: number; relays: number; weightShare: number; medianBytesPerSecond: number; busyRelays: number; obstacle: string; gigabyteUnits: number; gigabyteAmount?: number | null }
@@ -131,7 +132,7 @@ declare namespace Api {
   interface NewService { targetPort?: number | null; port?: number | null; atNode?: boolean | null; clients?: string[] | null; targetHost?: string | null; reducedAnonymity?: boolean | null }
   interface News { newer: boolean; waited: boolean; metered: boolean }
   interface Node { onionAddress: string; shortName: string; linked: boolean; trust: Trust; self: boolean }
-  interface NodeEvent { id: number; type: string; atMillis: number; attributes: Record<string, string> }
+  interface NodeEvent { id: number; type: string; atMillis: number; attributes: Record<string, string>; operatorEvent?: OperatorEvent | null }
   interface OperatorEvent { eventId: string; issuer: string; own: boolean; atMillis: number; heardAtMillis: number; type: string; text: string; attributes: Record<string, string>; postQuantum?: boolean | null }
   interface Overlay { network: string; only: boolean; control: string; version: string; trouble: string; address: string; reachableSinceMillis: number; links: number; services: OverlayService[] }
   interface OverlayService { id: string; address: string; port: number; targetPort: number; reachable: boolean }

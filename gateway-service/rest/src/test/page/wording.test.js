@@ -25,9 +25,18 @@ const captures = (text, pattern) => [...new Set([...text.matchAll(pattern)].map(
 
 const layers = new Map(readdirSync(ROOT).filter(name => name.endsWith('-service')).map(name => [name.replace('-service', ''), sourcesIn(join(ROOT, name))]));
 
-test('the page has a sentence for exactly the kinds of event that the layers report', () => {
+const definitions = readFileSync(join(ROOT, 'libs/admin-api/src/main/java/org/nonos/mesh/admin/event/EventType.java'), 'utf8');
+
+/** Maps each type of event to the names of its attributes. */
+const DEFINED = new Map([...definitions.matchAll(/^ +([A-Z_]+)\(\s*"\w+",\s*Kept\.\w+,\s*"[^"]*",([^)]*)\)/gm)].map(([, type, attributes]) => [
+  type.toLowerCase().replaceAll('_', '-'),
+  attributes.split(',').map(name => name.trim().toLowerCase().replace(/_(.)/g, (_, letter) => letter.toUpperCase())),
+]));
+
+test('the layers report exactly the defined kinds of event, and the page has a sentence for each', () => {
   const reported = captures(captures([...layers.values()].join(''), EVENT_CALL).join(), /"([^"]+)"/g);
-  assert.deepEqual([...SENTENCES.keys()].sort(), reported);
+  assert.deepEqual([...DEFINED.keys()].sort(), [...reported, 'gap', 'operator-event'].sort());
+  assert.deepEqual([...SENTENCES.keys()].sort(), [...DEFINED.keys()].sort());
 });
 
 test('the page names every kind of gossip', () => {
@@ -42,10 +51,11 @@ test('the page has a title for exactly the facts that each layer reports', () =>
   }
 });
 
-test('each event is a sentence, and reads only attributes that its layer names', () => {
-  for (const type of SENTENCES.keys()) {
-    const source = [...layers.values()].filter(each => each.includes(`"${type}"`)).join('');
-    const attributes = new Proxy({}, { get: (_, key) => source.includes(`"${String(key)}"`) ? '7' : assert.fail(`${type} has no ${String(key)}`) });
+test('each event is a sentence, and reads only attributes that its definition names', () => {
+  // The words for a capsule use its name and version only if the event has them.
+  const optional = ['name', 'version'];
+  for (const [type, defined] of DEFINED) {
+    const attributes = new Proxy({}, { get: (_, key) => [...defined, ...optional].includes(String(key)) ? '7' : assert.fail(`${type} has no ${String(key)}`) });
     assert.match(eventSentence({ type, attributes }), /^[A-Z].* .*\.$/);
   }
 });

@@ -62,6 +62,7 @@ const capsule = ({ name, version, capsuleId }) =>
 
 /** @type {Record<string, (attributes: Attributes) => string>} */
 const NOTABLE = {
+  'operator-event': it => `Node ${brief(it.issuer)} sent an operator event of the type “\u2068${it.topic}\u2069”.`,
   'link-up': it => it.direction === 'in' ? `Node ${brief(it.peer)} connected to this node.` : `This node connected to node ${brief(it.peer)}.`,
   'link-down': it => `The connection to node ${brief(it.peer)} ended ${because(it.reason)}.`,
   'node-discovered': it => `Node ${brief(it.node)} was found ${CHANNELS[it.channel] ?? `(${it.channel})`}.`,
@@ -85,6 +86,7 @@ const NOTABLE = {
 
 /** @type {typeof NOTABLE} */
 const ROUTINE = {
+  gap: it => `Some events of these types are missing: ${it.types.replaceAll(',', ', ')}.`,
   'circuit-ready': it => `Circuit ${it.handle} is ready, with ${plural(Number(it.hops), 'hop')}${it.anonymity.startsWith('reduced') ? ' and reduced anonymity' : ''}.`,
   'circuit-draining': it => `Circuit ${it.handle} takes no new transfers.`,
   'circuit-closed': it => `Circuit ${it.handle} was closed ${because(it.reason)}.`,

@@ -7,7 +7,7 @@ import { eventSentence, isRoutine } from './event-sentences.js';
 const MAX_EVENTS = 60;
 
 /** @param {Api.NodeEvent} event */
-const row = event => html`<li key=${event.id}><span class="quiet">${time(event.atMillis)}</span><p title=${event.type}>${eventSentence(event)}</p></li>`;
+const row = event => html`<li key=${`${event.id} ${event.type} ${event.atMillis}`}><span class="quiet">${time(event.atMillis)}</span><p title=${event.type}>${eventSentence(event)}</p></li>`;
 
 export function Events() {
   // The notable events have a list of their own, so that routine ones cannot displace them.

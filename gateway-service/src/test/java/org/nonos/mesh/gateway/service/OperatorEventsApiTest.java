@@ -2,17 +2,12 @@ package org.nonos.mesh.gateway.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,15 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.nonos.mesh.gateway.service.event.OperatorEventService;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
-import org.nonos.mesh.local.gossip.ItemKind;
 import org.nonos.mesh.local.gossip.PublishResponse;
-import org.nonos.mesh.local.gossip.SubscribeRequest;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
-import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.layer.Layer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -39,7 +31,6 @@ import tools.jackson.databind.ObjectMapper;
 class OperatorEventsApiTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<OperatorEvent> SPREAD = new CopyOnWriteArrayList<>();
-    private static final CompletableFuture<StreamObserver<GossipItem>> SUBSCRIBER = new CompletableFuture<>();
 
     @TempDir
     static Path temp;
@@ -57,13 +48,6 @@ class OperatorEventsApiTest {
                     .setRefused(event.type().equals("unwanted") ? "busy" : "")
                     .build());
             answer.onCompleted();
-        }
-
-        @Override
-        public void subscribe(SubscribeRequest request, StreamObserver<GossipItem> items) {
-            if (request.getKindsList().contains(ItemKind.OPERATOR_EVENT_ITEM)) {
-                SUBSCRIBER.complete(items);
-            }
         }
     }
 
@@ -87,39 +71,20 @@ class OperatorEventsApiTest {
         return JSON.readTree(gateway.call("GET", "operator-events" + query, "").body());
     }
 
-    private static void gossipBrings(byte[] payload) throws Exception {
-        SUBSCRIBER
-                .get(20, TimeUnit.SECONDS)
-                .onNext(GossipItem.newBuilder()
-                        .setKind(ItemKind.OPERATOR_EVENT_ITEM)
-                        .setPayload(ByteString.copyFrom(payload))
-                        .build());
-    }
-
     @Test
-    void whatIsSentIsSignedAndListedOnceWithWhatIsHeard() throws Exception {
+    void whatIsSentIsSignedGossipedAndListedInPages() throws Exception {
         String longest = "ä".repeat(128);
         JsonNode sent = send("{\"text\":\"" + longest + "\",\"attributes\":{\"until\":\"noon\"}}", 201);
-        assertThat(SPREAD.getLast().issuer()).isEqualTo(gateway.id);
-        assertThat(SPREAD.getLast().attributes()).isEqualTo(Map.of("text", longest, "until", "noon"));
+        JsonNode later = send("{\"text\":\"later\"}", 201);
 
-        byte[] heard = OperatorEvent.sign(
-                        new IdentityKey(new byte[32]), System.currentTimeMillis(), "leaving", new TreeMap<>())
-                .encode();
-        byte[] damaged = heard.clone();
-        damaged[damaged.length - 2] ^= 1;
-        gossipBrings(SPREAD.getLast().encode());
-        gossipBrings(damaged);
-        gossipBrings(heard);
-        OperatorEventService events = gateway.context.getBean(OperatorEventService.class);
         TestGateway.await(
-                "heard",
-                () -> Arrays.equals(events.newestFirst().getFirst().event().encode(), heard));
-
+                "gossiped",
+                () -> SPREAD.stream()
+                        .anyMatch(it -> it.issuer().equals(gateway.id)
+                                && it.attributes().equals(Map.of("text", longest, "until", "noon"))));
         JsonNode first = list("?limit=1");
-        assertThat(first.path("total").asInt()).isEqualTo(2);
-        assertThat(first.at("/items/0/own").asBoolean()).isFalse();
-        JsonNode second = list("?cursor=" + first.path("nextCursor").asString());
+        assertThat(first.at("/items/0/eventId")).isEqualTo(later.path("eventId"));
+        JsonNode second = list("?limit=1&cursor=" + first.path("nextCursor").asString());
         assertThat(second.at("/items/0/eventId").asString())
                 .hasSize(64)
                 .isEqualTo(sent.path("eventId").asString());
@@ -128,10 +93,16 @@ class OperatorEventsApiTest {
     }
 
     @Test
-    void whatGossipDoesNotTakeIsNotListed() throws Exception {
-        assertThat(send("{\"type\":\"unwanted\",\"text\":\"a\"}", 409).toString())
-                .contains("busy");
-        assertThat(list("").toString()).doesNotContain("unwanted");
+    void anEventThatGossipDoesNotTakeIsKeptForTheLinks() throws Exception {
+        send("{\"type\":\"unwanted\",\"text\":\"a\"}", 201);
+
+        assertThat(list("").toString()).contains("unwanted");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"type=notice", "type=", "topic=", "types=link-up"})
+    void aFilterThatCanMatchNothingIsRefused(String query) throws Exception {
+        assertThat(gateway.call("GET", "events?" + query, "").statusCode()).isEqualTo(400);
     }
 
     static Stream<String> unfit() {
@@ -152,9 +123,9 @@ class OperatorEventsApiTest {
 
     @ParameterizedTest
     @MethodSource("unfit")
-    void whatNoEventCanCarryIsRefusedAndNotSpread(String body) throws Exception {
-        int before = SPREAD.size();
+    void whatNoEventCanCarryIsRefusedAndNotKept(String body) throws Exception {
+        JsonNode before = list("");
         assertThat(send(body.replace('\'', '"'), 400).path("code").asString()).isEqualTo("bad-event");
-        assertThat(SPREAD).hasSize(before);
+        assertThat(list("")).isEqualTo(before);
     }
 }

@@ -22,9 +22,13 @@ class StoredEventsTest {
         try (TestGateway issuer = new TestGateway(temp.resolve("issuer"), Map.of());
                 TestGateway later = new TestGateway(temp.resolve("later"), Map.of())) {
             address = issuer.id.onionAddress().text();
-            events(issuer).keep(events(issuer).sign("maintenance", new TreeMap<>()));
+            events(issuer)
+                    .send(events(issuer).sign("maintenance", new TreeMap<>()))
+                    .block();
             later.dial(issuer);
-            TestGateway.await("fetched", () -> !events(later).newestFirst().isEmpty());
+            TestGateway.await(
+                    "fetched",
+                    () -> events(later).newest(Long.MAX_VALUE, 1).block().total() > 0);
         }
         try (TestGateway restarted = new TestGateway(temp.resolve("later"), Map.of())) {
             assertThat(restarted.call("GET", "operator-events", "").body())

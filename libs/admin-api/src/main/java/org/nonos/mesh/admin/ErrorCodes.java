@@ -71,6 +71,9 @@ public final class ErrorCodes {
     /** 400: an operator event has no text, or breaks one of its limits. */
     public static final String BAD_EVENT = "bad-event";
 
+    /** 429: the node's peers have not taken its earlier operator events yet. */
+    public static final String TOO_MANY_EVENTS = "too-many-events";
+
     /** 400: a port outside 1 to 65535. */
     public static final String BAD_PORT = "bad-port";
 

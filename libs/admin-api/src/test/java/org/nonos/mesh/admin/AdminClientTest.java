@@ -136,7 +136,7 @@ class AdminClientTest {
                         200,
                         ":alive\n\nid:4\ndata:{'id':4,'type':'link-up','attributes':{'k':'v'}}\n\n:alive\n\n")
                 .value()) {
-            assertThat(events.next()).contains(new NodeEvent(4, "link-up", 0, Map.of("k", "v")));
+            assertThat(events.next()).contains(new NodeEvent(4, "link-up", 0, Map.of("k", "v"), null));
             assertThat(events.next()).isEmpty();
         }
     }

@@ -1,7 +1,9 @@
 package org.nonos.mesh.state;
 
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -27,6 +29,7 @@ import org.nonos.mesh.state.api.StateEffect.Answer;
 import org.nonos.mesh.state.api.StateEffect.Condition;
 import org.nonos.mesh.state.api.StateEffect.Counted;
 import org.nonos.mesh.state.api.StateEffect.Happening;
+import org.nonos.mesh.state.api.StateEffect.Notify;
 import org.nonos.mesh.state.api.StateEffect.Penalise;
 import org.nonos.mesh.state.api.StateEffect.Persist;
 import org.nonos.mesh.state.api.StateEffect.Trouble;
@@ -212,6 +215,10 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             if (effect instanceof Durable durable) {
                 durables.add(durable);
                 writes.addAll(durable.writes());
+            } else if (effect instanceof Notify event && event.trace() == Notify.Trace.AS_THE_COPY) {
+                Bytes32 capsuleId = Bytes32.of(HexFormat.of()
+                        .parseHex(Objects.requireNonNull(event.attributes().get("capsuleId"))));
+                effects.add(event.with(Notify.Trace.STORED).hiddenIf(catalogue.isHidden(capsuleId)));
             } else {
                 bindings.besideContent(effect).ifPresent(effects::add);
                 effects.add(effect);

@@ -23,13 +23,26 @@ import org.nonos.mesh.apps.sharing.zone.remote.Destination;
 import org.nonos.mesh.apps.sharing.zone.remote.Isolation;
 import org.nonos.mesh.apps.sharing.zone.remote.ZoneConnection;
 import org.nonos.mesh.apps.sharing.zone.remote.ZoneNetwork;
+import org.nonos.mesh.gateway.event.EventBatch;
+import org.nonos.mesh.gateway.event.EventMessage;
+import org.nonos.mesh.gateway.event.FeedId;
+import org.nonos.mesh.gateway.identity.HybridIdentity;
+import org.nonos.mesh.gateway.identity.PinTable;
+import org.nonos.mesh.gateway.service.link.Link;
+import org.nonos.mesh.gateway.service.link.LinkFanout;
+import org.nonos.mesh.gateway.service.link.LinkListener;
+import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.kit.gateway.GatewayAttachment;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
 import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.identity.PostQuantumSigner;
+import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.LinkMessage;
 import org.nonos.mesh.zone.HeadSettings;
 import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.ZoneContent;
@@ -51,21 +64,55 @@ final class Flooder implements AutoCloseable {
         this.node = (InProcessNode) node;
     }
 
-    /** To all peers. */
+    /** Offers the events of ever new keys to all peers, and has gossip vouch for those keys. */
     Future<?> sendEvents() {
         GatewayAttachment gossip = node.bean("gossipGatewayAttachment", GatewayAttachment.class);
-        return repeat(() -> gossip.broadcast(
-                GossipFrame.Push.MESSAGE, GossipFrameCodec.encode(new GossipFrame.Push(eventsOfNewKey(), 0))));
+        Links links = node.bean("gatewayLinks", Links.class);
+        Map<FeedId, byte[]> batches = new ConcurrentHashMap<>();
+        node.bean("gatewayLinkFanout", LinkFanout.class).add(new LinkListener() {
+            @Override
+            public void events(Link link, byte[] payload) {
+                if (EventMessage.decode(payload).asOptional().orElse(null)
+                                instanceof EventMessage.Want(EventMessage.Span span)
+                        && batches.containsKey(span.feed())) {
+                    send(
+                            link,
+                            new EventMessage.Batches(
+                                    span, List.of(new EventMessage.Aged(0, batches.get(span.feed())))));
+                }
+            }
+        });
+        return repeat(() -> {
+            EventBatch.Verified signed = batchOfNewKey();
+            batches.put(signed.batch().feed(), signed.encoded());
+            List<GossipItem> items = signed.batch().events().stream()
+                    .map(event -> new GossipItem(GossipKind.OPERATOR_EVENT, event.encode()))
+                    .toList();
+            gossip.broadcast(GossipFrame.Push.MESSAGE, GossipFrameCodec.encode(new GossipFrame.Push(items, 0)));
+            links.all()
+                    .forEach(link -> send(
+                            link,
+                            new EventMessage.Have(
+                                    List.of(new EventMessage.Span(signed.batch().feed(), 1, 1)))));
+        });
     }
 
-    private List<GossipItem> eventsOfNewKey() {
+    private static void send(Link link, EventMessage message) {
+        link.send(new Frame(Layer.GATEWAY, LinkMessage.EVENTS.wireNumber(), message.encode()));
+    }
+
+    private EventBatch.Verified batchOfNewKey() {
         byte[] seed = new byte[IdentityKey.SEED_BYTES];
         random.nextBytes(seed);
         IdentityKey key = new IdentityKey(seed);
-        return IntStream.range(0, EVENTS_PER_ROUND)
-                .mapToObj(i -> OperatorEvent.sign(key, System.currentTimeMillis() - i, "flood", new TreeMap<>()))
-                .map(event -> new GossipItem(GossipKind.OPERATOR_EVENT, event.encode()))
+        TreeMap<String, String> filling = new TreeMap<>();
+        IntStream.range(0, 15).forEach(i -> filling.put("filling" + i, "x".repeat(OperatorEvent.MAX_VALUE_BYTES)));
+        List<OperatorEvent> events = IntStream.range(0, EVENTS_PER_ROUND)
+                .mapToObj(i -> OperatorEvent.sign(key, System.currentTimeMillis() - i, "flood", filling))
                 .toList();
+        return new EventBatch(new FeedId(new FeedId.Topic(key.nodeId(), "flood"), 1), 1, events)
+                .sign(new HybridIdentity(
+                        key, new PostQuantumSigner(key, random), new PinTable(List.of(), () -> {}), true));
     }
 
     /** Asks the victim to mirror each new zone, and to list it. The repetitions use up its rate of verifications. */

@@ -6,14 +6,18 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.admin.EventStream;
 import org.nonos.mesh.admin.event.EventApi;
+import org.nonos.mesh.admin.event.EventType;
 import org.nonos.mesh.admin.event.NewOperatorEventJson;
+import org.nonos.mesh.admin.event.NodeEvent;
 import org.nonos.mesh.admin.event.OperatorEventJson;
 import org.nonos.mesh.admin.node.NodeApi;
 
@@ -21,7 +25,6 @@ import org.nonos.mesh.admin.node.NodeApi;
 class FloodsIT {
 
     private static final int ATTEMPTS = Integer.getInteger("mesh.attempts", 3);
-    private static final int MAX_EVENTS = 512;
 
     private static TestMesh mesh;
 
@@ -29,7 +32,10 @@ class FloodsIT {
     static void start() throws IOException {
         // Trust establishes a node, which by age takes a day.
         mesh = TestMesh.of(4)
-                .settings("--mesh.trust.uptime-probe=1s", "--mesh.gateway.zones.max-heads=8")
+                .settings(
+                        "--mesh.trust.uptime-probe=1s",
+                        "--mesh.gateway.zones.max-heads=8",
+                        "--mesh.gateway.events.max-bytes=1048576")
                 .start();
         mesh.awaitLinked();
     }
@@ -76,7 +82,7 @@ class FloodsIT {
         List<TestNode> honest = mesh.nodes().subList(0, 3);
         try (Flooder flooder = new Flooder(mesh.node(4))) {
             Future<?> flood = flooder.sendEvents();
-            awaitAll(honest, "full tables", events -> events.count() == MAX_EVENTS);
+            honest.forEach(FloodsIT::awaitEviction);
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
                 String id = honest.get(attempt % honest.size())
                         .client()
@@ -89,6 +95,18 @@ class FloodsIT {
             }
             assertThat(flood).isNotDone();
         }
+    }
+
+    private static void awaitEviction(TestNode node) {
+        await("a full table at node " + node.number())
+                .atMost(TestMesh.LIMIT)
+                .pollInterval(TestMesh.POLL)
+                .until(() -> {
+                    try (EventStream<NodeEvent> events =
+                            node.client().send(EventApi.follow(0, Set.of(), Set.of("flood")))) {
+                        return events.next().orElseThrow().is(EventType.GAP);
+                    }
+                });
     }
 
     private static void awaitAll(List<TestNode> nodes, String what, Predicate<Stream<OperatorEventJson>> holds) {

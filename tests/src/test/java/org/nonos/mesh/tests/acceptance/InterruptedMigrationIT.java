@@ -153,6 +153,7 @@ class InterruptedMigrationIT {
                 .filter(it -> !Arrays.equals(before.get(it), after.get(it)))
                 .toList();
         for (Path file : changed.subList(changed.size() / 2, changed.size())) {
+            Files.createDirectories(folder.resolve(file).getParent());
             DurableFiles.replace(folder.resolve(file), before.get(file));
             if (after.containsKey(file)) {
                 Files.write(folder.resolve(file + ".new"), new byte[] {1});

@@ -63,6 +63,8 @@ class OldZonesIT {
         return TestMesh.of(nodes)
                 .settings(
                         "--mesh.realm=many-nodes",
+                        // The operator events of the fixtures must not expire.
+                        "--mesh.gateway.events.retention=36500d",
                         "--mesh.gateway.passphrase-optional=true",
                         "--mesh.gateway.passphrase-file=" + work.resolve("missing"));
     }

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -32,10 +31,8 @@ import org.nonos.mesh.admin.follow.FollowJson;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
-import org.nonos.mesh.apps.releases.follow.FollowTable;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.run.FreePorts;
-import org.nonos.mesh.gateway.service.event.EventBus;
 import org.nonos.mesh.platform.file.FileTrees;
 import org.nonos.mesh.proof.attached.TrapdoorKey;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -178,7 +175,6 @@ class RolloutIT {
         String second = publishFolder("build-2", "2; $(exit 1)");
         awaitState(commanded, "stable.tool", "current", second, second);
         assertThat(commanded.client().send(CapsuleApi.show(second)).name()).startsWith("build-1");
-        assertAnnouncedAsFollowed(second);
         assertThat(followOnce("--exec", hook, "--require", KEY.name()).status()).isEqualTo(ExitCode.UNPROVEN);
         assertThat(followOnce("--exec", hook).status())
                 .as("the requirement stays")
@@ -270,21 +266,6 @@ class RolloutIT {
     private static String browse(TestNode node, String name) throws IOException {
         SiteVisitor visitor = new SiteVisitor(node);
         return visitor.curl("--fail", "--location", visitor.local(name));
-    }
-
-    /** A quiet follow wakes only if the state layer's event names a capsule as the follow does. */
-    private void assertAnnouncedAsFollowed(String id) {
-        InProcessNode node = (InProcessNode) commanded;
-        Map<String, String> announced = node.bean("gatewayEvents", EventBus.class)
-                .since(0)
-                .filter(it ->
-                        it.type().equals("capsule-announced") && it.attributes().containsValue(id))
-                .blockFirst(TestMesh.LIMIT)
-                .attributes();
-        assertThat(node.bean("gatewayFollows", FollowTable.class).statuses())
-                .map(it ->
-                        it.rollout().state().running().orElseThrow().details().series())
-                .contains(announced.get("publisher") + "/" + announced.get("name"));
     }
 
     private Typed followOnce(Object... options) {

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.nonos.mesh.gateway.event.EventBatch;
 import org.nonos.mesh.gateway.event.EventMessage;
-import org.nonos.mesh.gateway.event.EventRecord;
+import org.nonos.mesh.gateway.event.FeedId;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.identity.PinTable;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
@@ -24,8 +25,9 @@ final class IdentityTargets {
         HybridIdentity own =
                 new HybridIdentity(Samples.KEY, new PostQuantumSigner(Samples.KEY, new Random(2)), pins, true);
         OperatorEvent event = OperatorEvent.sign(Samples.KEY, Samples.TIME, "notice", new TreeMap<>());
-        byte[] plain = new EventRecord(event, Optional.empty()).encode();
-        byte[] countersigned = EventRecord.countersign(event, own).encode();
+        FeedId feed = new FeedId(new FeedId.Topic(event.issuer(), event.type()), 1);
+        byte[] batch = new EventBatch(feed, 1, List.of(event)).sign(own).encoded();
+        EventMessage.Span span = new EventMessage.Span(feed, 1, 2);
         byte[] signature = Samples.bytes(PostQuantumKey.SIGNATURE_BYTES, 3);
         return List.of(
                 Target.of("identity-proof", 5_300, IdentityProof::decode, "IdentityProof.decode")
@@ -41,16 +43,16 @@ final class IdentityTargets {
                                 "pins", 512, bytes -> PinTable.parse(Samples.text(bytes)), "PinTable.parse")
                         .within(Bound.TEXT)
                         .seededWith(pins.text().getBytes(StandardCharsets.US_ASCII)),
-                Target.of("event-record", EventMessage.MAX_BYTES, EventRecord::decode, "EventRecord.decode")
-                        .holding(Oracle.nothingBut(List.of(plain, countersigned)))
+                Target.of("event-batch", 16 * 1024, EventBatch::decode, "EventBatch.decode", "OperatorEvent.parse")
+                        .holding(Oracle.nothingBut(List.of(batch)))
                         .within(Bound.HANDSHAKE)
-                        .seededWith(plain, countersigned),
+                        .seededWith(batch),
                 Target.of("event-message", EventMessage.MAX_BYTES + 8, EventMessage::decode, "EventMessage.decode")
                         .holding(Oracle.canonical(EventMessage::encode))
                         .seededWith(
                                 new EventMessage.Summary(Samples.hash(4)).encode(),
-                                new EventMessage.Have(List.of(new EventMessage.Ref(Samples.hash(5), true))).encode(),
-                                new EventMessage.Want(Samples.hash(6)).encode(),
-                                new EventMessage.Item(Samples.hash(7), plain).encode()));
+                                new EventMessage.Have(List.of(span)).encode(),
+                                new EventMessage.Want(span).encode(),
+                                new EventMessage.Batches(span, List.of(new EventMessage.Aged(7, batch))).encode()));
     }
 }

@@ -114,12 +114,19 @@ class EveryDecoderTest {
                         "AccessTable",
                         "CacheTable",
                         "ClaimTable",
+                        "EventOutbox",
+                        // These read rows of the gateway's journal.
+                        "Activity",
+                        "BatchRows",
+                        "Feed",
+                        "Journal",
                         // These migrations read rows that an earlier release has stored.
                         "CompleteLabelHistories",
                         "CompleteOwnedZones",
                         "CompleteReportRows",
                         "ConvertFollowRows",
                         "StoreBorrowedLinks",
+                        "StoreEventFiles",
                         "UnboundRings");
     }
 

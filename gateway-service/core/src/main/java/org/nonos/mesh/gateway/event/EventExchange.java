@@ -1,205 +1,296 @@
 package org.nonos.mesh.gateway.event;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import org.nonos.mesh.gateway.event.EventMessage.Ref;
+import java.util.stream.Gatherers;
+import org.nonos.mesh.gateway.event.EventMessage.Aged;
+import org.nonos.mesh.gateway.event.EventMessage.Batches;
+import org.nonos.mesh.gateway.event.EventMessage.Have;
+import org.nonos.mesh.gateway.event.EventMessage.Span;
+import org.nonos.mesh.gateway.event.EventMessage.Summary;
+import org.nonos.mesh.gateway.event.EventMessage.Want;
+import org.nonos.mesh.gateway.event.FeedId.Topic;
+import org.nonos.mesh.gateway.event.PeerOffers.Request;
+import org.nonos.mesh.gateway.event.PeerOffers.Standing;
+import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.bound.TokenBucket;
-import org.nonos.mesh.protocol.core.Clocks;
-import org.nonos.mesh.protocol.gossip.OperatorEvent;
+import org.nonos.mesh.protocol.core.Rows;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.topology.EstablishedNodes;
+import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
 
 /**
- * Reconciles operator events with linked peers, and fetches the countersignatures that gossip does not carry. Nothing is taken unasked,
- * so the receiver sets the pace. One thread at a time.
+ * Spreads operator events over the links. A node announces each batch that it has stored, and its peers ask for those that they lack.
+ * Nothing is taken unasked, so the receiver sets the pace, and a slow one is late instead of losing events.
  */
-public final class EventExchange {
+final class EventExchange {
     static final long SUMMARY_MILLIS = 600_000;
-    /** For so long, an event that one peer was asked for is not asked of another. */
-    private static final long ANSWER_MILLIS = 2_000;
+    /** For so long, a topic that one peer was asked for is not asked of another. */
+    static final long EXCLUSIVE_MILLIS = 2_000;
 
-    private static final int WANTS_PER_SECOND = 4;
-    static final int WANT_BURST = 16;
-    /** Events that did not pass gossip's flood control, after a whole table of them. */
-    private static final double UNGOSSIPED_PER_SECOND = 0.1;
+    static final long REQUEST_MILLIS = 30_000;
+    private static final int MAX_REQUESTS = 4;
+    private static final int MAX_ANSWER_BYTES = EventMessage.MAX_BYTES - 1_024;
 
-    private static final int MAX_REMEMBERED = 4_096;
+    private final HybridIdentity own;
+    private final BatchTable table;
+    private final Rows rows;
+    private final EventCore.Surroundings mesh;
+    /** The peer that was asked last comes last, so that a slow one cannot keep a topic to itself. */
+    private final SequencedMap<NodeId, PeerOffers> peers = new LinkedHashMap<>();
 
-    private final EventLog log;
-    private final BiConsumer<NodeId, byte[]> sender;
-    private final Consumer<String> refusals;
-    private final Map<NodeId, Peer> peers = new LinkedHashMap<>();
+    private final Set<NodeId> vouched = Collections.newSetFromMap(new NewestMap<>(EventLimits.MAX_FEEDS));
+    private final Map<Topic, Long> waitingSinceMillis = new NewestMap<>(EventLimits.MAX_FEEDS);
 
-    /** With the issuer's rank. */
-    private final Map<Bytes32, Integer> gossiped = new NewestMap<>(MAX_REMEMBERED);
+    EventExchange(HybridIdentity own, BatchTable table, Rows rows, EventCore.Surroundings mesh) {
+        this.own = own;
+        this.table = table;
+        this.rows = rows;
+        this.mesh = mesh;
+    }
 
-    private final Map<Ref, Long> firstAskedMillis = new NewestMap<>(MAX_REMEMBERED);
-
-    private static final class Peer {
-        final NodeId id;
-        final Set<Ref> offered = Collections.newSetFromMap(new NewestMap<>(OperatorEventTable.MAX_EVENTS));
-        final Set<Bytes32> asked = Collections.newSetFromMap(new NewestMap<>(8 * WANT_BURST));
-        final TokenBucket wants;
-        final TokenBucket ungossiped;
-        final TokenBucket answers;
-        long summaryDueMillis;
-
-        Peer(NodeId id, long nowMillis) {
-            this.id = id;
-            this.wants = new TokenBucket(WANTS_PER_SECOND, WANT_BURST, nowMillis);
-            this.ungossiped = new TokenBucket(UNGOSSIPED_PER_SECOND, OperatorEventTable.MAX_EVENTS, nowMillis);
-            this.answers = new TokenBucket(2 * WANTS_PER_SECOND, 2 * WANT_BURST, nowMillis);
+    void linkUp(NodeId id, Step step) {
+        // A command's temporary node is a guest, and has no use for the mesh's events.
+        if (own.pinnable()) {
+            PeerOffers peer = new PeerOffers(id, step.steadyMillis());
+            peers.put(id, peer);
+            summarise(peer, step);
         }
     }
 
-    /** @param sender takes the payload of a frame to a linked peer */
-    public EventExchange(EventLog log, BiConsumer<NodeId, byte[]> sender, Consumer<String> refusals) {
-        this.log = log;
-        this.sender = sender;
-        this.refusals = refusals;
-    }
-
-    /** What it has taken. */
-    public EventLog log() {
-        return log;
-    }
-
-    /** Begins to reconcile. */
-    public void linkUp(NodeId id, Clocks now) {
-        Peer peer = new Peer(id, now.steadyMillis());
-        peers.put(id, peer);
-        summarise(peer, now);
-    }
-
-    /** Forgets what the peer offered. */
-    public void linkDown(NodeId id) {
+    void linkDown(NodeId id) {
         peers.remove(id);
     }
 
-    /** An event that gossip brought. If its issuer is pinned, it counts only once a peer brings its countersignature. */
-    public void gossiped(byte[] payload, Clocks now) {
-        OperatorEvent.decode(payload).asOptional().ifPresent(event -> {
-            gossiped.put(EventRecord.idOf(event), log.rankOf(event.issuer()));
-            log.add(new EventRecord(event, Optional.empty()), now.wallMillis());
-        });
+    void vouched(NodeId issuer) {
+        vouched.add(issuer);
     }
 
-    /** Keeps a verified record, and announces it if it is new. */
-    public void keep(EventRecord record, Clocks now) {
-        if (log.add(record, now.wallMillis())) {
-            EventMessage news = new EventMessage.Have(List.of(record.ref()));
-            peers.values().forEach(peer -> send(peer, news));
+    void announce(Span span, Step step) {
+        peers.values().stream()
+                .filter(peer -> peer.listens)
+                .forEach(peer -> step.send(peer.id, new Have(List.of(span))));
+    }
+
+    void received(NodeId from, byte[] payload, Step step) {
+        PeerOffers peer = peers.get(from);
+        if (peer == null) {
+            return;
         }
-    }
-
-    /** The payload of a peer's frame. */
-    public void received(NodeId from, byte[] payload, Clocks now) {
-        Peer peer = peers.get(from);
-        if (peer != null && EventMessage.decode(payload) instanceof Decoded.Ok<EventMessage>(EventMessage message)) {
-            take(peer, message, now);
-        } else {
-            refusals.accept("bad-event-message");
+        if (!(EventMessage.decode(payload) instanceof Decoded.Ok<EventMessage>(EventMessage message))) {
+            step.refuse("bad-event-message");
+            return;
         }
-    }
-
-    private void take(Peer peer, EventMessage message, Clocks now) {
         switch (message) {
-            case EventMessage.Summary(Bytes32 theirs) -> {
-                if (mayAnswer(peer, now) && !theirs.equals(digest(now))) {
-                    send(peer, new EventMessage.Have(log.refs(now.wallMillis())));
-                }
-            }
-            case EventMessage.Have(List<Ref> refs) -> {
-                refs.stream().filter(log::lacks).forEach(peer.offered::add);
-                ask(peer, now.steadyMillis());
-            }
-            case EventMessage.Want(Bytes32 id) -> {
-                if (mayAnswer(peer, now)) {
-                    log.get(id).ifPresent(record -> send(peer, new EventMessage.Item(id, record.encode())));
-                }
-            }
-            case EventMessage.Item item -> item(peer, item, now);
+            case Summary(Bytes32 theirs) -> compare(peer, theirs, step);
+            case Have(List<Span> spans) -> offered(peer, spans, step);
+            case Want(Span span) -> serve(peer, span, step);
+            case Batches answer -> take(peer, answer, step);
         }
     }
 
-    private boolean mayAnswer(Peer peer, Clocks now) {
-        boolean may = peer.answers.take(now.steadyMillis());
-        if (!may) {
-            refusals.accept("event-request-rate");
+    private void compare(PeerOffers peer, Bytes32 theirs, Step step) {
+        if (!peer.summaries.take(step.steadyMillis())) {
+            step.refuse("event-request-rate");
+            return;
         }
-        return may;
-    }
-
-    private void item(Peer peer, EventMessage.Item item, Clocks now) {
-        if (!peer.asked.remove(item.id())) {
-            refusals.accept("event-unasked");
-        } else if (EventRecord.decode(item.encoded()) instanceof Decoded.Ok<EventRecord>(EventRecord record)
-                && record.ref().id().equals(item.id())) {
-            if (!log.isAuthentic(record)) {
-                refusals.accept("event-without-pinned-key");
-            }
-            keep(record, now);
+        peer.listens = true;
+        List<Span> spans = table.spans();
+        if (theirs.equals(digest(spans))) {
+            spans.forEach(table::delivered);
         } else {
-            refusals.accept("bad-event");
+            spans.stream()
+                    .gather(Gatherers.windowFixed(EventMessage.MAX_SPANS))
+                    .forEach(part -> step.send(peer.id, new Have(part)));
         }
     }
 
-    /** About once a second. */
-    public void tick(Clocks now) {
-        for (Peer peer : peers.values()) {
-            ask(peer, now.steadyMillis());
-            if (now.steadyMillis() >= peer.summaryDueMillis) {
-                summarise(peer, now);
+    private void offered(PeerOffers peer, List<Span> spans, Step step) {
+        Set<FeedId> seen = new HashSet<>();
+        for (Span span : spans) {
+            // Searching a feed takes time, so a message cannot have it searched repeatedly.
+            if (seen.add(span.feed())) {
+                table.delivered(span);
+                table.feed(span.feed())
+                        .lacking(span)
+                        .ifPresent(it -> peer.offer(
+                                new Span(span.feed(), it.first(), span.last()),
+                                table.isEstablished(span.feed().issuer())));
+            }
+        }
+        ask(peer, step);
+    }
+
+    private void serve(PeerOffers peer, Span wanted, Step step) {
+        if (!peer.served.has(step.steadyMillis())) {
+            step.refuse("event-request-rate");
+            return;
+        }
+        List<Aged> batches = new ArrayList<>();
+        long last = wanted.last();
+        int bytes = 0;
+        for (BatchRows.Entry entry : table.feed(wanted.feed())
+                .batches
+                .subMap(wanted.first(), true, last, true)
+                .values()) {
+            if (bytes + entry.bytes() > MAX_ANSWER_BYTES) {
+                last = entry.number() - 1;
+                break;
+            }
+            bytes += entry.bytes();
+            long ageSeconds = Math.clamp((step.wallMillis() - entry.bornAtMillis()) / 1_000, 0, Integer.MAX_VALUE);
+            BatchRows.encoded(rows, entry).ifPresent(encoded -> batches.add(new Aged(ageSeconds, encoded)));
+        }
+        charge(peer.served, bytes, step);
+        step.send(peer.id, new Batches(new Span(wanted.feed(), wanted.first(), last), batches));
+    }
+
+    private void take(PeerOffers peer, Batches answer, Step step) {
+        FeedId feed = answer.span().feed();
+        Request request = peer.requests.get(feed.topic());
+        if (request == null
+                || !request.span().feed().equals(feed)
+                || request.span().first() != answer.span().first()) {
+            step.refuse("event-unasked");
+            return;
+        }
+        peer.requests.remove(feed.topic());
+        Span answered = new Span(
+                feed,
+                request.span().first(),
+                Math.min(request.span().last(), answer.span().last()));
+        peer.passed(feed, answered.last());
+        charge(
+                budget(peer, feed.issuer(), step),
+                answer.batches().stream().mapToInt(it -> it.encoded().length).sum(),
+                step);
+        LongSummaryStatistics kept = new LongSummaryStatistics();
+        for (Aged aged : answer.batches()) {
+            Optional<EventBatch.Verified> batch = verify(aged.encoded(), answered, step);
+            if (batch.isEmpty()) {
+                break;
+            }
+            long number = batch.get().batch().number();
+            if (table.feed(feed).lacking(new Span(feed, number, number)).isPresent()) {
+                table.add(batch.get(), 1_000 * aged.ageSeconds(), step.wallMillis(), step.writes());
+                kept.accept(number);
+            }
+        }
+        if (kept.getCount() > 0) {
+            waitingSinceMillis.remove(feed.topic());
+            announce(new Span(feed, kept.getMin(), kept.getMax()), step);
+        }
+        List.copyOf(peers.values()).forEach(each -> ask(each, feed.topic(), step));
+        ask(peer, step);
+    }
+
+    private Optional<EventBatch.Verified> verify(byte[] encoded, Span answered, Step step) {
+        Optional<EventBatch.Verified> batch = EventBatch.decode(encoded)
+                .asOptional()
+                .filter(it -> it.batch().feed().equals(answered.feed())
+                        && it.batch().number() >= answered.first()
+                        && it.batch().number() <= answered.last());
+        if (batch.isEmpty()) {
+            step.refuse("bad-event");
+        } else if (!own.expectedKey(answered.feed().issuer())
+                .map(batch.get().keyHash()::equals)
+                .orElse(true)) {
+            step.refuse("event-without-pinned-key");
+            return Optional.empty();
+        }
+        return batch;
+    }
+
+    /** Only members can send anything in a closed mesh, so it needs no budgets. An empty answer is not free either. */
+    private void charge(TokenBucket budget, int bytes, Step step) {
+        if (!mesh.isClosed()) {
+            budget.takeInDebt(Math.max(bytes, EventBatch.SEAL_BYTES), step.steadyMillis());
+        }
+    }
+
+    private TokenBucket budget(PeerOffers peer, NodeId issuer, Step step) {
+        Standing standing = table.isEstablished(issuer)
+                ? Standing.ESTABLISHED
+                : vouched.contains(issuer) ? Standing.VOUCHED : Standing.UNKNOWN;
+        return peer.budget(standing, step.steadyMillis());
+    }
+
+    void tick(Step step) {
+        for (PeerOffers peer : List.copyOf(peers.values())) {
+            peer.requests.values().removeIf(it -> step.steadyMillis() - it.sentMillis() >= REQUEST_MILLIS);
+            ask(peer, step);
+            if (step.steadyMillis() >= peer.summaryDueMillis
+                    || (peer.overflowed && peer.topics().isEmpty())) {
+                summarise(peer, step);
             }
         }
     }
 
-    private void ask(Peer peer, long nowMillis) {
-        peer.offered.removeIf(ref -> !log.lacks(ref));
-        List<Ref> bestFirst = peer.offered.stream()
-                .sorted(Comparator.comparingInt(ref -> gossiped.getOrDefault(ref.id(), EstablishedNodes.STRANGER)))
-                .toList();
-        for (Ref ref : bestFirst) {
-            Long since = firstAskedMillis.get(ref);
-            boolean vetted = gossiped.containsKey(ref.id());
-            if ((since != null && nowMillis - since < ANSWER_MILLIS) || (!vetted && !peer.ungossiped.has(nowMillis))) {
-                continue;
-            }
-            if (!peer.wants.take(nowMillis)) {
-                return;
-            }
-            peer.ungossiped.take(vetted ? 0 : 1, nowMillis);
-            peer.offered.remove(ref);
-            peer.asked.add(ref.id());
-            firstAskedMillis.putIfAbsent(ref, nowMillis);
-            send(peer, new EventMessage.Want(ref.id()));
+    private void ask(PeerOffers peer, Step step) {
+        if (peer.requests.size() < MAX_REQUESTS) {
+            peer.topics().stream()
+                    .sorted(Comparator.comparing(topic -> !table.isEstablished(topic.issuer())))
+                    .forEach(topic -> ask(peer, topic, step));
         }
     }
 
-    private void summarise(Peer peer, Clocks now) {
-        peer.summaryDueMillis = now.steadyMillis() + SUMMARY_MILLIS;
-        send(peer, new EventMessage.Summary(digest(now)));
+    private void ask(PeerOffers peer, Topic topic, Step step) {
+        if (peer.requests.size() >= MAX_REQUESTS || peer.requests.containsKey(topic) || mesh.savesTraffic()) {
+            return;
+        }
+        long nowMillis = step.steadyMillis();
+        Optional<Span> lacking = firstLacking(peer, topic);
+        Long since = waitingSinceMillis.get(topic);
+        if (lacking.isEmpty()
+                || (since != null && nowMillis - since < EXCLUSIVE_MILLIS)
+                || !budget(peer, topic.issuer(), step).has(nowMillis)) {
+            return;
+        }
+        waitingSinceMillis.putIfAbsent(topic, nowMillis);
+        peer.requests.put(topic, new Request(lacking.get(), nowMillis));
+        peers.putLast(peer.id, peer);
+        step.send(peer.id, new Want(lacking.get()));
     }
 
-    private Bytes32 digest(Clocks now) {
-        List<Ref> sorted = log.refs(now.wallMillis()).stream()
-                .sorted(Comparator.comparing(Ref::id))
-                .toList();
-        return Hashes.domain("operator-events", new EventMessage.Have(sorted).encode());
+    /** Also forgets the offers of what other peers have brought in the meantime. */
+    private Optional<Span> firstLacking(PeerOffers peer, Topic topic) {
+        for (Optional<Span> offer = peer.earliest(topic); offer.isPresent(); offer = peer.earliest(topic)) {
+            Optional<Span> lacking = table.feed(offer.get().feed()).lacking(offer.get());
+            if (lacking.isPresent()) {
+                return lacking;
+            }
+            peer.passed(offer.get().feed(), offer.get().last());
+        }
+        return Optional.empty();
     }
 
-    private void send(Peer peer, EventMessage message) {
-        sender.accept(peer.id, message.encode());
+    private void summarise(PeerOffers peer, Step step) {
+        peer.summaryDueMillis = step.steadyMillis() + SUMMARY_MILLIS;
+        peer.overflowed = false;
+        step.send(peer.id, new Summary(digest(table.spans())));
+    }
+
+    /** Nodes evict at different times, so the hash leaves out where each feed begins. */
+    private static Bytes32 digest(List<Span> spans) {
+        ByteWriter all = new ByteWriter();
+        spans.stream()
+                .map(span ->
+                        span.feed().writeTo(new ByteWriter()).u32(span.last()).toArray())
+                .sorted(Arrays::compareUnsigned)
+                .forEach(all::bytes);
+        return Hashes.domain("operator-events", all.toArray());
     }
 }

@@ -2,56 +2,77 @@ package org.nonos.mesh.gateway.event;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
-/** What linked gateways say about operator events: {@code type u8 | body}. Layout: {@code docs/spec/gossip.md}. */
+/** What linked gateways say about operator events, as {@code type u8 | body}. The layout is in {@code docs/spec/events.md}. */
 public sealed interface EventMessage {
-    int MAX_BYTES = 1 + OperatorEventTable.MAX_EVENTS * (Bytes32.LENGTH + 1);
+    int MAX_BYTES = 120 * 1024;
+    int MAX_SPANS = 512;
+    int MAX_BATCHES = 32;
 
-    /** Names one form of an event. */
-    record Ref(Bytes32 id, boolean countersigned) {}
+    /** The batches of a feed from one number to another, including both. */
+    record Span(FeedId feed, long first, long last) {
+        ByteWriter writeTo(ByteWriter out) {
+            return feed.writeTo(out).u32(first).u32(last);
+        }
 
-    /** A hash of all that the sender keeps. */
+        static Span read(ByteReader in) {
+            Span span = new Span(FeedId.read(in), in.u32(), in.u32());
+            if (span.first == 0 || span.first > span.last || span.feed.run() == FeedId.LOCAL_RUN) {
+                in.fail("bad-span", "a span names batches that can be sent");
+            }
+            return span;
+        }
+    }
+
+    /** A batch that is not verified yet, with the time for which it has been in the mesh. */
+    record Aged(long ageSeconds, byte[] encoded) {}
+
+    /** A hash of the newest batch of each feed that the sender keeps. */
     record Summary(Bytes32 digest) implements EventMessage {}
 
-    /** Events that the sender keeps. */
-    record Have(List<Ref> refs) implements EventMessage {}
+    /** Offers batches that the sender keeps. */
+    record Have(List<Span> spans) implements EventMessage {}
 
-    /** Asks for one. */
-    record Want(Bytes32 id) implements EventMessage {}
+    record Want(Span span) implements EventMessage {}
 
-    /** An encoded {@link EventRecord}, not verified yet. */
-    record Item(Bytes32 id, byte[] encoded) implements EventMessage {}
+    /** Answers a {@link Want} with all batches that the sender keeps of the span, which may end earlier than the wanted one. */
+    record Batches(Span span, List<Aged> batches) implements EventMessage {}
 
-    /** The payload of a frame. */
+    /** Returns the payload of a frame. */
     default byte[] encode() {
         ByteWriter out = new ByteWriter();
         switch (this) {
-            case Summary(Bytes32 digest) -> out.u8(1).bytes32(digest);
-            case Have(List<Ref> refs) -> {
-                out.u8(2);
-                refs.forEach(ref -> out.bytes32(ref.id()).u8(ref.countersigned() ? 1 : 0));
+            case Summary(Bytes32 digest) -> out.u8(5).bytes32(digest);
+            case Have(List<Span> spans) -> {
+                out.u8(6);
+                spans.forEach(span -> span.writeTo(out));
             }
-            case Want(Bytes32 id) -> out.u8(3).bytes32(id);
-            case Item(Bytes32 id, byte[] encoded) -> out.u8(4).bytes32(id).bytes(encoded);
+            case Want(Span span) -> span.writeTo(out.u8(7));
+            case Batches(Span span, List<Aged> batches) -> {
+                span.writeTo(out.u8(8));
+                batches.forEach(it -> out.u32(it.ageSeconds()).var(it.encoded()));
+            }
         }
         return out.toArray();
     }
 
-    /** From a peer. */
     static Decoded<EventMessage> decode(byte[] bytes) {
         if (bytes.length > MAX_BYTES) {
             return Decoded.refused("message-too-long", bytes.length + " bytes, at most " + MAX_BYTES);
         }
         ByteReader in = new ByteReader(bytes);
         EventMessage message = switch (in.u8()) {
-            case 1 -> new Summary(in.bytes32());
-            case 2 -> new Have(refs(in));
-            case 3 -> new Want(in.bytes32());
-            case 4 -> new Item(in.bytes32(), in.bytes(in.remaining()));
+            case 5 -> new Summary(in.bytes32());
+            case 6 -> new Have(rest(in, MAX_SPANS, Span::read));
+            case 7 -> new Want(Span.read(in));
+            case 8 ->
+                new Batches(
+                        Span.read(in), rest(in, MAX_BATCHES, it -> new Aged(it.u32(), it.var(EventBatch.MAX_BYTES))));
             default -> null;
         };
         return message == null
@@ -59,11 +80,11 @@ public sealed interface EventMessage {
                 : in.finish(() -> message);
     }
 
-    private static List<Ref> refs(ByteReader in) {
-        List<Ref> refs = new ArrayList<>();
-        while (in.remaining() > 0 && !in.failed()) {
-            refs.add(new Ref(in.bytes32(), in.flag()));
+    private static <T> List<T> rest(ByteReader in, int max, Function<ByteReader, T> read) {
+        List<T> items = new ArrayList<>();
+        while (in.remaining() > 0 && !in.failed() && items.size() < max) {
+            items.add(read.apply(in));
         }
-        return refs;
+        return items;
     }
 }

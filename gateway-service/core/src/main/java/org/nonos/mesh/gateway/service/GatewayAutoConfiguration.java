@@ -20,6 +20,7 @@ import org.nonos.mesh.gateway.service.attach.KeyService;
 import org.nonos.mesh.gateway.service.beacon.BeaconSockets;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.event.EventBus;
+import org.nonos.mesh.gateway.service.event.EventConfiguration;
 import org.nonos.mesh.gateway.service.feature.FeatureSettings;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.feature.HiddenMode;
@@ -62,6 +63,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
 import org.springframework.core.env.Environment;
 
@@ -69,6 +71,7 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration(afterName = "org.nonos.mesh.kit.boot.KitAutoConfiguration")
 @ConditionalOnBooleanProperty(name = "mesh.gateway.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(GatewayProperties.class)
+@Import(EventConfiguration.class)
 public class GatewayAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayAutoConfiguration.class);
@@ -170,11 +173,6 @@ public class GatewayAutoConfiguration {
     @Bean
     LayerCalls gatewayLayerCalls(LocalChannels channels, Attachments gatewayAttachments) {
         return new LayerCalls(channels, gatewayAttachments::isAttached);
-    }
-
-    @Bean
-    EventBus gatewayEvents() {
-        return new EventBus(System.currentTimeMillis());
     }
 
     @Bean

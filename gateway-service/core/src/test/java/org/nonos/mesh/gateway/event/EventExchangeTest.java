@@ -1,226 +1,284 @@
 package org.nonos.mesh.gateway.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.nonos.mesh.gateway.event.EventMesh.numbers;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.nonos.mesh.gateway.event.OperatorEventTable.KeptEvent;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.gateway.event.EventMesh.Node;
+import org.nonos.mesh.gateway.event.EventMessage.Aged;
+import org.nonos.mesh.gateway.event.EventMessage.Span;
+import org.nonos.mesh.gateway.event.FeedId.Topic;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.identity.PinTable;
 import org.nonos.mesh.gateway.identity.TestIdentities;
-import org.nonos.mesh.protocol.core.Clocks;
-import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.topology.EstablishedNodes;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.protocol.wire.Hashes;
 
-/** Gateways that exchange operator events, in virtual time. */
 class EventExchangeTest {
-    private final Map<NodeId, Gateway> gateways = new LinkedHashMap<>();
-    private final Deque<Runnable> wire = new ArrayDeque<>();
-    private final Gateway alice = gateway(1);
-    private final Gateway bob = gateway(2);
-    private final Gateway carol = gateway(3);
-    private long nowMillis = 1_800_000_000_000L;
+    private static final NodeId OUTSIDER = TestIdentities.key(99).nodeId();
 
-    private final class Gateway implements EventLog.Storage {
-        final HybridIdentity keys;
-        final NodeId id;
-        final Map<Bytes32, byte[]> disk = new HashMap<>();
-        final List<String> refusals = new ArrayList<>();
-        EventExchange exchange;
-        boolean deaf;
-        int sent;
+    private final EventMesh mesh = new EventMesh();
+    private final Node alice = mesh.add(1);
+    private final Node bob = mesh.add(2);
 
-        Gateway(int number) {
-            keys = TestIdentities.of(number);
-            id = keys.classical().nodeId();
-            restart();
-        }
+    private static EventBatch.Verified batch(HybridIdentity issuer, long number, String text) {
+        FeedId feed = new FeedId(new Topic(issuer.classical().nodeId(), "notice"), 1);
+        return new EventBatch(feed, number, List.of(EventMesh.event(issuer, 0, "notice", text))).sign(issuer);
+    }
 
-        void restart() {
-            exchange = new EventExchange(
-                    new EventLog(keys, this),
-                    (to, payload) -> {
-                        sent++;
-                        if (!gateways.get(to).deaf) {
-                            wire.add(() -> gateways.get(to).exchange.received(id, payload, now()));
-                        }
-                    },
-                    refusals::add);
-        }
+    private static Span spanOf(EventBatch.Verified it) {
+        return new Span(it.batch().feed(), it.batch().number(), it.batch().number());
+    }
 
-        OperatorEvent issue(String type) {
-            OperatorEvent event = event(keys.classical(), type);
-            exchange.keep(EventRecord.countersign(event, keys), now());
-            return event;
-        }
+    private static EventMessage answer(Span span, byte[] encoded) {
+        return new EventMessage.Batches(span, List.of(new Aged(0, encoded)));
+    }
 
-        List<OperatorEvent> listed() {
-            return exchange.log().newestFirst(nowMillis).stream()
-                    .map(KeptEvent::event)
-                    .toList();
-        }
-
-        @Override
-        public Map<Bytes32, byte[]> load() {
-            return Map.copyOf(disk);
-        }
-
-        @Override
-        public void put(Bytes32 event, byte[] row) {
-            disk.put(event, row);
-        }
-
-        @Override
-        public void delete(Bytes32 event) {
-            disk.remove(event);
-        }
+    private void outsiderBrings(EventBatch.Verified batch) {
+        bob.hear(OUTSIDER, new EventMessage.Have(List.of(spanOf(batch))));
+        bob.hear(OUTSIDER, answer(spanOf(batch), batch.encoded()));
     }
 
     @Test
-    void eventsSurviveARestartInOrderAndLeaveTheDiskAfterAWeek() {
-        OperatorEvent first = alice.issue("first");
-        OperatorEvent second = alice.issue("second");
-        alice.disk.put(Bytes32.ZERO, new byte[3]);
+    void aBurstReachesEveryNodeInOrderAndEachBatchIsFetchedOnce() {
+        List<Node> all = List.of(alice, bob, mesh.add(3), mesh.add(4), mesh.add(5));
+        for (int i = 0; i < all.size(); i++) {
+            for (Node earlier : all.subList(0, i)) {
+                mesh.link(earlier, all.get(i));
+            }
+        }
+
+        assertThat(alice.send("notice", numbers(0, 2_000))).containsOnly(0L);
+
+        all.forEach(node -> assertThat(node.texts()).isEqualTo(numbers(0, 2_000)));
+        long eventBytes =
+                2_000L * EventMesh.event(alice.identity, 0, "notice", "1999").encode().length;
+        assertThat(bob.receivedBytes).isBetween(eventBytes, eventBytes * 13 / 10);
+    }
+
+    @Test
+    void aLateNodeCatchesUpWithoutTheIssuerAndInOrderOverTheIssuersRestart() {
+        mesh.link(alice, bob);
+        numbers(0, 30).forEach(text -> alice.send("notice", text));
         alice.restart();
-        assertThat(alice.listed()).containsExactly(second, first);
-        nowMillis += OperatorEventTable.LIFE_MILLIS + 1;
-        assertThat(alice.listed()).isEmpty();
-        assertThat(alice.disk).isEmpty();
+        numbers(30, 60).forEach(text -> alice.send("notice", text));
+        mesh.link(alice, bob);
+        bob.restart();
+        Node late = mesh.add(3);
+
+        mesh.link(bob, late);
+
+        assertThat(late.texts()).isEqualTo(numbers(0, 60));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {7_200_000, -EventMesh.START_MILLIS, 400 * 86_400_000L})
+    void aWrongClockSilencesNobody(long aheadMillis) {
+        alice.clockAheadMillis = aheadMillis;
+        alice.restart();
+        numbers(0, 20).forEach(text -> alice.send("notice", text));
+        mesh.link(alice, bob);
+        alice.clockAheadMillis = 0;
+        alice.restart();
+        mesh.link(alice, bob);
+
+        alice.send("notice", "20");
+        mesh.pass(1_000);
+
+        assertThat(bob.texts()).isEqualTo(numbers(0, 21));
     }
 
     @Test
-    void aNodeThatWasAwayForAnHourCatchesUpWithoutTheIssuer() {
-        link(alice, bob);
-        OperatorEvent event = alice.issue("maintenance");
-        run(3_600);
+    void anEventExpiresAWeekAfterItWasSentAlsoAtALateNodeAndCannotBeBroughtAgain() {
+        alice.send("notice", "old");
+        mesh.pass(EventMesh.WEEK_MILLIS / 2);
+        mesh.link(alice, bob);
+        mesh.pass(EventMesh.WEEK_MILLIS / 2);
+        assertThat(bob.texts()).containsExactly("old");
+        mesh.pass(1_000);
+        assertThat(bob.texts()).containsExactly("gap");
+        assertThat(bob.disk.rows(List.of(BatchRows.CONTENT, BatchRows.INDEX))).isEmpty();
+
+        EventBatch.Verified replayed = batch(TestIdentities.of(7), 1, "once");
+        bob.tell(new EventInput.LinkUp(OUTSIDER));
+        outsiderBrings(replayed);
+        assertThat(bob.texts()).contains("once");
+        mesh.pass(EventMesh.WEEK_MILLIS + 1);
         bob.restart();
-        link(bob, carol);
-        assertThat(carol.listed()).containsExactly(event);
-        assertThat(carol.exchange.log().isPostQuantum(event))
-                .as("nothing is pinned")
-                .isFalse();
+        bob.tell(new EventInput.LinkUp(OUTSIDER));
+        outsiderBrings(replayed);
+        assertThat(bob.texts()).containsExactly("gap");
+    }
+
+    @Test
+    void aNodeWithoutPeersRefusesMoreThanItCanKeepAndDeliversTheRestLater() {
+        mesh.limits = new EventLimits(EventMesh.WEEK_MILLIS, 1 << 20, 1 << 20);
+        alice.restart();
+        List<String> accepted = numbers(0, 100).stream()
+                .filter(text -> alice.send("notice", text) == 0)
+                .toList();
+        assertThat(accepted).hasSizeBetween(45, 50);
+        alice.restart();
+        assertThat(alice.send("notice", "too many")).isPositive();
+
+        mesh.link(alice, bob);
+
+        assertThat(bob.texts()).isEqualTo(accepted);
+        assertThat(alice.send("notice", "delivered")).isZero();
+    }
+
+    @Test
+    void inAnOpenMeshAnIssuerIsToldToWaitBeforeItsPeersFallBehind() {
+        mesh.closed = false;
+        Node carol = mesh.add(3);
+        mesh.link(alice, bob);
+        mesh.link(bob, carol);
+        List<String> accepted = new ArrayList<>();
+        int refused = 0;
+        for (String text : numbers(0, 450)) {
+            long waitMillis = alice.send("notice", text);
+            if (waitMillis > 0) {
+                refused++;
+                mesh.pass(waitMillis + 1);
+                assertThat(alice.send("notice", text)).isZero();
+            }
+            accepted.add(text);
+        }
+
+        assertThat(refused).isBetween(50, 80);
+        assertThat(carol.texts()).isEqualTo(accepted);
     }
 
     @Test
     void anEventOfAPinnedIssuerCountsOnlyWithThatKeysSignature() {
-        carol.keys.pins().pin(alice.id, TestIdentities.keyHash(1), PinTable.Source.INVITATION);
-        OperatorEvent event = alice.issue("true");
-        carol.exchange.gossiped(event.encode(), now());
-        bob.exchange.gossiped(event(alice.keys.classical(), "forged").encode(), now());
-        bob.exchange.keep(EventRecord.countersign(event, TestIdentities.of(1, 9, true)), now());
-        link(bob, carol);
-        assertThat(carol.listed()).isEmpty();
-        assertThat(carol.refusals).containsExactly("event-without-pinned-key", "event-without-pinned-key");
-        link(alice, carol);
-        assertThat(carol.listed()).containsExactly(event);
-        assertThat(carol.exchange.log().isPostQuantum(event)).isTrue();
+        bob.identity.pins().pin(alice.id, TestIdentities.keyHash(1), PinTable.Source.INVITATION);
+        bob.tell(new EventInput.LinkUp(OUTSIDER));
+
+        outsiderBrings(batch(TestIdentities.of(1, 50, true), 1, "forged"));
+        mesh.pass(EventExchange.EXCLUSIVE_MILLIS);
+        outsiderBrings(batch(alice.identity, 1, "true"));
+
+        assertThat(bob.texts()).containsExactly("true");
+        assertThat(bob.refusals).containsExactly("event-without-pinned-key");
     }
 
     @Test
-    void aCountersignatureFollowsItsEventThroughANodeThatPinsNothing() {
-        carol.keys.pins().pin(alice.id, TestIdentities.keyHash(1), PinTable.Source.INVITATION);
-        link(alice, bob);
-        link(bob, carol);
-        OperatorEvent event = alice.issue("notice");
-        gateways.values().forEach(it -> it.exchange.gossiped(event.encode(), now()));
-        run(1);
-        assertThat(gateways.values()).allMatch(it -> it.listed().equals(List.of(event)));
-    }
-
-    @Test
-    void aCountersignatureOfAnotherNodeOrEventDoesNotDecode() {
-        OperatorEvent event = alice.issue("notice");
-        EventRecord moved = new EventRecord(
-                alice.issue("other"), EventRecord.countersign(event, alice.keys).countersignature());
-        assertThat(List.of(moved, EventRecord.countersign(event, bob.keys)))
-                .noneMatch(it -> EventRecord.decode(it.encode()).isOk());
-    }
-
-    @Test
-    void aLostAnnouncementIsRepaired() {
-        link(alice, bob);
-        bob.deaf = true;
-        OperatorEvent event = alice.issue("notice");
-
-        bob.deaf = false;
-        run(EventExchange.SUMMARY_MILLIS / 1_000);
-        assertThat(bob.listed()).containsExactly(event);
-    }
-
-    @Test
-    void aPeerCanNeitherPushEventsNorSetThePace() {
-        link(alice, bob);
-        alice.deaf = true;
-        EventRecord pushed = new EventRecord(event(alice.keys.classical(), "pushed"), Optional.empty());
-        bob.exchange.received(alice.id, new EventMessage.Item(pushed.ref().id(), pushed.encode()).encode(), now());
-        assertThat(bob.listed()).isEmpty();
-        bob.sent = 0;
-        EventMessage flood = new EventMessage.Have(IntStream.range(0, 100)
-                .mapToObj(i -> new EventMessage.Ref(Hashes.sha256(new byte[i]), true))
-                .toList());
-        for (int second = 0; second < 300; second++) {
-            bob.exchange.received(alice.id, flood.encode(), now());
-            assertThat(bob.sent).isLessThanOrEqualTo(EventExchange.WANT_BURST + 4 * second);
-            run(1);
+    void aBatchWithAChangedByteOrAnotherIssuersEventDoesNotDecode() {
+        EventBatch.Verified good = batch(alice.identity, 1, "text");
+        assertThat(EventBatch.decode(good.encoded()).asOptional()).isPresent();
+        for (int at = 0; at < good.encoded().length; at += 41) {
+            byte[] changed = good.encoded().clone();
+            changed[at] ^= 1;
+            assertThat(EventBatch.decode(changed).asOptional())
+                    .as("byte %d", at)
+                    .isEmpty();
         }
-        assertThat(bob.sent).isBetween(OperatorEventTable.MAX_EVENTS, OperatorEventTable.MAX_EVENTS + 30);
+        EventBatch mixed =
+                new EventBatch(good.batch().feed(), 1, List.of(EventMesh.event(bob.identity, 0, "notice", "text")));
+        assertThat(EventBatch.decode(mixed.sign(alice.identity).encoded()).asOptional())
+                .isEmpty();
     }
 
     @Test
-    void anEstablishedIssuersCountersignatureIsFetchedAheadOfAFlood() {
-        bob.keys.pins().pin(alice.id, TestIdentities.keyHash(1), PinTable.Source.INVITATION);
-        bob.exchange.log().reserveFor(new EstablishedNodes(List.of(alice.id)));
-        link(alice, bob);
-        List<EventMessage.Ref> flood = IntStream.range(0, 400)
-                .mapToObj(i -> new EventMessage.Ref(Hashes.sha256(new byte[i]), true))
-                .toList();
-        bob.exchange.received(alice.id, new EventMessage.Have(flood).encode(), now());
-        OperatorEvent event = alice.issue("notice");
-        bob.exchange.gossiped(event.encode(), now());
-        run(2);
-        assertThat(bob.listed()).containsExactly(event);
+    void aPeerCannotPushEvents() {
+        EventBatch.Verified pushed = batch(alice.identity, 1, "pushed");
+        bob.tell(new EventInput.LinkUp(OUTSIDER));
+
+        bob.hear(OUTSIDER, answer(spanOf(pushed), pushed.encoded()));
+
+        assertThat(bob.texts()).isEmpty();
+        assertThat(bob.refusals).containsExactly("event-unasked");
     }
 
-    private Gateway gateway(int number) {
-        Gateway made = new Gateway(number);
-        gateways.put(made.id, made);
-        return made;
+    @Test
+    void aPeerThatOffersAndWithholdsDelaysATopicByTwoSeconds() {
+        mesh.link(alice, bob);
+        bob.tell(new EventInput.LinkUp(OUTSIDER));
+        bob.hear(OUTSIDER, new EventMessage.Have(List.of(spanOf(batch(alice.identity, 1, "withheld")))));
+
+        alice.send("notice", "delayed");
+        assertThat(bob.texts()).isEmpty();
+        mesh.pass(EventExchange.EXCLUSIVE_MILLIS);
+
+        assertThat(bob.texts()).containsExactly("delayed");
     }
 
-    private OperatorEvent event(Signer issuer, String type) {
-        return OperatorEvent.sign(issuer, ++nowMillis, type, new TreeMap<>());
+    @Test
+    void aPeerThatSkipsABatchCausesAGapAndCannotKeepThatBatchOut() {
+        bob.tell(new EventInput.LinkUp(OUTSIDER));
+
+        outsiderBrings(batch(alice.identity, 2, "second"));
+        outsiderBrings(batch(alice.identity, 1, "first"));
+
+        assertThat(bob.texts()).containsExactly("gap", "second", "first");
     }
 
-    private Clocks now() {
-        return new Clocks(nowMillis, nowMillis * 1_000);
+    @Test
+    void aLostAnnouncementOrAnswerIsRepaired() {
+        mesh.link(alice, bob);
+        bob.loses = EventMessage.Batches.class::isInstance;
+        alice.send("notice", "answer");
+        bob.loses = EventMessage.Have.class::isInstance;
+        alice.send("other", "announcement");
+        bob.loses = _ -> false;
+
+        mesh.pass(EventExchange.REQUEST_MILLIS);
+        assertThat(bob.texts()).containsExactly("answer");
+        mesh.pass(EventExchange.SUMMARY_MILLIS);
+        assertThat(bob.texts()).containsExactly("answer", "announcement");
     }
 
-    private void link(Gateway one, Gateway other) {
-        one.exchange.linkUp(other.id, now());
-        other.exchange.linkUp(one.id, now());
-        run(3);
+    @Test
+    void aLateNodeGetsMoreFeedsThanItTakesOffersOfAtOnce() {
+        mesh.link(alice, bob);
+        List<String> topics = numbers(0, PeerOffers.MAX_OFFERS + 20);
+        topics.forEach(topic -> alice.send(topic, topic));
+        Node late = mesh.add(3);
+
+        mesh.link(bob, late);
+        mesh.pass(1_000);
+
+        assertThat(late.texts()).containsExactlyInAnyOrderElementsOf(topics);
     }
 
-    private void run(long seconds) {
-        for (long second = 0; second < seconds; second++) {
-            nowMillis += 1_000;
-            gateways.values().forEach(it -> it.exchange.tick(now()));
-            while (!wire.isEmpty()) {
-                wire.remove().run();
-            }
+    @Test
+    void unknownIssuersUseUpOnlyTheirOwnBudget() {
+        mesh.closed = false;
+        HybridIdentity flooder = TestIdentities.of(7);
+        bob.tell(new EventInput.Established(new EstablishedNodes(List.of(alice.id))));
+        bob.tell(new EventInput.LinkUp(OUTSIDER));
+        Span endless = new Span(batch(flooder, 1, "").batch().feed(), 1, 1_000_000);
+        bob.hear(OUTSIDER, new EventMessage.Have(List.of(endless)));
+        int answers = 0;
+        while (bob.sentOutside.removeLast() instanceof EventMessage.Want(Span wanted)) {
+            bob.hear(OUTSIDER, answer(new Span(wanted.feed(), wanted.first(), wanted.first()), new byte[32 * 1024]));
+            mesh.pass(EventExchange.EXCLUSIVE_MILLIS);
+            answers++;
         }
+        assertThat(answers).as("8 MiB, and 1 KiB a second").isBetween(256, 280);
+
+        outsiderBrings(batch(alice.identity, 1, "established"));
+
+        assertThat(bob.texts()).containsExactly("established");
+    }
+
+    @Test
+    void aNodeNearItsTrafficLimitFetchesLaterAndAGuestNever() {
+        Node guest = mesh.add(TestIdentities.of(3, 3, false));
+        bob.savesTraffic = true;
+        mesh.link(alice, bob);
+        mesh.link(alice, guest);
+
+        alice.send("notice", "text");
+        assertThat(bob.texts()).isEmpty();
+        bob.savesTraffic = false;
+        mesh.pass(1_000);
+
+        assertThat(bob.texts()).containsExactly("text");
+        assertThat(guest.texts()).isEmpty();
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param own whether this node sent it
  * @param atMillis by the issuer's clock
  * @param attributes all but the text
- * @param postQuantum whether the key pinned for its issuer signed it too
+ * @param postQuantum whether the key pinned for its issuer has signed it
  */
 public record OperatorEventJson(
         String eventId,

@@ -10,7 +10,9 @@ import org.nonos.mesh.protocol.identity.Signatures;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.Hashes;
 
 /**
  * Something that an operator's node tells the whole mesh, signed by it: maintenance ahead, a capsule withdrawn.
@@ -31,6 +33,8 @@ public record OperatorEvent(
     public static final int MAX_ATTRIBUTES = 16;
     public static final int MAX_KEY_BYTES = 64;
     public static final int MAX_VALUE_BYTES = 256;
+    /** No encoded event is longer. */
+    public static final int MAX_BYTES = 6_000;
 
     public OperatorEvent {
         SortedMap<String, String> ordered = new TreeMap<>();
@@ -43,7 +47,7 @@ public record OperatorEvent(
         OperatorEvent unsigned = new OperatorEvent(signer.nodeId(), atMillis, type, attributes, new byte[0]);
         byte[] signature = signer.sign(SignatureDomain.OPERATOR_EVENT, unsigned.signedPart());
         OperatorEvent event = new OperatorEvent(signer.nodeId(), atMillis, type, attributes, signature);
-        if (decode(event.encode()) instanceof Decoded.Refused<OperatorEvent> refused) {
+        if (parse(event.encode()) instanceof Decoded.Refused<OperatorEvent> refused) {
             throw new IllegalArgumentException("operator event " + refused.code() + ": " + refused.detail());
         }
         return event;
@@ -53,8 +57,19 @@ public record OperatorEvent(
         return new ByteWriter().bytes(signedPart()).bytes(signature).toArray();
     }
 
+    /** Returns the id, which is the same on all nodes. */
+    public Bytes32 id() {
+        return Hashes.sha256(encode());
+    }
+
     /** Bounded, canonical, signature verified; never throws. */
     public static Decoded<OperatorEvent> decode(byte[] bytes) {
+        return parse(bytes)
+                .then(event -> verified(event, Arrays.copyOf(bytes, bytes.length - Signatures.SIGNATURE_BYTES)));
+    }
+
+    /** Decodes without verifying, for bytes that another signature of the issuer covers. */
+    public static Decoded<OperatorEvent> parse(byte[] bytes) {
         ByteReader reader = new ByteReader(bytes);
         int version = reader.u8();
         if (!reader.failed() && version != VERSION) {
@@ -64,13 +79,11 @@ public record OperatorEvent(
         long atMillis = reader.u63();
         String type = reader.text(MAX_TYPE_BYTES);
         SortedMap<String, String> attributes = decodeAttributes(reader);
-        int signedBytes = reader.position();
         byte[] signature = reader.bytes(Signatures.SIGNATURE_BYTES);
         if (!reader.failed() && type.isEmpty()) {
             reader.fail("bad-type", "an event names its type");
         }
-        return reader.finish(() -> new OperatorEvent(issuer, atMillis, type, attributes, signature))
-                .then(event -> verified(event, Arrays.copyOf(bytes, signedBytes)));
+        return reader.finish(() -> new OperatorEvent(issuer, atMillis, type, attributes, signature));
     }
 
     private static Decoded<OperatorEvent> verified(OperatorEvent event, byte[] signed) {

@@ -21,7 +21,7 @@ public enum SignatureDomain {
     AIR_BEACON("air-beacon"),
     AIR_SYMBOL("air-symbol"),
     CHEQUE("cheque"),
-    POST_QUANTUM_KEY("post-quantum-key"),
+    EVENT_BATCH("event-batch"),
     SWARM_OFFER("swarm-offer"),
     ATTACHED_PROOF("attached-proof"),
     REPORT("report"),

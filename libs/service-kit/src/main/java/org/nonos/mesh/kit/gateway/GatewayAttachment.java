@@ -54,6 +54,7 @@ public final class GatewayAttachment implements SmartLifecycle {
     private final ArrayDeque<LayerUp> waiting = new ArrayDeque<>();
     private @Nullable ClientCallStreamObserver<LayerUp> upstream;
     private boolean attached;
+    private boolean eventsDropped;
     private volatile boolean running;
     private volatile long retryMillis = RETRIES.firstMillis();
 
@@ -162,7 +163,7 @@ public final class GatewayAttachment implements SmartLifecycle {
         enqueue(LayerUp.newBuilder().setCredit(FeeViews.view(limit)).build());
     }
 
-    /** For the operator's page; attributes must hold no secrets. */
+    /** Reports an event to the gateway's journal. Its attributes must hold no secrets. */
     public void event(String type, Map<String, String> attributes, long atMillis) {
         enqueue(LayerUp.newBuilder()
                 .setEvent(OperatorEvent.newBuilder()
@@ -286,10 +287,11 @@ public final class GatewayAttachment implements SmartLifecycle {
 
     private synchronized void enqueue(LayerUp message) {
         if (upstream == null) {
+            eventsDropped |= message.hasEvent();
             return;
         }
         if (waiting.size() >= QUEUE_LIMIT) {
-            waiting.poll();
+            eventsDropped |= waiting.remove().hasEvent();
         }
         waiting.add(message);
         drain();
@@ -298,7 +300,10 @@ public final class GatewayAttachment implements SmartLifecycle {
     private synchronized void drain() {
         ClientCallStreamObserver<LayerUp> stream = upstream;
         while (stream != null && stream.isReady() && !waiting.isEmpty()) {
-            stream.onNext(waiting.poll());
+            LayerUp next = waiting.remove();
+            boolean tellOfDrops = eventsDropped;
+            eventsDropped = false;
+            stream.onNext(tellOfDrops ? next.toBuilder().setEventsDropped(true).build() : next);
         }
     }
 

@@ -228,10 +228,34 @@ public sealed interface StateEffect {
 
     record Advertise(long cycle, Bytes32 anchor) implements StateEffect {}
 
-    /** For the operator's page. */
-    record Notify(String type, Map<String, String> attributes) implements StateEffect {
+    /** An event for the gateway's journal. */
+    record Notify(String type, Map<String, String> attributes, Trace trace) implements StateEffect {
+        /** Says what may remain of an event. */
+        public enum Trace {
+            /** The event is stored. */
+            STORED,
+            /** The event is about this node's copy of a capsule. The core decides between {@link #STORED} and {@link #HIDDEN}. */
+            AS_THE_COPY,
+            /** The event is about hidden activity, which no disk may record. */
+            HIDDEN,
+            /** The event is not worth a write. */
+            ROUTINE
+        }
+
         public Notify {
             attributes = Map.copyOf(attributes);
+        }
+
+        public Notify(String type, Map<String, String> attributes) {
+            this(type, attributes, Trace.AS_THE_COPY);
+        }
+
+        public Notify with(Trace other) {
+            return new Notify(type, attributes, other);
+        }
+
+        public Notify hiddenIf(boolean hidden) {
+            return hidden ? with(Trace.HIDDEN) : this;
         }
     }
 

@@ -747,4 +747,10 @@ public final class Catalogue {
                 proofs.of(stored.manifest()),
                 isWithdrawn(stored.manifest()));
     }
+
+    /** Returns whether other nodes must not learn that this node deals with the capsule. */
+    public boolean isHidden(Bytes32 capsuleId) {
+        StoredManifest known = manifest(capsuleId);
+        return known == null || known.manifest().isPrivate() || marks.isUnlisted(capsuleId);
+    }
 }

@@ -562,7 +562,15 @@ public final class Transfer implements Leg.User {
         out.add(new Observe(holder, Behaviour.FALSE_CONTENT, reason));
         out.add(new StateEffect.Notify(
                 "holder-refused",
-                Map.of("transferId", id, "holder", holder.onionAddress().text(), "reason", reason)));
+                Map.of(
+                        "transferId",
+                        id,
+                        "capsuleId",
+                        manifest.capsuleId().hex(),
+                        "holder",
+                        holder.onionAddress().text(),
+                        "reason",
+                        reason)));
         leg.close(LegState.LIED, out);
         takeBackAll(leg);
         for (Leg other : legs.endingAt(holder)) {

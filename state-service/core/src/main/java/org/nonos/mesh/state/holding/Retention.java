@@ -308,6 +308,7 @@ public final class Retention {
         Optional<Manifest> manifest =
                 Optional.ofNullable(catalogue.manifest(id)).map(StoredManifest::manifest);
         manifest.filter(it -> catalogue.patchTarget(id).isEmpty()).ifPresent(it -> deletePatches(it, event, out));
+        boolean hidden = catalogue.isHidden(id);
         List<Write> writes = new ArrayList<>();
         // A fetch that begins anew keeps its marks.
         if (!catalogue.isInUse(id)) {
@@ -321,7 +322,7 @@ public final class Retention {
         out.add(new Persist(writes));
         out.add(new StateEffect.DeleteContent(id));
         manifest.filter(_ -> catalogue.patchTarget(id).isEmpty())
-                .ifPresent(it -> out.add(new StateEffect.Notify(event, RecordIntake.about(it))));
+                .ifPresent(it -> out.add(new StateEffect.Notify(event, RecordIntake.about(it)).hiddenIf(hidden)));
     }
 
     /** Patches go with their target. An unlisted target takes no listed patch along, because the withdrawal would reveal it. */

@@ -52,8 +52,9 @@ public final class RunningReports {
             return;
         }
         out.add(new Notify(
-                "capsule-running",
-                Map.of("capsuleId", report.capsule().capsuleId().hex())));
+                        "capsule-running",
+                        Map.of("capsuleId", report.capsule().capsuleId().hex()))
+                .hiddenIf(report.capsule().hidden()));
     }
 
     public void remove(StateInput.RemoveRunning remove, Effects<StateEffect> out) {
@@ -94,6 +95,8 @@ public final class RunningReports {
 
     private static void announceStop(Running stopped, Effects<StateEffect> out) {
         out.add(new Notify(
-                "capsule-stopped", Map.of("capsuleId", stopped.capsuleId().hex())));
+                        "capsule-stopped",
+                        Map.of("capsuleId", stopped.capsuleId().hex()))
+                .hiddenIf(stopped.hidden()));
     }
 }

@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateEffect.Notify;
 import org.nonos.mesh.state.api.StateEffect.Persist;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.catalogue.PrivateRecords;
@@ -57,7 +58,8 @@ public final class PrivateIntake {
             List<Write> writes = new ArrayList<>();
             records.add(new StoredManifest(manifest, time.nowMillis()), writes);
             out.add(new Persist(writes));
-            RecordIntake.event("capsule-learned", manifest).ifPresent(out::add);
+            RecordIntake.event("capsule-learned", manifest)
+                    .ifPresent(event -> out.add(event.with(Notify.Trace.HIDDEN)));
         }
     }
 

@@ -97,7 +97,8 @@ public final class RecordIntake {
         }
         decoded.asOptional()
                 .filter(it -> !it.isPrivate())
-                .ifPresent(it -> event("capsule-announced", it).ifPresent(out::add));
+                .ifPresent(it ->
+                        event("capsule-announced", it).ifPresent(event -> out.add(event.with(Notify.Trace.ROUTINE))));
         return result;
     }
 
@@ -129,7 +130,7 @@ public final class RecordIntake {
         out.add(new Condition(Trouble.MANIFESTS_FULL, catalogue.manifests().isFull()));
         if (outcome == Outcome.NEW) {
             out.add(new Persist(writes));
-            event("capsule-learned", manifest).ifPresent(out::add);
+            event("capsule-learned", manifest).ifPresent(event -> out.add(event.with(Notify.Trace.STORED)));
         } else if (outcome == Outcome.GIVES_WAY) {
             if (catalogue.manifest(manifest.capsuleId()) != null) {
                 // Evicted at once, into the private table.
@@ -271,7 +272,8 @@ public final class RecordIntake {
                         seen.owner()
                                 .map(owner ->
                                         Map.of("node", owner.onionAddress().text()))
-                                .orElse(Map.of())));
+                                .orElse(Map.of()),
+                        Notify.Trace.STORED));
             });
         }
         if (rival.id().compareTo(receipt.id()) < 0) {
@@ -289,7 +291,8 @@ public final class RecordIntake {
                 Map.of(
                         "receiptId", receipt.id().hex(),
                         "capsuleId", receipt.capsuleId().hex(),
-                        "kind", receipt.kindName())));
+                        "kind", receipt.kindName()),
+                Notify.Trace.STORED));
     }
 
     public Result holder(byte[] encoded, Effects<StateEffect> out) {
@@ -321,7 +324,7 @@ public final class RecordIntake {
                 "capsuleId",
                 id.hex(),
                 "publisher",
-                manifest.description().publisher().key().hex(),
+                manifest.description().publisher().onionAddress().text(),
                 "name",
                 manifest.description().name(),
                 "version",

@@ -211,7 +211,8 @@ public final class RootExchange implements Reconciliation.Listener {
         if (peer.agreed != agreedBefore) {
             out.add(new Notify(
                     peer.agreed ? "roots-agree" : "roots-differ",
-                    Map.of("peer", from.onionAddress().text())));
+                    Map.of("peer", from.onionAddress().text()),
+                    Notify.Trace.ROUTINE));
         }
     }
 
@@ -329,7 +330,9 @@ public final class RootExchange implements Reconciliation.Listener {
         if (learned > 0) {
             announcer.learned();
             out.add(new Notify(
-                    "reconciled", Map.of("peer", from.onionAddress().text(), "records", Integer.toString(learned))));
+                    "reconciled",
+                    Map.of("peer", from.onionAddress().text(), "records", Integer.toString(learned)),
+                    Notify.Trace.ROUTINE));
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.nonos.mesh.kit.gateway.FeeViews;
+import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.local.shared.StreamData;
@@ -26,6 +27,7 @@ import org.nonos.mesh.local.state.ContentPart;
 import org.nonos.mesh.local.state.ContentRequest;
 import org.nonos.mesh.local.state.DeniedResponse;
 import org.nonos.mesh.local.state.DenyRequest;
+import org.nonos.mesh.local.state.EventsRequest;
 import org.nonos.mesh.local.state.FetchProfile;
 import org.nonos.mesh.local.state.FetchRequest;
 import org.nonos.mesh.local.state.GrantRequest;
@@ -54,6 +56,7 @@ import org.nonos.mesh.local.state.RunningCapsule;
 import org.nonos.mesh.local.state.RunningResponse;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.state.StorageView;
+import org.nonos.mesh.local.state.StoredEvents;
 import org.nonos.mesh.local.state.TransferRequest;
 import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.local.state.TransfersResponse;
@@ -107,6 +110,19 @@ public final class StateRpc extends StateGrpc.StateImplBase {
         } catch (StatusRuntimeException e) {
             answer.onError(e);
             return new Discard<>();
+        }
+    }
+
+    @Override
+    public void takeEvents(EventsRequest request, StreamObserver<StoredEvents> answer) {
+        // Without a handler, answering a cancelled call would throw.
+        ((ServerCallStreamObserver<StoredEvents>) answer).setOnCancelHandler(() -> {});
+        try {
+            runtime.engine().events().take(request.getStoredPosition().toByteArray(), answer);
+        } catch (StatusRuntimeException e) {
+            answer.onError(e);
+        } catch (StoreException e) {
+            answer.onError(Status.UNAVAILABLE.withDescription(e.getMessage()).asRuntimeException());
         }
     }
 

@@ -3,6 +3,7 @@ package org.nonos.mesh.state.service.runtime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.nonos.mesh.kit.gateway.GatewayAttachment;
 import org.nonos.mesh.kit.health.Refusals;
@@ -17,6 +18,7 @@ import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateEffect.Notify;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.service.health.StateFindings;
 import org.nonos.mesh.state.service.health.StateMetrics;
@@ -120,21 +122,27 @@ final class StateEffects implements EffectHandler<StateEffect> {
             case StateEffect.DoubleSignalled seen -> publish(GossipKind.SLASHING, seen.record());
             case StateEffect.Penalise penalty -> gateway.penalise(penalty.peer(), penalty.reason(), penalty.weight());
             case StateEffect.Advertise advertise -> advertiser.closed(advertise.cycle(), advertise.anchor());
-            case StateEffect.Notify(String type, Map<String, String> attributes) -> report(type, attributes);
+            case Notify event -> report(event);
             case StateEffect.Refused refused -> refusals.count(refused.reason());
             case StateEffect.Counted counted -> metrics.count(counted.happening(), counted.amount());
             case StateEffect.Condition condition -> findings.trouble(condition.trouble(), condition.stands());
         }
     }
 
-    private void report(String type, Map<String, String> attributes) {
-        if (type.equals("patch-failed")) {
+    private void report(Notify event) {
+        Map<String, String> attributes = new TreeMap<>(event.attributes());
+        if (event.type().equals("patch-failed")) {
             LOG.warn(
                     "transfer {} downloads the whole capsule, because a patch has failed: {}",
                     attributes.get("transferId"),
                     attributes.get("reason"));
         }
-        gateway.event(type, attributes, System.currentTimeMillis());
+        if (event.trace() == Notify.Trace.HIDDEN) {
+            attributes.put("hidden", "true");
+        }
+        if (event.trace() != Notify.Trace.STORED) {
+            gateway.event(event.type(), attributes, System.currentTimeMillis());
+        }
     }
 
     @Override

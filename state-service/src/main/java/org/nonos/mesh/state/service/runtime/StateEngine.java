@@ -18,7 +18,9 @@ import org.nonos.mesh.kit.local.TrustClient;
 import org.nonos.mesh.kit.loop.CoreLoop;
 import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.kit.loop.LayerLoop;
+import org.nonos.mesh.local.gateway.OperatorEvent;
 import org.nonos.mesh.protocol.core.FromAfar;
+import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -27,6 +29,7 @@ import org.nonos.mesh.state.api.Eviction;
 import org.nonos.mesh.state.api.Limits;
 import org.nonos.mesh.state.api.RootsInfo;
 import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateEffect.Notify;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.StoredContent;
 import org.nonos.mesh.state.api.Timing;
@@ -55,9 +58,11 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     private static final long TICK_MILLIS = 200;
     private static final long RETRY_MILLIS = 2_000;
     private static final long SWEEP_MILLIS = 1_000;
+    private static final int MAX_UNTAKEN_EVENTS = 100_000;
 
     private final LayerLoop<StateInput, StateEffect> loop;
     private final CoreCalls calls;
+    private final EventOutbox outbox;
     private final StateEffects effects;
     private final FarStreams farStreams;
     private final ServedStreams servedStreams;
@@ -72,6 +77,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     private final CycleAdvertiser advertiser;
     private final SourceSubscription sources;
     private final long cacheLimitBytes;
+    private boolean hasNewEvents;
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
             2, Thread.ofPlatform().name("mesh-state-timer-", 0).daemon(true).factory());
 
@@ -104,12 +110,13 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 parts.clock().getAsLong());
         core.keyRunningTree(parts.runningSecret());
         parts.findings().recordsDamaged(parts.storage().restore(core));
+        outbox = new EventOutbox(parts.storage().records(), MAX_UNTAKEN_EVENTS, new SecureRandom().nextLong());
         String name = Layer.STATE.id();
         loop = new LayerLoop<>(
                 name,
                 new CoreLoop<>(
                         name,
-                        core,
+                        storingEvents(core),
                         parts.clock(),
                         this,
                         parts.storage().records(),
@@ -180,6 +187,20 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 parts.findings());
     }
 
+    /** The loop commits the writes of an input together, so an event is stored exactly if its cause is. */
+    private LayerCore<StateInput, StateEffect> storingEvents(StateCore core) {
+        return (input, clocks, out) -> core.step(input, clocks, effect -> {
+            out.add(effect);
+            if (effect instanceof Notify event && event.trace() == Notify.Trace.STORED) {
+                out.add(new StateEffect.Persist(outbox.keep(OperatorEvent.newBuilder()
+                        .setType(event.type())
+                        .putAllAttributes(event.attributes())
+                        .setAtMillis(clocks.wallMillis())
+                        .build())));
+            }
+        });
+    }
+
     private Eviction evict(long bytes, boolean anyCopy, Optional<Bytes32> wantedFor, List<StoredContent> files) {
         try {
             return calls.<Eviction>ask(ask -> new StateInput.MakeRoom(bytes, anyCopy, wantedFor, files, ask));
@@ -192,12 +213,17 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     /** Runs once the loop has started, and with it everything that effects are carried out by. */
     @Override
     public void carryOut(StateEffect effect) {
+        hasNewEvents |= effect instanceof Notify;
         effects.carryOut(effect);
     }
 
     @Override
     public void flush() {
         effects.flush();
+        if (hasNewEvents) {
+            hasNewEvents = false;
+            outbox.answerWaiting();
+        }
     }
 
     StateEngine start() {
@@ -248,6 +274,10 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     /** Where the core is asked. */
     public CoreCalls core() {
         return calls;
+    }
+
+    public EventOutbox events() {
+        return outbox;
     }
 
     public Publisher publisher() {

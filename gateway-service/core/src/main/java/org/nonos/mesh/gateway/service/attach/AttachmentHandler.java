@@ -64,6 +64,10 @@ public final class AttachmentHandler implements StreamObserver<LayerUp> {
         } else {
             take(from, message);
         }
+        Layer sender = layer;
+        if (sender != null && message.getEventsDropped()) {
+            parts.events().droppedBy(sender);
+        }
     }
 
     private void hello(String id) {
@@ -77,6 +81,7 @@ public final class AttachmentHandler implements StreamObserver<LayerUp> {
         LayerSubscription<LayerDown> line = new LayerSubscription<>(down, parts.queueFrames());
         layer = named.get();
         attachment = line;
+        parts.events().attached(named.get());
         parts.attachments().attach(named.get(), line, parts.identity(), parts.links());
     }
 

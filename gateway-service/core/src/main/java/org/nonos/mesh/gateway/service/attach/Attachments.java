@@ -89,6 +89,10 @@ public final class Attachments implements LinkListener {
         return attached.containsKey(layer);
     }
 
+    public boolean isSavingTraffic() {
+        return savingTraffic;
+    }
+
     public int count() {
         return attached.size();
     }

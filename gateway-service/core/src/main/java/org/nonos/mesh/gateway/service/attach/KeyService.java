@@ -32,7 +32,7 @@ public final class KeyService {
         Optional<SignatureDomain> domain = SignatureDomain.ofLabel(request.getDomain());
         if (domain.isEmpty()
                 || domain.get() == SignatureDomain.LINK_CERTIFICATE
-                || domain.get() == SignatureDomain.POST_QUANTUM_KEY) {
+                || domain.get() == SignatureDomain.EVENT_BATCH) {
             throw Status.PERMISSION_DENIED
                     .withDescription("this node signs nothing for the domain that was named")
                     .asException();

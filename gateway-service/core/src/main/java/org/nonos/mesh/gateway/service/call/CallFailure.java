@@ -78,6 +78,11 @@ public final class CallFailure extends RuntimeException {
         return new CallFailure(Kind.UNAVAILABLE, ErrorCodes.LAYER_UNAVAILABLE, detail);
     }
 
+    /** The same request may succeed after that many seconds. */
+    public static CallFailure tooSoon(String code, String detail, int retryAfterSeconds) {
+        return new CallFailure(Kind.TOO_SOON, code, detail, retryAfterSeconds);
+    }
+
     /** The caller's mistake. */
     public static CallFailure badRequest(String code, String detail) {
         return new CallFailure(Kind.INVALID, code, detail);

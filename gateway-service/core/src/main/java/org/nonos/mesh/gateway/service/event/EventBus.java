@@ -1,69 +1,182 @@
 package org.nonos.mesh.gateway.service.event;
 
-import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.nonos.mesh.admin.event.EventAttribute;
+import org.nonos.mesh.admin.event.EventType;
 import org.nonos.mesh.admin.event.NodeEvent;
-import reactor.core.publisher.BufferOverflowStrategy;
+import org.nonos.mesh.admin.event.OperatorEventJson;
+import org.nonos.mesh.gateway.event.Activity;
+import org.nonos.mesh.gateway.event.EventInput;
+import org.nonos.mesh.gateway.event.JournalReader;
+import org.nonos.mesh.local.gateway.OperatorEvent;
+import org.nonos.mesh.local.state.StoredEvents;
+import org.nonos.mesh.protocol.layer.Layer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.FluxSink;
+import reactor.core.scheduler.Schedulers;
 
-/**
- * Events of all layers, for the operator's page. Keeps the last {@value #KEPT}; a reader that is slower than the events
- * loses the oldest of {@value #READER_BUFFER}.
- */
+/** Takes the events of all layers into the journal, in the form that {@link EventType} defines, and streams the journal to readers. */
 public final class EventBus {
+    private static final Logger LOG = LoggerFactory.getLogger(EventBus.class);
+    private static final int MAX_TEXT_CHARS = 1_024;
 
-    private static final int KEPT = 256;
-    private static final int READER_BUFFER = 256;
-    private static final int MAX_ATTRIBUTES = 16;
-    private static final int MAX_TEXT_CHARS = 256;
+    private final EventLoop loop;
+    private final OperatorEventService operatorEvents;
+    private final LongSupplier clock;
+    private final Set<Layer> attachedBefore = ConcurrentHashMap.newKeySet();
 
-    private final ArrayDeque<NodeEvent> kept = new ArrayDeque<>();
-    private final Set<FluxSink<NodeEvent>> readers = new CopyOnWriteArraySet<>();
-    private long lastId;
-
-    /** @param nowMillis ids begin there, in thousandths, so that they rise over a restart */
-    public EventBus(long nowMillis) {
-        lastId = nowMillis * 1_000;
+    EventBus(EventLoop loop, OperatorEventService operatorEvents, LongSupplier clock) {
+        this.loop = loop;
+        this.operatorEvents = operatorEvents;
+        this.clock = clock;
     }
 
-    public synchronized void publish(String type, long atMillis, Map<String, String> attributes) {
-        Map<String, String> bounded = new TreeMap<>();
-        attributes.entrySet().stream()
-                .limit(MAX_ATTRIBUTES)
-                .forEach(e -> bounded.put(shorten(e.getKey()), shorten(e.getValue())));
-        NodeEvent event = new NodeEvent(++lastId, shorten(type), atMillis, bounded);
-        if (kept.size() == KEPT) {
-            kept.removeFirst();
+    /** Returns the types for which a start is a gap. The state layer keeps its events until they are stored here, and peers keep operator events. */
+    static List<String> unseenWhileStopped() {
+        return idsOf(type -> type.kept() == EventType.Kept.MEMORY
+                || (type.kept() == EventType.Kept.DISK
+                        && type != EventType.OPERATOR_EVENT
+                        && !type.layer().equals(Layer.STATE.id())));
+    }
+
+    private static List<String> idsOf(Predicate<EventType> wanted) {
+        return Arrays.stream(EventType.values())
+                .filter(wanted)
+                .map(EventType::id)
+                .toList();
+    }
+
+    /** Reports an event without waiting. If there is no room for it, readers get a gap instead. */
+    public void publish(String type, long atMillis, Map<String, String> attributes) {
+        defined(type, atMillis, attributes).ifPresent(activity -> {
+            boolean durable = EventType.of(type).orElseThrow().kept() == EventType.Kept.DISK
+                    && !attributes.containsKey(EventAttribute.HIDDEN.id());
+            if (!loop.offer(new EventInput.Report(activity, durable))) {
+                loop.journal().missed(List.of(type));
+            }
+        });
+    }
+
+    /** Notes that a layer has attached. Its events since an earlier attachment ended were dropped. */
+    public void attached(Layer layer) {
+        if (!attachedBefore.add(layer)) {
+            droppedBy(layer);
         }
-        kept.addLast(event);
-        readers.forEach(reader -> reader.next(event));
+    }
+
+    /** Gives readers a gap for the events that a layer sends over its attachment. */
+    public void droppedBy(Layer layer) {
+        loop.journal()
+                .missed(idsOf(type -> type.layer().equals(layer.id())
+                        && (layer != Layer.STATE || type.kept() != EventType.Kept.DISK)));
+    }
+
+    /** Stores events that the state layer has kept, and returns once they are on the disk. */
+    void storeFromState(StoredEvents stored) throws InterruptedException, ExecutionException {
+        List<Activity> activities = new ArrayList<>();
+        for (OperatorEvent event : stored.getEventsList()) {
+            if (event.getType().equals(EventType.GAP.id())) {
+                loop.journal().missed(idsOf(type -> type.layer().equals(Layer.STATE.id())));
+            } else {
+                defined(event.getType(), event.getAtMillis(), event.getAttributesMap())
+                        .ifPresent(activities::add);
+            }
+        }
+        loop.<byte[]>ask(ask -> new EventInput.FromState(
+                        activities, stored.getPosition().toByteArray(), ask))
+                .get();
+    }
+
+    byte[] statePosition() {
+        return loop.journal().statePosition();
+    }
+
+    private static Optional<Activity> defined(String type, long atMillis, Map<String, String> attributes) {
+        Optional<Activity> activity = EventType.of(type).map(it -> {
+            Map<String, String> known = new TreeMap<>();
+            for (EventAttribute attribute : it.attributes()) {
+                String value = attributes.get(attribute.id());
+                if (value != null) {
+                    known.put(attribute.id(), value.substring(0, Math.min(value.length(), MAX_TEXT_CHARS)));
+                }
+            }
+            return new Activity(type, atMillis, known);
+        });
+        if (activity.filter(it -> it.attributes().size() == attributes.size()).isEmpty()) {
+            LOG.warn(
+                    "A layer reported the event {} with the attributes {}, which this release does not define in that form.",
+                    type,
+                    attributes.keySet());
+        }
+        return activity;
     }
 
     /**
-     * Events after {@code afterId} that are still kept, then every new one. An id that is yet to come is of a process whose
-     * clock was ahead, so all that are kept are new to its reader.
+     * Streams the wanted events in order. The stream reads the journal only as fast as its subscriber takes them.
+     *
+     * @param lastSeenId is 0 to begin with the oldest event, or empty to begin with the recent ones
+     * @param topics is empty for the operator events of all types
      */
-    public Flux<NodeEvent> since(long afterId) {
-        return Flux.<NodeEvent>create(reader -> begin(reader, afterId), FluxSink.OverflowStrategy.IGNORE)
-                .onBackpressureBuffer(READER_BUFFER + KEPT, BufferOverflowStrategy.DROP_OLDEST);
+    public Flux<NodeEvent> follow(OptionalLong lastSeenId, Set<EventType> types, Set<String> topics) {
+        JournalReader.Filter filter = new JournalReader.Filter(
+                Set.copyOf(idsOf(type -> type != EventType.GAP && types.contains(type))),
+                EventType.OPERATOR_EVENT.id(),
+                topics);
+        return Flux.defer(() -> {
+            JournalReader reader = new JournalReader(loop.journal(), loop.rows(), filter, lastSeenId);
+            return loop.visibleIds()
+                    .concatMap(visibleId -> pages(reader, visibleId))
+                    .concatMapIterable(page -> page, 1)
+                    .map(this::json);
+        });
     }
 
-    /** Both under one lock: no event falls between those that are kept and those that come. */
-    private synchronized void begin(FluxSink<NodeEvent> reader, long afterId) {
-        kept.stream().filter(event -> event.id() > afterId || afterId > lastId).forEach(reader::next);
-        readers.add(reader);
-        reader.onDispose(() -> end(reader));
+    private static Flux<List<JournalReader.Item>> pages(JournalReader reader, long visibleId) {
+        return Flux.<List<JournalReader.Item>>generate(sink -> {
+                    if (reader.isBehind(visibleId)) {
+                        sink.next(reader.next(visibleId));
+                    } else {
+                        sink.complete();
+                    }
+                })
+                .subscribeOn(Schedulers.boundedElastic());
     }
 
-    private synchronized void end(FluxSink<NodeEvent> reader) {
-        readers.remove(reader);
-    }
-
-    private static String shorten(String text) {
-        return text.length() <= MAX_TEXT_CHARS ? text : text.substring(0, MAX_TEXT_CHARS);
+    private NodeEvent json(JournalReader.Item item) {
+        return switch (item) {
+            case JournalReader.Gap(long afterId, Set<String> types) ->
+                new NodeEvent(
+                        afterId,
+                        EventType.GAP.id(),
+                        clock.getAsLong(),
+                        Map.of(EventAttribute.TYPES.id(), String.join(",", types)),
+                        null);
+            case JournalReader.Happened(long id, Activity it) ->
+                new NodeEvent(id, it.type(), it.atMillis(), it.attributes(), null);
+            case JournalReader.Message message -> {
+                OperatorEventJson event = operatorEvents.json(message);
+                Map<String, String> attributes = Map.of(
+                        EventAttribute.EVENT_ID.id(),
+                        event.eventId(),
+                        EventAttribute.ISSUER.id(),
+                        event.issuer(),
+                        EventAttribute.TOPIC.id(),
+                        event.type());
+                yield new NodeEvent(
+                        message.id(), EventType.OPERATOR_EVENT.id(), message.heardAtMillis(), attributes, event);
+            }
+        };
     }
 }

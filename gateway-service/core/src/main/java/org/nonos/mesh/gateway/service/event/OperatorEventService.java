@@ -1,145 +1,108 @@
 package org.nonos.mesh.gateway.service.event;
 
-import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.gateway.event.EventExchange;
-import org.nonos.mesh.gateway.event.EventLog;
-import org.nonos.mesh.gateway.event.EventMessage;
-import org.nonos.mesh.gateway.event.EventRecord;
-import org.nonos.mesh.gateway.event.OperatorEventTable.KeptEvent;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.event.OperatorEventJson;
+import org.nonos.mesh.gateway.event.BatchRows;
+import org.nonos.mesh.gateway.event.BatchTable;
+import org.nonos.mesh.gateway.event.EventInput;
+import org.nonos.mesh.gateway.event.JournalReader;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
-import org.nonos.mesh.gateway.service.link.Link;
-import org.nonos.mesh.gateway.service.link.LinkListener;
-import org.nonos.mesh.gateway.service.link.Links;
-import org.nonos.mesh.kit.local.GossipClient;
-import org.nonos.mesh.kit.local.Watch;
-import org.nonos.mesh.kit.loop.PeriodicTask;
-import org.nonos.mesh.local.gossip.GossipItem;
-import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
-import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.layer.Frame;
-import org.nonos.mesh.protocol.layer.GossipKind;
-import org.nonos.mesh.protocol.layer.Layer;
-import org.nonos.mesh.protocol.link.LinkEnd;
-import org.nonos.mesh.protocol.link.LinkMessage;
-import org.nonos.mesh.protocol.topology.EstablishedNodes;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import reactor.core.publisher.Mono;
 
-/** Signs this node's operator events, and keeps them with those that gossip and linked peers bring. Safe for all threads. */
-public final class OperatorEventService implements LinkListener, AutoCloseable {
-    private static final int MAX_WAITING_FRAMES = 512;
+/** Sends this node's operator events, and lists those that it keeps. Safe for all threads. */
+public final class OperatorEventService {
+    /** This attribute is meant for people. */
+    public static final String TEXT = "text";
 
+    private static final int MAX_RECENT = 4_096;
+
+    private final EventLoop loop;
     private final HybridIdentity identity;
-    private final Path folder;
-    private final Links links;
     private final LongSupplier clock;
-    private final Consumer<String> refusals;
-    /** Takes verifying and writing off the links' event loops. */
-    private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(
-            1,
-            Thread.ofPlatform().name("mesh-gateway-events").daemon(true).factory(),
-            new ThreadPoolExecutor.DiscardPolicy());
+    private final Set<Bytes32> recentIds =
+            Collections.synchronizedSet(Collections.newSetFromMap(new NewestMap<>(MAX_RECENT)));
 
-    private final Semaphore room = new Semaphore(MAX_WAITING_FRAMES);
-    private @Nullable EventExchange exchange;
-
-    /** @param clock since 1970 */
-    public OperatorEventService(
-            HybridIdentity identity, Path folder, Links links, LongSupplier clock, Consumer<String> refusals) {
+    OperatorEventService(EventLoop loop, HybridIdentity identity, LongSupplier clock) {
+        this.loop = loop;
         this.identity = identity;
-        this.folder = folder;
-        this.links = links;
         this.clock = clock;
-        this.refusals = refusals;
     }
 
-    /** @throws IllegalArgumentException where a field breaks a limit of {@link OperatorEvent} */
+    /**
+     * Signs an event. Equal events of one millisecond get later times, so that each has an id of its own.
+     *
+     * @throws IllegalArgumentException if a field breaks a limit of {@link OperatorEvent}
+     */
     public OperatorEvent sign(String type, SortedMap<String, String> attributes) {
-        return OperatorEvent.sign(identity.classical(), clock.getAsLong(), type, attributes);
-    }
-
-    /** Keeps what gossip brings for as long as the watch runs. */
-    public Watch<GossipItem> subscribe(GossipClient gossip) {
-        return gossip.subscribe(GossipKind.deliveredTo(Layer.GATEWAY), (kind, item) -> {
-            if (kind == GossipKind.OPERATOR_EVENT) {
-                step((events, now) -> events.gossiped(item.getPayload().toByteArray(), now));
+        for (long atMillis = clock.getAsLong(); ; atMillis++) {
+            OperatorEvent event = OperatorEvent.sign(identity.classical(), atMillis, type, attributes);
+            if (recentIds.add(event.id())) {
+                return event;
             }
+        }
+    }
+
+    /** Completes once the event is on the disk, and fails with a {@link CallFailure} if the peers could not take it in time. */
+    public Mono<OperatorEventJson> send(OperatorEvent event) {
+        return loop.<Long>call(ask -> new EventInput.Send(event, ask)).map(waitMillis -> {
+            if (waitMillis > 0) {
+                throw CallFailure.tooSoon(
+                        ErrorCodes.TOO_MANY_EVENTS,
+                        "The event was not sent, because this node's peers have not taken its earlier events yet, or it has no peer. Try again later.",
+                        Math.toIntExact(Math.ceilDiv(waitMillis, 1_000)));
+            }
+            return json(new JournalReader.Message(
+                    0, event.atMillis(), identity.postQuantum().publicKey().hash(), event));
         });
     }
 
-    /** Their events outlast a flood. */
-    public void reserveFor(EstablishedNodes established) {
-        worker.execute(() -> step((events, _) -> events.log().reserveFor(established)));
+    /** Returns a page of the events before that journal id, newest first. The cursor is the id of its last event. */
+    public Mono<Page<OperatorEventJson>> newest(long beforeId, int limit) {
+        return loop.<BatchTable.Listing>call(ask -> new EventInput.ListNewest(beforeId, limit + 1, ask))
+                .map(listing -> {
+                    List<JournalReader.Message> found = listing.lastIds().stream()
+                            .flatMap(lastId -> BatchRows.messages(loop.rows(), lastId).reversed().stream())
+                            .filter(it -> it.id() < beforeId)
+                            .toList();
+                    return new Page<>(
+                            found.stream().limit(limit).map(this::json).toList(),
+                            found.size() > limit
+                                    ? HexFormat.of()
+                                            .toHexDigits(found.get(limit - 1).id())
+                                    : null,
+                            listing.total());
+                });
     }
 
-    /** Countersigns and stores one of this node's events; waits for the disk. */
-    public void keep(OperatorEvent event) {
-        step((events, now) -> events.keep(EventRecord.countersign(event, identity), now));
-    }
-
-    /** May wait for the disk. */
-    public synchronized List<KeptEvent> newestFirst() {
-        return exchange().log().newestFirst(clock.getAsLong());
-    }
-
-    /** As {@link EventLog#isPostQuantum}. */
-    public synchronized boolean isPostQuantum(OperatorEvent event) {
-        return exchange().log().isPostQuantum(event);
-    }
-
-    @Override
-    public void linkUp(Link link) {
-        worker.execute(() -> step((events, now) -> events.linkUp(link.peer(), now)));
-    }
-
-    @Override
-    public void linkDown(Link link, LinkEnd reason) {
-        worker.execute(() -> step((events, _) -> events.linkDown(link.peer())));
-    }
-
-    @Override
-    public void events(Link link, byte[] payload) {
-        if (payload.length > EventMessage.MAX_BYTES || !room.tryAcquire()) {
-            refusals.accept("event-frame-dropped");
-            return;
-        }
-        worker.execute(() -> {
-            room.release();
-            step((events, now) -> events.received(link.peer(), payload, now));
-        });
-    }
-
-    private synchronized void step(BiConsumer<EventExchange, Clocks> action) {
-        if (!worker.isShutdown()) {
-            action.accept(exchange(), new Clocks(clock.getAsLong(), TimeUnit.NANOSECONDS.toMicros(System.nanoTime())));
-        }
-    }
-
-    /** Made at first use, so that the start does not wait for stored events to be verified. */
-    private synchronized EventExchange exchange() {
-        if (exchange == null) {
-            worker.scheduleWithFixedDelay(new PeriodicTask(() -> step(EventExchange::tick)), 1, 1, TimeUnit.SECONDS);
-            exchange = new EventExchange(new EventLog(identity, new EventFiles(folder)), this::send, refusals);
-        }
-        return exchange;
-    }
-
-    private void send(NodeId peer, byte[] payload) {
-        links.find(peer)
-                .ifPresent(link -> link.send(new Frame(Layer.GATEWAY, LinkMessage.EVENTS.wireNumber(), payload)));
-    }
-
-    @Override
-    public synchronized void close() {
-        worker.shutdownNow();
+    OperatorEventJson json(JournalReader.Message message) {
+        OperatorEvent event = message.event();
+        Map<String, String> others = new TreeMap<>(event.attributes());
+        String text = Objects.requireNonNullElse(others.remove(TEXT), "");
+        return new OperatorEventJson(
+                event.id().hex(),
+                event.issuer().onionAddress().text(),
+                event.issuer().equals(identity.classical().nodeId()),
+                event.atMillis(),
+                message.heardAtMillis(),
+                event.type(),
+                text,
+                others,
+                identity.expectedKey(event.issuer())
+                        .filter(message.keyHash()::equals)
+                        .isPresent());
     }
 }

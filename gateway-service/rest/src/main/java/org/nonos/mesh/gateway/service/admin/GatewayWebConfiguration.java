@@ -8,14 +8,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.service.LayersHealth;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
-import org.nonos.mesh.gateway.service.event.OperatorEventService;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.health.RuntimeCheck;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
-import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.web.AdminGuard;
 import org.nonos.mesh.gateway.service.web.AdminRequests;
@@ -42,13 +39,8 @@ import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.health.ServiceResources;
 import org.nonos.mesh.kit.http.AllowedHosts;
-import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.LocalChannels;
-import org.nonos.mesh.kit.local.RoutingClient;
-import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.kit.trace.Tracing;
-import org.nonos.mesh.local.gossip.GossipItem;
-import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
@@ -165,34 +157,6 @@ public class GatewayWebConfiguration {
                 mesh.cycles(),
                 channels.clock(),
                 System.nanoTime());
-    }
-
-    @Bean
-    OperatorEventService gatewayOperatorEvents(
-            MeshProperties mesh,
-            HybridIdentity gatewayHybridIdentity,
-            Links gatewayLinks,
-            LinkFanout gatewayLinkFanout,
-            LocalChannels channels,
-            Refusals gatewayRefusals) {
-        OperatorEventService events = new OperatorEventService(
-                gatewayHybridIdentity,
-                mesh.folder(Layer.GATEWAY).resolve("events"),
-                gatewayLinks,
-                channels.clock(),
-                gatewayRefusals::count);
-        gatewayLinkFanout.add(events);
-        return events;
-    }
-
-    @Bean
-    Watch<StorersView> gatewayEstablishedWatch(OperatorEventService gatewayOperatorEvents, LocalChannels channels) {
-        return new RoutingClient(channels).storers(it -> gatewayOperatorEvents.reserveFor(it.established()));
-    }
-
-    @Bean
-    Watch<GossipItem> gatewayOperatorEventWatch(OperatorEventService gatewayOperatorEvents, LocalChannels channels) {
-        return gatewayOperatorEvents.subscribe(new GossipClient(channels));
     }
 
     @Bean

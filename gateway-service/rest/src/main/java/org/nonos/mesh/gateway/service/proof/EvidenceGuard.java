@@ -24,7 +24,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import reactor.core.publisher.Mono;
 
-/** Checks that the evidence of a host run has a valid proof, and begins with the statement of that very receipt. */
+/** Checks that the capsule which a receipt or an operator event names has a valid proof, and begins with the statement of that very payload. */
 public record EvidenceGuard(RequirementGuard requirements, RealmTag realm, NodeId self) {
 
     public RunStatement statement(Bytes32 capsule, long cycle) {
@@ -47,7 +47,6 @@ public record EvidenceGuard(RequirementGuard requirements, RealmTag realm, NodeI
      * @param names are those of which the proof must have one; without any, every valid proof is accepted
      */
     public Mono<CapsuleView> evidenceOf(ReceiptView receipt, @Nullable List<String> names, Lookup lookup) {
-        Optional<ProofRequirement> requirement = Optional.ofNullable(names).map(RequirementGuard::parse);
         if (receipt.getEvidenceId().isEmpty() || receipt.getProver().isEmpty()) {
             return Mono.error(unproven("The receipt names no evidence."));
         }
@@ -56,9 +55,15 @@ public record EvidenceGuard(RequirementGuard requirements, RealmTag realm, NodeI
                 NodeId.of(receipt.getProver().toByteArray()),
                 Bytes32.of(receipt.getCapsuleId().toByteArray()),
                 receipt.getCycle());
-        return find(receipt.getEvidenceId(), lookup).flatMap(evidence -> {
+        return bound(receipt.getEvidenceId(), expected.text(), names, lookup);
+    }
+
+    /** Returns the capsule, and fails with a {@link CallFailure} unless it has such a proof and begins with the statement. */
+    Mono<CapsuleView> bound(ByteString capsuleId, String statement, @Nullable List<String> names, Lookup lookup) {
+        Optional<ProofRequirement> requirement = Optional.ofNullable(names).map(RequirementGuard::parse);
+        return find(capsuleId, lookup).flatMap(evidence -> {
             requirement.ifPresent(it -> requirements.policy().check(evidence, it, "The requirement is not met: "));
-            return beginsWith(evidence, expected.text().getBytes(US_ASCII))
+            return beginsWith(evidence, statement.getBytes(US_ASCII))
                     .filter(Boolean::booleanValue)
                     .map(_ -> evidence)
                     .switchIfEmpty(

@@ -65,6 +65,8 @@ public final class ApiDescription implements GlobalOperationCustomizer, GlobalOp
             if (taken.contains(ServerHttpResponse.class)
                     || method.getMethod().toGenericString().contains("byte[]")) {
                 response.content(bytes());
+            } else if (content != null && content.containsKey("text/event-stream")) {
+                response.content(content("text/event-stream", new Schema<>().$ref("NodeEvent")));
             } else if (content != null && content.containsKey("*/*")) {
                 content.addMediaType("application/json", content.remove("*/*"));
             }
@@ -116,5 +118,6 @@ public final class ApiDescription implements GlobalOperationCustomizer, GlobalOp
                         "token",
                         new SecurityScheme().type(SecurityScheme.Type.HTTP).scheme("bearer"))
                 .security(List.of(new SecurityRequirement().addList("token")));
+        EventSchemas.addTo(api);
     }
 }

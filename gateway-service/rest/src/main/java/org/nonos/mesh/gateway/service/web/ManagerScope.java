@@ -16,7 +16,8 @@ final class ManagerScope {
 
     private static final Pattern CALLS = Pattern.compile(String.join(
             "|",
-            "POST /(capsules|proofs|receipts|receipts/verify|operator-events)",
+            "POST /(capsules|proofs|receipts|receipts/verify|operator-events(/statement)?)",
+            "GET /events",
             "(POST|DELETE) /capsules/" + ID + "/fetch",
             "(GET|HEAD) /capsules/" + ID + "(/content|/proof)?",
             "GET /receipts/" + ID + "/evidence",

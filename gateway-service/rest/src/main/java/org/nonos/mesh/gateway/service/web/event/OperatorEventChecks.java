@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.event.NewOperatorEventJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.event.OperatorEventService;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 
 /** Checks that an event can carry what an operator wants to send. */
@@ -29,7 +30,7 @@ final class OperatorEventChecks {
                     word("An attribute's name", key, OperatorEvent.MAX_KEY_BYTES),
                     line("The attribute " + key, value, OperatorEvent.MAX_VALUE_BYTES)));
         }
-        if (all.put(OperatorEventMapper.TEXT, word("The text", asked.text(), OperatorEvent.MAX_VALUE_BYTES)) != null) {
+        if (all.put(OperatorEventService.TEXT, word("The text", asked.text(), OperatorEvent.MAX_VALUE_BYTES)) != null) {
             throw refused("No attribute may be named text.");
         }
         if (all.size() > OperatorEvent.MAX_ATTRIBUTES) {

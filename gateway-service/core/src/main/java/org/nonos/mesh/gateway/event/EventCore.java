@@ -1,0 +1,84 @@
+package org.nonos.mesh.gateway.event;
+
+import java.util.ArrayList;
+import org.nonos.mesh.gateway.identity.HybridIdentity;
+import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.core.LayerCore;
+import org.nonos.mesh.protocol.core.Rows;
+
+/** Decides what the node keeps of events and what it exchanges with peers. An operator event is stored before anybody hears of it. */
+public final class EventCore implements LayerCore<EventInput, EventEffect> {
+
+    /** The facts about the node that can change while it runs. */
+    public interface Surroundings {
+        boolean isClosed();
+
+        /** Returns whether the node is near its monthly traffic limit. It then leaves the offered events for later. */
+        boolean savesTraffic();
+    }
+
+    private final Journal journal;
+    private final BatchTable table;
+    private final EventExchange exchange;
+    private final OwnFeeds ownFeeds;
+    private long visibleId;
+
+    /** @param firstRun numbers the first feed, and should be higher than the runs of all earlier starts of this identity */
+    public EventCore(
+            HybridIdentity own,
+            long firstRun,
+            Journal journal,
+            Rows rows,
+            EventLimits limits,
+            Surroundings mesh,
+            long steadyMillis) {
+        this.journal = journal;
+        this.table = new BatchTable(own.classical().nodeId(), limits, journal, rows);
+        this.exchange = new EventExchange(own, table, rows, mesh);
+        this.ownFeeds = new OwnFeeds(own, firstRun, table, exchange, limits, mesh, steadyMillis);
+    }
+
+    @Override
+    public void step(EventInput input, Clocks clocks, Effects<EventEffect> out) {
+        Step step = new Step(clocks, new ArrayList<>(), new ArrayList<>());
+        take(input, step);
+        journal.complete(step.writes());
+        if (!step.writes().isEmpty()) {
+            out.add(new EventEffect.Persist(step.writes()));
+        }
+        out.addAll(step.effects());
+        long lastId = journal.lastId();
+        if (lastId > visibleId) {
+            visibleId = lastId;
+            out.add(new EventEffect.Visible(lastId));
+        }
+    }
+
+    private void take(EventInput input, Step step) {
+        switch (input) {
+            case EventInput.Report it when it.durable() -> journal.store(it.activity(), step.writes());
+            case EventInput.Report it -> journal.keepInMemory(it.activity());
+            case EventInput.FromState it -> {
+                it.activities().forEach(activity -> journal.store(activity, step.writes()));
+                journal.moveStatePosition(it.position());
+                step.answer(it.ask(), it.position());
+            }
+            case EventInput.Send it -> ownFeeds.send(it, step);
+            case EventInput.Seal _ -> ownFeeds.seal(step);
+            case EventInput.ListNewest it -> step.answer(it.ask(), table.newest(it.beforeId(), it.limit()));
+            case EventInput.Vouched it -> exchange.vouched(it.issuer());
+            case EventInput.Established it -> table.reserveFor(it.nodes());
+            case EventInput.LinkUp it -> exchange.linkUp(it.peer(), step);
+            case EventInput.LinkDown it -> exchange.linkDown(it.peer());
+            case EventInput.FrameIn it -> exchange.received(it.peer(), it.payload(), step);
+            case EventInput.Tick it -> {
+                journal.damagedAt(it.damagedAtMillis());
+                journal.trim(step.wallMillis(), step.writes());
+                table.expire(step.wallMillis(), step.writes());
+                table.saveDeliveries(step.writes());
+                exchange.tick(step);
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package org.nonos.mesh.gateway.event;
+
+import java.util.List;
+import org.nonos.mesh.protocol.core.Answered;
+import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.protocol.core.Durable;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.gossip.OperatorEvent;
+import org.nonos.mesh.protocol.identity.NodeId;
+
+/** What the {@link EventCore} wants done. */
+public sealed interface EventEffect {
+
+    record Persist(List<Write> writes) implements EventEffect, Durable {}
+
+    record Answer<A>(Ask<A> to, A answer) implements EventEffect, Answered<A> {}
+
+    record SendFrame(NodeId peer, EventMessage message) implements EventEffect {}
+
+    /** Gossips one of this node's events, which vouches for its feeds at other nodes. */
+    record Gossip(OperatorEvent event) implements EventEffect {}
+
+    /** Asks for a {@link EventInput.Seal} behind the inputs that wait, so that their events share a batch. */
+    record SealSoon() implements EventEffect {}
+
+    /** Lets readers have the events up to this id. */
+    record Visible(long id) implements EventEffect {}
+
+    record Refused(String reason) implements EventEffect {}
+}

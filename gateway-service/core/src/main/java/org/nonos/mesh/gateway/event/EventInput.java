@@ -1,0 +1,45 @@
+package org.nonos.mesh.gateway.event;
+
+import java.util.List;
+import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.protocol.core.Question;
+import org.nonos.mesh.protocol.gossip.OperatorEvent;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.EstablishedNodes;
+
+/** What the {@link EventCore} is told or asked. */
+public sealed interface EventInput {
+
+    /** Reports the node's own activity. */
+    record Report(Activity activity, boolean durable) implements EventInput {}
+
+    /** Brings events that the state layer keeps until they are stored here. The position is stored with them, and then answered. */
+    record FromState(List<Activity> activities, byte[] position, Ask<byte[]> ask) implements EventInput {}
+
+    /** Sends one of this node's operator events. The answer is 0 once the event is stored, or else the milliseconds to wait. */
+    record Send(OperatorEvent event, Ask<Long> ask) implements EventInput {}
+
+    /** Signs the events that were sent since the last such input. */
+    record Seal() implements EventInput {}
+
+    /** Asks for the newest operator events whose journal ids are lower than the given one. */
+    record ListNewest(long beforeId, int limit, Ask<BatchTable.Listing> ask) implements EventInput, Question {}
+
+    /** Says that an event of this issuer has passed the flood control of gossip. */
+    record Vouched(NodeId issuer) implements EventInput {}
+
+    record Established(EstablishedNodes nodes) implements EventInput {}
+
+    record LinkUp(NodeId peer) implements EventInput {}
+
+    record LinkDown(NodeId peer) implements EventInput {}
+
+    record FrameIn(NodeId peer, byte[] payload) implements EventInput {}
+
+    /**
+     * Comes about once a second.
+     *
+     * @param damagedAtMillis is when the store was last found damaged, or 0
+     */
+    record Tick(long damagedAtMillis) implements EventInput {}
+}

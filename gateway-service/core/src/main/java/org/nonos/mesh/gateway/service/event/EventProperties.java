@@ -1,0 +1,41 @@
+package org.nonos.mesh.gateway.service.event;
+
+import java.time.Duration;
+import java.util.Set;
+import org.nonos.mesh.gateway.event.EventLimits;
+import org.nonos.mesh.gateway.service.feature.FeatureSettings;
+import org.nonos.mesh.protocol.backup.BackupRules;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * How much the node keeps of events.
+ *
+ * @param maxBytes is shared equally between the node's own activity and operator events
+ */
+@ConfigurationProperties("mesh.gateway.events")
+public record EventProperties(
+        @DefaultValue("7d") Duration retention,
+        @DefaultValue("134217728") long maxBytes) implements FeatureSettings {
+    public static final String STORE_FILE = "events.db";
+    private static final long MIN_BYTES = 1L << 20;
+
+    public EventProperties {
+        if (retention.compareTo(Duration.ofMinutes(1)) < 0) {
+            throw new IllegalArgumentException("mesh.gateway.events.retention must be at least 1m");
+        }
+        if (maxBytes < MIN_BYTES) {
+            throw new IllegalArgumentException("mesh.gateway.events.max-bytes must be at least " + MIN_BYTES);
+        }
+    }
+
+    EventLimits toLimits() {
+        return new EventLimits(retention.toMillis(), maxBytes / 2, maxBytes / 2);
+    }
+
+    /** A restored journal could not tell its readers what happened after the backup. Peers bring the operator events again. */
+    @Override
+    public BackupRules backupRules() {
+        return new BackupRules(Set.of(), Set.of(STORE_FILE));
+    }
+}
