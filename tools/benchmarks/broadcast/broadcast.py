@@ -1,0 +1,176 @@
+#!/usr/bin/env python3
+"""Measures how soon and how many receipts, capsules and operator events reach five nodes on loopback, beside gossipsub.
+
+One node sends through REST. An item has arrived once the event streams of all other nodes have shown it, so it is on their disks.
+It needs "./mesh build", npm, and Node.js 22 or newer.
+"""
+
+import argparse
+import asyncio
+import contextlib
+import itertools
+import math
+import os
+import subprocess
+import tempfile
+import time
+from collections.abc import AsyncIterator, Awaitable, Callable
+from pathlib import Path
+from statistics import median
+
+from mesh_nodes import Connection, Node, mesh
+
+HERE = Path(__file__).resolve().parent
+NODES = 5
+CLIENTS = 64
+ROUNDS = 3
+ROUND_SECONDS = 10
+ARRIVAL_SECONDS = 120
+FILLING = {f"filling{number}": "x" * 250 for number in range(3)}
+
+# This sends the item with that number, and returns its id.
+Send = Callable[[Connection, int], Awaitable[str]]
+
+
+async def send_event(connection: Connection, number: int) -> str:
+    event = {"type": "load", "text": f"{number:250}", "attributes": FILLING}
+    return str((await connection.call("POST", "operator-events", event))["eventId"])
+
+
+async def send_capsule(connection: Connection, number: int) -> str:
+    path = f"capsules?name=load&version={number}"
+    answer = await connection.call("POST", path, os.urandom(1000))
+    return str(answer["capsule"]["capsuleId"])
+
+
+def receipts_about(capsules: list[str]) -> Send:
+    async def send(connection: Connection, number: int) -> str:
+        asked = {"capsuleId": capsules[number], "kind": "seeded", "anonymous": False}
+        answer = await connection.call("POST", "receipts", asked)
+        return str(answer["receipt"]["receiptId"])
+
+    return send
+
+
+@contextlib.asynccontextmanager
+async def listening(nodes: list[Node], kind: str, id_name: str) -> AsyncIterator[None]:
+    tasks = [asyncio.create_task(node.listen(kind, id_name)) for node in nodes[1:]]
+    await asyncio.sleep(1)
+    yield
+    for task in tasks:
+        task.cancel()
+
+
+async def arrivals(nodes: list[Node], ids: list[str]) -> list[float]:
+    """Returns when each item has reached its last node. That is infinite for an item that is lost."""
+    deadline = time.monotonic() + ARRIVAL_SECONDS
+    while True:
+        times = [max(it.arrivals.get(id, math.inf) for it in nodes[1:]) for id in ids]
+        if max(times) < math.inf or time.monotonic() > deadline:
+            return times
+        await asyncio.sleep(0.2)
+
+
+async def paced(
+    nodes: list[Node], send: Send, count: int, per_second: int
+) -> tuple[list[str], str]:
+    """Sends at a steady rate, and returns the ids with a summary of their delays."""
+    began = time.monotonic()
+
+    async def send_when_due(number: int) -> str:
+        await asyncio.sleep(began + number / per_second - time.monotonic())
+        connection = await nodes[0].connect()
+        with contextlib.closing(connection):
+            return await send(connection, number)
+
+    ids = await asyncio.gather(*map(send_when_due, range(count)))
+    times = enumerate(await arrivals(nodes, ids))
+    delays = sorted(at - began - number / per_second for number, at in times)
+    p99 = delays[math.ceil(0.99 * count) - 1]
+    return ids, f"{median(delays):.3f} s, p99 {p99:.3f}, at worst {delays[-1]:.3f}"
+
+
+async def burst(
+    nodes: list[Node], send: Send, numbers: range, clients: int = CLIENTS
+) -> tuple[list[str], float]:
+    """Sends without a pause, and returns the ids with how many have arrived a second."""
+    began, waiting = time.monotonic(), iter(numbers)
+
+    async def client() -> list[str]:
+        connection = await nodes[0].connect()
+        with contextlib.closing(connection):
+            return [await send(connection, number) for number in waiting]
+
+    sent = await asyncio.gather(*(client() for _ in range(clients)))
+    ids = list(itertools.chain(*sent))
+    return ids, len(ids) / (max(await arrivals(nodes, ids)) - began)
+
+
+async def rates(nodes: list[Node], send: Send, count: int) -> list[float]:
+    """The first burst only warms the nodes up."""
+    rounds = [range(it * count, (it + 1) * count) for it in range(ROUNDS + 1)]
+    return [(await burst(nodes, send, numbers))[1] for numbers in rounds][1:]
+
+
+def gossipsub() -> list[float]:
+    subprocess.run(["npm", "install", "--silent"], cwd=HERE, check=True)
+    command = ["node", str(HERE / "gossipsub.mjs"), str(ROUNDS), str(ROUND_SECONDS)]
+    done = subprocess.run(command, stdout=subprocess.PIPE, check=True, timeout=300)
+    return [float(line) for line in done.stdout.split()]
+
+
+def row(work: str, figure: str, beside: str = "") -> None:
+    print(f"| {work} | {figure} | {beside} |", flush=True)
+
+
+def rate_row(work: str, ours: list[float], theirs: list[float]) -> None:
+    ratio, worst = median(ours) / median(theirs), min(ours) / max(theirs)
+    figure = f"{median(ours):.0f} a second, at worst {min(ours):.0f}"
+    row(work, figure, f"{ratio:.2f} × gossipsub, at worst {worst:.2f}")
+
+
+async def open_mesh(folder: Path) -> None:
+    async with mesh(folder / "open", NODES, closed=False) as nodes:
+        async with listening(nodes, "capsule-learned", "capsuleId"):
+            capsules, _ = await paced(nodes, send_capsule, 200, 20)
+        async with listening(nodes, "receipt-verified", "receiptId"):
+            _, delays = await paced(nodes, receipts_about(capsules), 200, 5)
+            row("open mesh: named receipts at 5 a second", delays)
+        async with listening(nodes, "capsule-learned", "capsuleId"):
+            _, delays = await paced(nodes, send_capsule, 600, 20)
+            row("open mesh: capsules at 20 a second", delays)
+        async with listening(nodes, "operator-event", "eventId"):
+            _, delays = await paced(nodes, send_event, 100, 5)
+            row("open mesh: operator events at 5 a second", delays)
+
+
+async def closed_mesh(folder: Path, theirs: list[float]) -> None:
+    async with mesh(folder / "closed", NODES, closed=True) as nodes:
+        async with listening(nodes, "operator-event", "eventId"):
+            ours = await rates(nodes, send_event, 10_000)
+            rate_row("closed mesh: operator events of 1 kB", ours, theirs)
+        async with listening(nodes, "capsule-learned", "capsuleId"):
+            numbers = range((ROUNDS + 1) * 1_000)
+            capsules, rate = await burst(nodes, send_capsule, numbers, clients=4)
+            rate_row("closed mesh: capsules of 1 kB", [rate], theirs)
+        async with listening(nodes, "receipt-verified", "receiptId"):
+            ours = await rates(nodes, receipts_about(capsules), 1_000)
+            rate_row("closed mesh: named receipts", ours, theirs)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--only", choices=["open", "closed"], help="run one mesh")
+    only = parser.parse_args().only
+    row("work", "median", "beside the alternative's")
+    with tempfile.TemporaryDirectory() as folder:
+        if only != "closed":
+            asyncio.run(open_mesh(Path(folder)))
+        if only != "open":
+            theirs = gossipsub()
+            row("gossipsub", f"{median(theirs):.0f} a second, at worst {min(theirs):.0f}")
+            asyncio.run(closed_mesh(Path(folder), theirs))
+
+
+if __name__ == "__main__":
+    main()
