@@ -36,6 +36,9 @@ class EveryDecoderTest {
             Map.entry("AcceptedRing.decodeStored", STORED),
             Map.entry("Tables.readManifest", STORED),
             Map.entry("Tables.readHeld", STORED),
+            Map.entry("Tables.readLease", STORED),
+            Map.entry("GossipRuntime.itemOf", OF_THIS_NODE),
+            Map.entry("PeerReport.check", OF_THIS_NODE),
             Map.entry("Tables.readRunning", STORED),
             Map.entry("Tables.readAnchor", STORED),
             Map.entry("Tables.readTransfer", STORED),
@@ -120,13 +123,17 @@ class EveryDecoderTest {
                         "BatchRows",
                         "Feed",
                         "Journal",
+                        // These read the stored answers of the admin API, and the stored bans and reports.
+                        "AnswerTable",
+                        "IdempotencyFilter",
+                        "HostJudgements",
                         // These migrations read rows that an earlier release has stored.
                         "CompleteLabelHistories",
                         "CompleteOwnedZones",
                         "CompleteReportRows",
                         "ConvertFollowRows",
                         "StoreBorrowedLinks",
-                        "StoreEventFiles",
+                        "OldEventFiles",
                         "UnboundRings");
     }
 

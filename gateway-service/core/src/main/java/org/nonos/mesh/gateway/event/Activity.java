@@ -10,13 +10,13 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 /** One event of the node's own activity, before it has an id. */
 public record Activity(String type, long atMillis, Map<String, String> attributes) {
 
-    byte[] encode() {
+    byte[] row() {
         ByteWriter out = new ByteWriter().i64(atMillis).var(type.getBytes(UTF_8));
         attributes.forEach((key, value) -> out.var(key.getBytes(UTF_8)).var(value.getBytes(UTF_8)));
         return out.toArray();
     }
 
-    /** Reads a row that {@link #encode} has written. */
+    /** Reads a row that {@link #row} has written. */
     static Activity ofRow(byte[] row) {
         ByteReader in = new ByteReader(row);
         long atMillis = in.i64();

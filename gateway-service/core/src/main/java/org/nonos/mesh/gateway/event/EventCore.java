@@ -1,22 +1,34 @@
 package org.nonos.mesh.gateway.event;
 
 import java.util.ArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Rows;
+import org.nonos.mesh.protocol.gossip.OperatorEvent;
 
 /** Decides what the node keeps of events and what it exchanges with peers. An operator event is stored before anybody hears of it. */
 public final class EventCore implements LayerCore<EventInput, EventEffect> {
 
-    /** The facts about the node that can change while it runs. */
-    public interface Surroundings {
-        boolean isClosed();
+    /**
+     * The facts about the node that can change while it runs.
+     *
+     * @param savingTraffic says whether the node is near its monthly traffic limit, and so leaves the offered events for later
+     */
+    public record Surroundings(BooleanSupplier closedMesh, BooleanSupplier savingTraffic) {
+        boolean isClosed() {
+            return closedMesh.getAsBoolean();
+        }
 
-        /** Returns whether the node is near its monthly traffic limit. It then leaves the offered events for later. */
-        boolean savesTraffic();
+        boolean savesTraffic() {
+            return savingTraffic.getAsBoolean();
+        }
     }
+
+    private static final int RUN_RANDOM_BITS = 21;
 
     private final Journal journal;
     private final BatchTable table;
@@ -24,19 +36,20 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
     private final OwnFeeds ownFeeds;
     private long visibleId;
 
-    /** @param firstRun numbers the first feed, and should be higher than the runs of all earlier starts of this identity */
     public EventCore(
             HybridIdentity own,
-            long firstRun,
+            RandomGenerator random,
             Journal journal,
             Rows rows,
             EventLimits limits,
             Surroundings mesh,
-            long steadyMillis) {
+            Clocks now) {
         this.journal = journal;
         this.table = new BatchTable(own.classical().nodeId(), limits, journal, rows);
         this.exchange = new EventExchange(own, table, rows, mesh);
-        this.ownFeeds = new OwnFeeds(own, firstRun, table, exchange, limits, mesh, steadyMillis);
+        // The time orders the starts of a node, and the random part tells its copies apart.
+        long firstRun = (Math.max(1, now.wallMillis()) << RUN_RANDOM_BITS) + random.nextInt(1 << RUN_RANDOM_BITS);
+        this.ownFeeds = new OwnFeeds(own, firstRun, table, exchange, limits, mesh, now.steadyMillis());
     }
 
     @Override
@@ -67,7 +80,11 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
             case EventInput.Send it -> ownFeeds.send(it, step);
             case EventInput.Seal _ -> ownFeeds.seal(step);
             case EventInput.ListNewest it -> step.answer(it.ask(), table.newest(it.beforeId(), it.limit()));
-            case EventInput.Vouched it -> exchange.vouched(it.issuer());
+            case EventInput.Gossiped it ->
+                OperatorEvent.parse(it.event())
+                        .asOptional()
+                        .map(OperatorEvent::issuer)
+                        .ifPresent(exchange::vouched);
             case EventInput.Established it -> table.reserveFor(it.nodes());
             case EventInput.LinkUp it -> exchange.linkUp(it.peer(), step);
             case EventInput.LinkDown it -> exchange.linkDown(it.peer());

@@ -25,8 +25,8 @@ public sealed interface EventInput {
     /** Asks for the newest operator events whose journal ids are lower than the given one. */
     record ListNewest(long beforeId, int limit, Ask<BatchTable.Listing> ask) implements EventInput, Question {}
 
-    /** Says that an event of this issuer has passed the flood control of gossip. */
-    record Vouched(NodeId issuer) implements EventInput {}
+    /** Brings an event that gossip has verified. Its issuer has thus passed the flood control of gossip. */
+    record Gossiped(byte[] event) implements EventInput {}
 
     record Established(EstablishedNodes nodes) implements EventInput {}
 

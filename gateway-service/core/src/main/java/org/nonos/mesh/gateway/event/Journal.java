@@ -105,7 +105,7 @@ public final class Journal {
     }
 
     synchronized void store(Activity activity, List<Write> writes) {
-        byte[] row = activity.encode();
+        byte[] row = activity.row();
         storedBytes += row.length;
         writes.add(Write.put(ACTIVITY, keyOf(++lastId), row));
     }

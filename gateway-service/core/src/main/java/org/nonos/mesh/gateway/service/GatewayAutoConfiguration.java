@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.event.EventCore;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
@@ -173,6 +174,11 @@ public class GatewayAutoConfiguration {
     @Bean
     LayerCalls gatewayLayerCalls(LocalChannels channels, Attachments gatewayAttachments) {
         return new LayerCalls(channels, gatewayAttachments::isAttached);
+    }
+
+    @Bean
+    EventCore.Surroundings gatewayEventSurroundings(RealmGate gatewayGate, Attachments gatewayAttachments) {
+        return new EventCore.Surroundings(gatewayGate::isClosed, gatewayAttachments::isSavingTraffic);
     }
 
     @Bean

@@ -64,6 +64,7 @@ class EventExchangeTest {
     void aLateNodeCatchesUpWithoutTheIssuerAndInOrderOverTheIssuersRestart() {
         mesh.link(alice, bob);
         numbers(0, 30).forEach(text -> alice.send("notice", text));
+        mesh.pass(1_000);
         alice.restart();
         numbers(30, 60).forEach(text -> alice.send("notice", text));
         mesh.link(alice, bob);

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -27,11 +28,12 @@ final class EventMesh {
 
     private final Map<NodeId, Node> nodes = new LinkedHashMap<>();
     private final Deque<Runnable> pending = new ArrayDeque<>();
+    private final Random random = new Random(1);
     long elapsedMillis;
     boolean closed = true;
     EventLimits limits = new EventLimits(WEEK_MILLIS, 64 << 20, 64 << 20);
 
-    final class Node implements EventCore.Surroundings {
+    final class Node {
         final HybridIdentity identity;
         final NodeId id;
         final SimulatedDisk disk = new SimulatedDisk(0);
@@ -47,7 +49,6 @@ final class EventMesh {
         Journal journal;
         private EventCore core;
         private long visibleId;
-        private long starts;
 
         Node(HybridIdentity identity) {
             this.identity = identity;
@@ -59,22 +60,19 @@ final class EventMesh {
         void restart() {
             List.copyOf(peers).forEach(peer -> unlink(this, peer));
             journal = new Journal(disk, limits, List.of("link-up"), wallMillis());
-            core = new EventCore(identity, ++starts << 20, journal, disk, limits, this, elapsedMillis);
+            core = new EventCore(
+                    identity,
+                    random,
+                    journal,
+                    disk,
+                    limits,
+                    new EventCore.Surroundings(() -> closed, () -> savesTraffic),
+                    new Clocks(wallMillis(), 1_000 * elapsedMillis));
             tell(new EventInput.Tick(0));
         }
 
         long wallMillis() {
             return START_MILLIS + elapsedMillis + clockAheadMillis;
-        }
-
-        @Override
-        public boolean isClosed() {
-            return closed;
-        }
-
-        @Override
-        public boolean savesTraffic() {
-            return savesTraffic;
         }
 
         void tell(EventInput input) {
@@ -88,8 +86,10 @@ final class EventMesh {
                     case EventEffect.Persist it -> disk.write(it.writes());
                     case EventEffect.Answer<?> it -> it.deliver();
                     case EventEffect.SendFrame it -> transmit(it);
-                    case EventEffect.Gossip _ ->
-                        pending.add(() -> nodes.values().forEach(node -> node.step(new EventInput.Vouched(id))));
+                    case EventEffect.Gossip it ->
+                        pending.add(() -> nodes.values()
+                                .forEach(node -> node.step(
+                                        new EventInput.Gossiped(it.event().encode()))));
                     case EventEffect.SealSoon _ -> pending.add(() -> step(new EventInput.Seal()));
                     case EventEffect.Visible it -> visibleId = it.id();
                     case EventEffect.Refused it -> refusals.add(it.reason());

@@ -5,8 +5,6 @@ import java.util.List;
 import org.nonos.mesh.gateway.event.EventCore;
 import org.nonos.mesh.gateway.event.EventInput;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
-import org.nonos.mesh.gateway.realm.RealmGate;
-import org.nonos.mesh.gateway.service.attach.Attachments;
 import org.nonos.mesh.gateway.service.event.migration.StoreEventFiles;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
@@ -20,7 +18,6 @@ import org.nonos.mesh.kit.local.RoutingClient;
 import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.routing.StorersView;
-import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -31,18 +28,6 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(EventProperties.class)
 public class EventConfiguration {
-
-    private record Surroundings(RealmGate gate, Attachments attachments) implements EventCore.Surroundings {
-        @Override
-        public boolean isClosed() {
-            return gate.isClosed();
-        }
-
-        @Override
-        public boolean savesTraffic() {
-            return attachments.isSavingTraffic();
-        }
-    }
 
     @Bean
     GatewayMigrations gatewayEventMigrations() {
@@ -56,7 +41,7 @@ public class EventConfiguration {
             HybridIdentity gatewayHybridIdentity,
             Links gatewayLinks,
             LinkFanout gatewayLinkFanout,
-            Attachments gatewayAttachments,
+            EventCore.Surroundings gatewayEventSurroundings,
             LocalChannels channels,
             Refusals gatewayRefusals,
             Findings gatewayFindings,
@@ -67,7 +52,7 @@ public class EventConfiguration {
                         properties.toLimits(),
                         gatewayHybridIdentity,
                         gatewayLinks,
-                        new Surroundings(gatewayLinks.gate(), gatewayAttachments),
+                        gatewayEventSurroundings,
                         new GossipClient(channels),
                         channels.clock(),
                         gatewayRefusals,
@@ -104,9 +89,7 @@ public class EventConfiguration {
     Watch<GossipItem> gatewayOperatorEventWatch(EventLoop gatewayEventLoop, LocalChannels channels) {
         return new GossipClient(channels).subscribe(GossipKind.deliveredTo(Layer.GATEWAY), (kind, item) -> {
             if (kind == GossipKind.OPERATOR_EVENT) {
-                OperatorEvent.decode(item.getPayload().toByteArray())
-                        .asOptional()
-                        .ifPresent(event -> gatewayEventLoop.offer(new EventInput.Vouched(event.issuer())));
+                gatewayEventLoop.offer(new EventInput.Gossiped(item.getPayload().toByteArray()));
             }
         });
     }

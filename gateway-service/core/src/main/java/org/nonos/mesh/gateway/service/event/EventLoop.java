@@ -27,6 +27,7 @@ import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Rows;
 import org.nonos.mesh.protocol.layer.Frame;
@@ -48,7 +49,6 @@ public final class EventLoop implements LinkListener, EffectHandler<EventEffect>
 
     private static final long TICK_MILLIS = 1_000;
     private static final long ANSWER_MILLIS = 10_000;
-    private static final int RUN_RANDOM_BITS = 21;
 
     private final Parts parts;
     private final Journal journal;
@@ -75,15 +75,14 @@ public final class EventLoop implements LinkListener, EffectHandler<EventEffect>
         this.parts = parts;
         long wallMillis = parts.clock().getAsLong();
         journal = new Journal(parts.store(), parts.limits(), EventBus.unseenWhileStopped(), wallMillis);
-        long firstRun = (Math.max(1, wallMillis) << RUN_RANDOM_BITS) + random.nextInt(1 << RUN_RANDOM_BITS);
         EventCore core = new EventCore(
                 parts.identity(),
-                firstRun,
+                random,
                 journal,
                 parts.store(),
                 parts.limits(),
                 parts.mesh(),
-                TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+                new Clocks(wallMillis, TimeUnit.NANOSECONDS.toMicros(System.nanoTime())));
         LayerCore<EventInput, EventEffect> counting = (input, clocks, out) -> {
             if (input instanceof EventInput.FrameIn frame) {
                 frameRoom.release(costOf(frame.payload()));
