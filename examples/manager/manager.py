@@ -75,7 +75,10 @@ class Manager:
 
     def advance(self, capsule: str) -> None:
         """Takes the next step that is possible now. A later event leads to the one after it."""
-        if not re.fullmatch("[0-9a-f]{64}", capsule) or (self.folder / capsule).exists():
+        if (
+            not re.fullmatch("[0-9a-f]{64}", capsule)
+            or (self.folder / capsule).exists()
+        ):
             return
         try:
             with self.call("GET", f"capsules/{capsule}", {}) as answer:

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures and rewrites the tables "Speed" in README.md and "Further comparisons" in performance.md, which can take an hour.
 
-It needs an idle machine, "./mesh build", and what each benchmark needs: rsync, zstd, restic, croc, Syncthing, Tor, python3-libtorrent, npm
+It needs an idle machine, "./mesh build", and what each benchmark needs: rsync, zstd, restic, croc, Syncthing, Tor, python3-libtorrent, npm, Node.js 22
 and tools/benchmarks/target/benchmarks.jar. It prints their whole tables too. Rows that are not measured keep their figures.
 """
 
@@ -114,6 +114,15 @@ def proofs(wanted: Rows) -> list[str]:
     return [comparison(work, *rows[name]) for work, name in wanted.items()]
 
 
+def broadcast(wanted: Rows) -> list[str]:
+    table = table_of(HERE / "broadcast/broadcast.py", "--only=closed")
+    rows = {row[0]: row for row in table}
+    return [
+        f"| {work} | {rows[name][1]} | {rows[name][2]} |"
+        for work, name in wanted.items()
+    ]
+
+
 def start(wanted: Rows) -> list[str]:
     rounds = table_of(HERE / "node-start", README.parent)
     seconds = median(float(row[1]) for row in rounds)
@@ -185,6 +194,13 @@ GROUPS: dict[str, tuple[Callable[[Rows], list[str]], Rows]] = {
     "proofs": (
         proofs,
         {"verifying a Groth16 proof under a new key": "under a new key"},
+    ),
+    "broadcast": (
+        broadcast,
+        {
+            "events of 1 kB that reach five members": "closed mesh: operator events of 1 kB",
+            "named receipts that reach five members": "closed mesh: named receipts",
+        },
     ),
     "start": (start, {"starting a node without peers": ""}),
 }

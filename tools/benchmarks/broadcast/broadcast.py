@@ -26,6 +26,7 @@ CLIENTS = 64
 ROUNDS = 3
 ROUND_SECONDS = 10
 ARRIVAL_SECONDS = 120
+HOLDER_SECONDS = 30
 FILLING = {f"filling{number}": "x" * 250 for number in range(3)}
 
 # This sends the item with that number, and returns its id.
@@ -112,6 +113,16 @@ async def rates(nodes: list[Node], send: Send, count: int) -> list[float]:
     return [(await burst(nodes, send, numbers))[1] for numbers in rounds][1:]
 
 
+async def share_with_holders(node: Node) -> float:
+    known: list[bool] = []
+    cursor: str | None = ""
+    while cursor is not None:
+        page = await node.call("GET", f"capsules?limit=200&cursor={cursor}")
+        known += [bool(capsule["holders"]) for capsule in page["items"]]
+        cursor = page["nextCursor"]
+    return sum(known) / len(known)
+
+
 def gossipsub() -> list[float]:
     subprocess.run(["npm", "install", "--silent"], cwd=HERE, check=True)
     command = ["node", str(HERE / "gossipsub.mjs"), str(ROUNDS), str(ROUND_SECONDS)]
@@ -142,6 +153,11 @@ async def open_mesh(folder: Path) -> None:
         async with listening(nodes, "operator-event", "eventId"):
             _, delays = await paced(nodes, send_event, 100, 5)
             row("open mesh: operator events at 5 a second", delays)
+        async with listening(nodes, "capsule-learned", "capsuleId"):
+            await burst(nodes, send_capsule, range(2_000), clients=4)
+        await asyncio.sleep(HOLDER_SECONDS)
+        share = min([await share_with_holders(node) for node in nodes[1:]])
+        row("open mesh: capsules with a known holder after a burst", f"{share:.1%}")
 
 
 async def closed_mesh(folder: Path, theirs: list[float]) -> None:
@@ -168,7 +184,10 @@ def main() -> None:
             asyncio.run(open_mesh(Path(folder)))
         if only != "open":
             theirs = gossipsub()
-            row("gossipsub", f"{median(theirs):.0f} a second, at worst {min(theirs):.0f}")
+            row(
+                "gossipsub",
+                f"{median(theirs):.0f} a second, at worst {min(theirs):.0f}",
+            )
             asyncio.run(closed_mesh(Path(folder), theirs))
 
 

@@ -108,7 +108,7 @@ async def mesh(folder: Path, size: int, closed: bool) -> AsyncIterator[list[Node
     options.append(f"--realm=broadcast-{os.getpid()}")
     if closed:
         creation = [f"--data={folder / 'keys'}", "--new-realm-key"]
-        subprocess.run([LAUNCHER, "init", *creation], check=True, capture_output=True)  # noqa: ASYNC221
+        subprocess.run([LAUNCHER, "init", *creation], check=True, capture_output=True)
         options.append(f"--set=mesh.realm-key-file={folder / 'keys/realm-key'}")
     nodes = [Node(folder / str(number)) for number in range(size)]
     processes = []
@@ -122,7 +122,11 @@ async def mesh(folder: Path, size: int, closed: bool) -> AsyncIterator[list[Node
                 words = ["up", f"--data={node.folder}", *options, *joins]
                 processes.append(
                     await asyncio.create_subprocess_exec(
-                        LAUNCHER, *words, stdin=subprocess.DEVNULL, stdout=log, stderr=log
+                        LAUNCHER,
+                        *words,
+                        stdin=subprocess.DEVNULL,
+                        stdout=log,
+                        stderr=log,
                     )
                 )
             await node.until_linked(min(earlier, 1))
