@@ -34,7 +34,9 @@ class Manager:
         self.db.executescript(SCHEMA)
         self.opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
-    def call(self, method: str, path: str, headers: dict[str, str]) -> Any:
+    def call(
+        self, method: str, path: str, headers: dict[str, str]
+    ) -> http.client.HTTPResponse:
         """Reads the address and the token each time, because a restart can change them."""
         url = (self.gateway / "admin-url").read_text().strip() + "api/v1/" + path
         token = (self.gateway / "admin-token").read_text().strip()

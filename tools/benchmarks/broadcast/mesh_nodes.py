@@ -41,14 +41,14 @@ class Connection:
         self.writer.write(head.encode() + data)
         return await self.reader.readuntil(b"\r\n\r\n")
 
-    async def call(self, method: str, path: str, body: object = None) -> Any:
+    async def call(self, method: str, path: str, body: object = None) -> dict[str, Any]:
         """Returns the answer's JSON. A request that the node asks to repeat is repeated."""
         while True:
             head = await self.request(method, path, body)
             length = re.search(rb"(?i)content-length: (\d+)", head)
             answer = await self.reader.readexactly(int(length[1]) if length else 0)
             if head[9:10] == b"2":
-                return json.loads(answer or "null")
+                return json.loads(answer or "{}")
             wait = re.search(rb"(?i)retry-after: (\d+)", head)
             if not wait:
                 raise OSError(f"{method} {path} failed: {answer.decode()}")
@@ -71,7 +71,7 @@ class Node:
         port = int(url.rstrip("/").rsplit(":", 1)[1])
         return Connection(*await asyncio.open_connection("127.0.0.1", port), token)
 
-    async def call(self, method: str, path: str, body: object = None) -> Any:
+    async def call(self, method: str, path: str, body: object = None) -> dict[str, Any]:
         connection = await self.connect()
         with contextlib.closing(connection):
             return await connection.call(method, path, body)
@@ -108,7 +108,11 @@ async def mesh(folder: Path, size: int, closed: bool) -> AsyncIterator[list[Node
     options.append(f"--realm=broadcast-{os.getpid()}")
     if closed:
         creation = [f"--data={folder / 'keys'}", "--new-realm-key"]
-        subprocess.run([LAUNCHER, "init", *creation], check=True, capture_output=True)
+        init = await asyncio.create_subprocess_exec(
+            LAUNCHER, "init", *creation, stdout=subprocess.DEVNULL
+        )
+        if await init.wait():
+            raise OSError("mesh init failed")
         options.append(f"--set=mesh.realm-key-file={folder / 'keys/realm-key'}")
     nodes = [Node(folder / str(number)) for number in range(size)]
     processes = []
