@@ -191,7 +191,10 @@ final class EventExchange {
         }
         if (kept.getCount() > 0) {
             waitingSinceMillis.remove(feed.topic());
-            announce(new Span(feed, kept.getMin(), kept.getMax()), step);
+            Span stored = new Span(feed, kept.getMin(), kept.getMax());
+            // A restored node fetches its own events again, and the peer evidently has those.
+            table.delivered(stored);
+            announce(stored, step);
         }
         List.copyOf(peers.values()).forEach(each -> ask(each, feed.topic(), step));
         ask(peer, step);

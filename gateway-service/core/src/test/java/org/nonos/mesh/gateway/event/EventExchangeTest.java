@@ -133,6 +133,21 @@ class EventExchangeTest {
     }
 
     @Test
+    void aNodeThatHasLostItsJournalFetchesItsOwnEventsAndCanSendAtOnce() {
+        mesh.link(alice, bob);
+        numbers(0, 60).forEach(text -> alice.send("notice", text));
+        mesh.unlink(alice, bob);
+        mesh.pass(1_000);
+        mesh.limits = new EventLimits(EventMesh.WEEK_MILLIS, 1 << 20, 1 << 20);
+        Node restored = mesh.add(1);
+
+        mesh.link(restored, bob);
+
+        assertThat(restored.send("notice", "60")).isZero();
+        assertThat(List.of(restored.texts(), bob.texts())).containsOnly(numbers(0, 61));
+    }
+
+    @Test
     void inAnOpenMeshAnIssuerIsToldToWaitBeforeItsPeersFallBehind() {
         mesh.closed = false;
         Node carol = mesh.add(3);
