@@ -129,6 +129,21 @@ class SafePublishingTest extends WithFakeNode {
     }
 
     @Test
+    void aGitignoreInAnotherEncodingWorksAsItDoesForGit() throws IOException {
+        write("notes.txt", "x");
+        write("private.log", "x");
+        Files.writeString(folder.resolve(".gitignore"), "# généré\nentwürfe\n*.log\n", ISO_8859_1);
+
+        Ran ran = publish(folder, "--dry-run", "--json");
+
+        assertThat(ran.status()).as(ran.err()).isZero();
+        assertThat(ran.out().split("leftOut"))
+                .satisfiesExactly(
+                        files -> assertThat(files).contains("notes.txt").doesNotContain("private.log"),
+                        leftOut -> assertThat(leftOut).contains("private.log"));
+    }
+
+    @Test
     void anExcludeThatMatchesNothingIsReported() throws IOException {
         write("pay.csv", "x");
         write("b", "x");

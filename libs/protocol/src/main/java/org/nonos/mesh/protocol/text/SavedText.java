@@ -64,7 +64,7 @@ public final class SavedText {
                     return Decoded.refused(
                             "not-text",
                             "contains control characters (line " + line
-                                    + "), so it is not text, or is UTF-16 without a byte-order mark: save it as UTF-8");
+                                    + "), so it is not text, or is UTF-32, or UTF-16 without a byte-order mark: save it as UTF-8");
                 }
                 line += text[i] == '\n' ? 1 : 0;
             }

@@ -51,7 +51,7 @@ class SavedTextTest {
         assertThat(SavedText.decode(text.getBytes(charset)))
                 .isEqualTo(Decoded.refused(
                         "not-text",
-                        "contains control characters (line 1), so it is not text, or is UTF-16 without a byte-order mark:"
+                        "contains control characters (line 1), so it is not text, or is UTF-32, or UTF-16 without a byte-order mark:"
                                 + " save it as UTF-8"));
     }
 

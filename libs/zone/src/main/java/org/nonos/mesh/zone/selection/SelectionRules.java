@@ -55,7 +55,7 @@ public final class SelectionRules {
     }
 
     static List<IgnoreRule> parse(Exclusion exclusion, String fileName, byte[] ignoreFile) {
-        List<String> lines = text(fileName, ignoreFile).lines().toList();
+        List<String> lines = text(exclusion, fileName, ignoreFile).lines().toList();
         return IntStream.range(0, lines.size())
                 .filter(i -> !lines.get(i).isBlank())
                 .mapToObj(i -> new IgnoreRule(exclusion, fileName + ", line " + (i + 1) + ":", lines.get(i)))
@@ -67,13 +67,17 @@ public final class SelectionRules {
         return new SelectionRules(scopes, true);
     }
 
-    private static String text(String fileName, byte[] bytes) {
+    private static String text(Exclusion exclusion, String fileName, byte[] bytes) {
         if (bytes.length > MAX_IGNORE_FILE_BYTES) {
             throw new PatternException(false, fileName + " has more than 1 MiB; shorten it with wildcards");
         }
+        // Git compares bytes, so for Git too a line in another encoding matches no name in UTF-8, and leaves the other
+        // lines valid.
+        String text = exclusion == Exclusion.GIT_IGNORED
+                ? SavedText.forSearch(bytes)
+                : SavedText.read(bytes, why -> new PatternException(false, fileName + " " + why));
         // Files that were joined have byte-order marks in the middle.
-        return SavedText.read(bytes, why -> new PatternException(false, fileName + " " + why))
-                .replace("\ufeff", "");
+        return text.replace("\ufeff", "");
     }
 
     /**
