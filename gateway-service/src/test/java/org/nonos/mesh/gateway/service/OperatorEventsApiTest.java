@@ -100,7 +100,7 @@ class OperatorEventsApiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"type=notice", "type=", "topic=", "types=link-up"})
+    @ValueSource(strings = {"type=notice", "type=", "topic=", "topic=a%0Ab", "types=link-up"})
     void aFilterThatCanMatchNothingIsRefused(String query) throws Exception {
         assertThat(gateway.call("GET", "events?" + query, "").statusCode()).isEqualTo(400);
     }

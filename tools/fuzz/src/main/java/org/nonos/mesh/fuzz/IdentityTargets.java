@@ -53,6 +53,7 @@ final class IdentityTargets {
                                 new EventMessage.Summary(Samples.hash(4)).encode(),
                                 new EventMessage.Have(List.of(span)).encode(),
                                 new EventMessage.Want(span).encode(),
+                                new EventMessage.Gone(List.of(span)).encode(),
                                 new EventMessage.Batches(span, List.of(new EventMessage.Aged(7, batch))).encode()));
     }
 }

@@ -123,6 +123,7 @@ class EveryDecoderTest {
                         "BatchRows",
                         "Feed",
                         "Journal",
+                        "MissedFeeds",
                         // These read the stored answers of the admin API, and the stored bans and reports.
                         "AnswerTable",
                         "IdempotencyFilter",

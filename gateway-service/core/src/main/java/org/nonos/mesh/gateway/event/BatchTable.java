@@ -89,6 +89,15 @@ public final class BatchTable {
                 .toList();
     }
 
+    /** Returns the newest feeds of which this node has evicted every batch. */
+    List<Span> gone() {
+        return spent.reversed().values().stream()
+                .filter(feed -> feed.id.run() != FeedId.LOCAL_RUN && feed.evictedUpTo > 0)
+                .limit(EventMessage.MAX_SPANS)
+                .map(feed -> new Span(feed.id, 1, feed.evictedUpTo))
+                .toList();
+    }
+
     /** Stores a batch that this node lacks, and evicts others if there is no room. */
     void add(EventBatch.Verified batch, long ageMillis, long wallMillis, List<Write> writes) {
         int count = batch.batch().events().size();
@@ -159,7 +168,7 @@ public final class BatchTable {
         count(feed, entry, -1);
         feed.evictedUpTo = entry.number();
         writes.addAll(BatchRows.delete(entry));
-        writes.add(Write.put(FEEDS, feed.key(), feed.row()));
+        writes.add(Write.put(FEEDS, feed.id.key(), feed.row()));
         if (feed.batches.isEmpty()) {
             retire(feed, writes);
         }
@@ -174,7 +183,7 @@ public final class BatchTable {
         unsaved.remove(feed);
         spent.put(feed.id, feed);
         if (spent.size() > MAX_SPENT_FEEDS) {
-            writes.add(Write.delete(FEEDS, spent.pollFirstEntry().getValue().key()));
+            writes.add(Write.delete(FEEDS, spent.pollFirstEntry().getKey().key()));
         }
     }
 
@@ -200,7 +209,7 @@ public final class BatchTable {
     }
 
     void saveDeliveries(List<Write> writes) {
-        unsaved.forEach(feed -> writes.add(Write.put(FEEDS, feed.key(), feed.row())));
+        unsaved.forEach(feed -> writes.add(Write.put(FEEDS, feed.id.key(), feed.row())));
         unsaved.clear();
     }
 

@@ -46,7 +46,7 @@ public final class EventCore implements LayerCore<EventInput, EventEffect> {
             Clocks now) {
         this.journal = journal;
         this.table = new BatchTable(own.classical().nodeId(), limits, journal, rows);
-        this.exchange = new EventExchange(own, table, rows, mesh);
+        this.exchange = new EventExchange(own, table, new MissedFeeds(journal, rows), rows, mesh);
         // The time orders the starts of a node, and the random part tells its copies apart.
         long firstRun = (Math.max(1, now.wallMillis()) << RUN_RANDOM_BITS) + random.nextInt(1 << RUN_RANDOM_BITS);
         this.ownFeeds = new OwnFeeds(own, firstRun, table, exchange, limits, mesh, now.steadyMillis());

@@ -47,6 +47,7 @@ final class EventExchange {
 
     private final HybridIdentity own;
     private final BatchTable table;
+    private final MissedFeeds missed;
     private final Rows rows;
     private final EventCore.Surroundings mesh;
     /** The peer that was asked last comes last, so that a slow one cannot keep a topic to itself. */
@@ -55,9 +56,10 @@ final class EventExchange {
     private final Set<NodeId> vouched = Collections.newSetFromMap(new NewestMap<>(EventLimits.MAX_FEEDS));
     private final Map<Topic, Long> waitingSinceMillis = new NewestMap<>(EventLimits.MAX_FEEDS);
 
-    EventExchange(HybridIdentity own, BatchTable table, Rows rows, EventCore.Surroundings mesh) {
+    EventExchange(HybridIdentity own, BatchTable table, MissedFeeds missed, Rows rows, EventCore.Surroundings mesh) {
         this.own = own;
         this.table = table;
+        this.missed = missed;
         this.rows = rows;
         this.mesh = mesh;
     }
@@ -97,6 +99,7 @@ final class EventExchange {
         switch (message) {
             case Summary(Bytes32 theirs) -> compare(peer, theirs, step);
             case Have(List<Span> spans) -> offered(peer, spans, step);
+            case EventMessage.Gone(List<Span> spans) -> gone(peer, spans, step);
             case Want(Span span) -> serve(peer, span, step);
             case Batches answer -> take(peer, answer, step);
         }
@@ -107,6 +110,10 @@ final class EventExchange {
             step.refuse("event-request-rate");
             return;
         }
+        List<Span> gone = peer.listens ? List.of() : table.gone();
+        if (!gone.isEmpty()) {
+            step.send(peer.id, new EventMessage.Gone(gone));
+        }
         peer.listens = true;
         List<Span> spans = table.spans();
         if (theirs.equals(digest(spans))) {
@@ -116,6 +123,17 @@ final class EventExchange {
                     .gather(Gatherers.windowFixed(EventMessage.MAX_SPANS))
                     .forEach(part -> step.send(peer.id, new Have(part)));
         }
+    }
+
+    /** A peer says this once for each link. It costs writes, so it takes from the budget of summaries. */
+    private void gone(PeerOffers peer, List<Span> spans, Step step) {
+        if (!peer.summaries.take(step.steadyMillis())) {
+            step.refuse("event-request-rate");
+            return;
+        }
+        spans.stream()
+                .filter(span -> span.last() > table.feed(span.feed()).highest())
+                .forEach(span -> missed.missed(span.feed(), span.last(), step.writes()));
     }
 
     private void offered(PeerOffers peer, List<Span> spans, Step step) {
@@ -137,6 +155,10 @@ final class EventExchange {
     private void serve(PeerOffers peer, Span wanted, Step step) {
         if (!peer.served.has(step.steadyMillis())) {
             step.refuse("event-request-rate");
+            return;
+        }
+        if (table.feed(wanted.feed()).highest() == 0) {
+            step.refuse("event-unoffered");
             return;
         }
         List<Aged> batches = new ArrayList<>();
@@ -188,6 +210,9 @@ final class EventExchange {
                 table.add(batch.get(), 1_000 * aged.ageSeconds(), step.wallMillis(), step.writes());
                 kept.accept(number);
             }
+        }
+        if (answer.batches().isEmpty() && table.feed(feed).lacking(answered).isPresent()) {
+            missed.missed(feed, answered.last(), step.writes());
         }
         if (kept.getCount() > 0) {
             waitingSinceMillis.remove(feed.topic());

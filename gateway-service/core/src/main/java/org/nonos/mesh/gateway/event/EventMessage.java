@@ -38,6 +38,9 @@ public sealed interface EventMessage {
     /** Offers batches that the sender keeps. */
     record Have(List<Span> spans) implements EventMessage {}
 
+    /** Names feeds of which the sender has evicted every batch. */
+    record Gone(List<Span> spans) implements EventMessage {}
+
     record Want(Span span) implements EventMessage {}
 
     /** Answers a {@link Want} with all batches that the sender keeps of the span, which may end earlier than the wanted one. */
@@ -50,6 +53,10 @@ public sealed interface EventMessage {
             case Summary(Bytes32 digest) -> out.u8(5).bytes32(digest);
             case Have(List<Span> spans) -> {
                 out.u8(6);
+                spans.forEach(span -> span.writeTo(out));
+            }
+            case Gone(List<Span> spans) -> {
+                out.u8(9);
                 spans.forEach(span -> span.writeTo(out));
             }
             case Want(Span span) -> span.writeTo(out.u8(7));
@@ -73,6 +80,7 @@ public sealed interface EventMessage {
             case 8 ->
                 new Batches(
                         Span.read(in), rest(in, MAX_BATCHES, it -> new Aged(it.u32(), it.var(EventBatch.MAX_BYTES))));
+            case 9 -> new Gone(rest(in, MAX_SPANS, Span::read));
             default -> null;
         };
         return message == null

@@ -29,10 +29,6 @@ final class Feed {
         return feed;
     }
 
-    byte[] key() {
-        return id.writeTo(new ByteWriter()).toArray();
-    }
-
     byte[] row() {
         return new ByteWriter().u32(evictedUpTo).u32(deliveredUpTo).toArray();
     }

@@ -26,6 +26,10 @@ public record FeedId(Topic topic, long run) {
         return out.bytes32(issuer().key()).text(topic.type()).u63(run);
     }
 
+    byte[] key() {
+        return writeTo(new ByteWriter()).toArray();
+    }
+
     static FeedId read(ByteReader in) {
         return new FeedId(new Topic(new NodeId(in.bytes32()), in.text(OperatorEvent.MAX_TYPE_BYTES)), in.u63());
     }

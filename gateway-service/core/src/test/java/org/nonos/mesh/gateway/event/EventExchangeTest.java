@@ -5,6 +5,7 @@ import static org.nonos.mesh.gateway.event.EventMesh.numbers;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -112,6 +113,44 @@ class EventExchangeTest {
         bob.restart();
         bob.tell(new EventInput.LinkUp(OUTSIDER));
         outsiderBrings(replayed);
+        assertThat(bob.texts()).containsExactly("gap");
+    }
+
+    @Test
+    void eventsThatExpiredEverywhereWhileANodeWasAwayAreOneGap() {
+        mesh.limits = new EventLimits(60_000, 1 << 20, 1 << 20);
+        alice.restart();
+        mesh.limits = new EventLimits(EventMesh.WEEK_MILLIS, 1 << 20, 1 << 20);
+        mesh.link(alice, bob);
+        alice.send("notice", "seen");
+        alice.send("other", "seen too");
+        mesh.unlink(alice, bob);
+        alice.send("notice", "missed");
+        mesh.pass(61_000);
+        alice.restart();
+
+        mesh.link(alice, bob);
+        alice.send("notice", "next");
+
+        assertThat(bob.texts("notice")).containsExactly("gap", "seen", "next");
+        assertThat(bob.texts("other")).containsExactly("seen too");
+        long lastId = bob.journal.lastId();
+        bob.restart();
+        mesh.link(alice, bob);
+        assertThat(bob.read(bob.reader(lastId, Set.of(EventMesh.MESSAGE), Set.of())))
+                .isEmpty();
+    }
+
+    @Test
+    void anOfferThatExpiresBeforeItIsFetchedIsAGap() {
+        bob.savesTraffic = true;
+        mesh.link(alice, bob);
+        alice.send("notice", "missed");
+        mesh.pass(EventMesh.WEEK_MILLIS + 1);
+        bob.savesTraffic = false;
+
+        mesh.pass(1_000);
+
         assertThat(bob.texts()).containsExactly("gap");
     }
 

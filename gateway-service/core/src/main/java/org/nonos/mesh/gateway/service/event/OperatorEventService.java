@@ -62,7 +62,7 @@ public final class OperatorEventService {
             if (waitMillis > 0) {
                 throw CallFailure.tooSoon(
                         ErrorCodes.TOO_MANY_EVENTS,
-                        "The event was not sent, because this node's peers have not taken its earlier events yet, or it has no peer. Try again later.",
+                        "The event was not sent, because this node has exceeded the rate of events that an open mesh allows, or has too many that no peer has fetched yet. Try again later.",
                         Math.toIntExact(Math.ceilDiv(waitMillis, 1_000)));
             }
             return json(new JournalReader.Message(

@@ -64,7 +64,10 @@ final class FollowEvents {
                     ErrorCodes.BAD_REQUEST,
                     "The parameter require applies only to the types capsule-learned, receipt-verified and operator-event, and fetch applies only with require.");
         }
-        Flux<NodeEvent> wanted = events.follow(id(lastEventId), types, Set.copyOf(topics));
+        Flux<NodeEvent> wanted = events.follow(
+                id(lastEventId),
+                types,
+                topics.stream().map(OperatorEventChecks::topic).collect(Collectors.toSet()));
         Flux<ServerSentEvent<NodeEvent>> all = (require == null
                         ? wanted
                         : new ProvenEvents(guard, require, fetch, channels.clock()).among(wanted))

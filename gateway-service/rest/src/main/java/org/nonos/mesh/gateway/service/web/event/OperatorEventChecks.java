@@ -21,6 +21,10 @@ final class OperatorEventChecks {
         return word("The type", Objects.requireNonNullElse(asked.type(), "notice"), OperatorEvent.MAX_TYPE_BYTES);
     }
 
+    static String topic(String given) {
+        return word("The topic", given, OperatorEvent.MAX_TYPE_BYTES);
+    }
+
     /** With the text among them. */
     static SortedMap<String, String> attributes(NewOperatorEventJson asked) {
         Map<String, @Nullable String> attributes = asked.attributes();
