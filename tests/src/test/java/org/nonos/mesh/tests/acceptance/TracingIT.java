@@ -119,7 +119,7 @@ class TracingIT {
                 http.call("POST", "capsules/" + capsule + "/fetch", "", "").traceId();
 
         // Both traces reach the last call before the network, and the listener sees what is sent there.
-        own.served(publication, "Gossip/Publish");
+        own.served(publication, "Gossip/PublishTogether");
         own.served(fetch, "Gateway/OpenStream");
         await().atMost(TestMesh.LIMIT).until(() -> Needles.holds("visible-to-the-peer", received));
         flush(mesh.node(2), peers);

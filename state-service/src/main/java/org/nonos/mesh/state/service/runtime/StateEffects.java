@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.gateway.GatewayAttachment;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.TrustClient;
 import org.nonos.mesh.kit.loop.EffectHandler;
+import org.nonos.mesh.kit.trace.TraceContext;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.protocol.capsule.Manifest;
@@ -49,6 +51,8 @@ final class StateEffects implements EffectHandler<StateEffect> {
     private final Refusals refusals;
     private final StateFindings findings;
     private final List<GossipItem> unpublished = new ArrayList<>();
+    /** The call that hands these items to gossip continues the trace of the first one that has a trace. */
+    private @Nullable TraceContext unpublishedTrace;
 
     StateEffects(
             GatewayAttachment gateway,
@@ -155,6 +159,9 @@ final class StateEffects implements EffectHandler<StateEffect> {
     /** The items of one commit go to gossip in one call, which keeps a capsule's records together. */
     private void publish(GossipKind kind, byte[] payload) {
         unpublished.add(GossipClient.item(kind, payload));
+        if (unpublishedTrace == null) {
+            unpublishedTrace = TraceContext.current();
+        }
         if (unpublished.size() == GossipClient.MAX_TOGETHER) {
             handToGossip();
         }
@@ -166,7 +173,17 @@ final class StateEffects implements EffectHandler<StateEffect> {
             return;
         }
         List<GossipItem> items = List.copyOf(unpublished);
+        TraceContext trace = unpublishedTrace;
         unpublished.clear();
+        unpublishedTrace = null;
+        if (trace == null) {
+            publishTogether(items);
+        } else {
+            trace.run(() -> publishTogether(items));
+        }
+    }
+
+    private void publishTogether(List<GossipItem> items) {
         gossip.publishTogether(items, outcome -> {
             switch (outcome) {
                 case GossipClient.Outcome.Taken() -> {}
