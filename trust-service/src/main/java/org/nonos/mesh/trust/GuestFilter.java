@@ -48,6 +48,10 @@ final class GuestFilter {
                 .toList();
     }
 
+    boolean isGuest(NodeId node) {
+        return guests.contains(node);
+    }
+
     boolean isSelfGuest() {
         return guests.contains(self.id());
     }

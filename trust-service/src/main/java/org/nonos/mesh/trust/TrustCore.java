@@ -288,4 +288,9 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
                 rings.figures(),
                 scores.mean(reconciler.linked()));
     }
+
+    /** Returns whether the peer or this node is a guest. */
+    boolean hasGuest(NodeId peer) {
+        return guests.isSelfGuest() || guests.isGuest(peer);
+    }
 }

@@ -31,7 +31,12 @@ public final class TrustLayer implements LayerCore<TrustLayerInput, TrustLayerEf
     private final TrustCore trust;
     private final FeeCore fees;
 
-    private record Standings(Scores scores) implements FeeCore.Standings {
+    private record Standings(Scores scores, Predicate<NodeId> withGuest) implements FeeCore.Standings {
+        @Override
+        public boolean hasGuest(NodeId peer) {
+            return withGuest.test(peer);
+        }
+
         @Override
         public double scoreNow(NodeId peer, long wallMillis) {
             return scores.scoreNow(peer, wallMillis);
@@ -57,7 +62,12 @@ public final class TrustLayer implements LayerCore<TrustLayerInput, TrustLayerEf
         List<Write> feeRows = stored.stream().filter(ofFees).toList();
         this.trust = new TrustCore(settings, limits, rings, keyCheck, random, trustRows, wallMillis);
         this.fees = new FeeCore(
-                settings.fees(), rings.realm(), settings.cycles(), new Standings(trust.scores()), random, feeRows);
+                settings.fees(),
+                rings.realm(),
+                settings.cycles(),
+                new Standings(trust.scores(), trust::hasGuest),
+                random,
+                feeRows);
         trust.countUnreadable(fees.unreadable());
     }
 

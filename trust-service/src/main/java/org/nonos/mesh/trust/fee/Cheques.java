@@ -18,13 +18,21 @@ final class Cheques {
     private final Ledger ledger;
     private final FeeLinks links;
     private final Earnings earnings;
+    private final FeeCore.Standings standings;
     private final long realm;
     private final long cycleMillis;
 
-    Cheques(Ledger ledger, FeeLinks links, Earnings earnings, long realm, long cycleMillis) {
+    Cheques(
+            Ledger ledger,
+            FeeLinks links,
+            Earnings earnings,
+            FeeCore.Standings standings,
+            long realm,
+            long cycleMillis) {
         this.ledger = ledger;
         this.links = links;
         this.earnings = earnings;
+        this.standings = standings;
         this.realm = realm;
         this.cycleMillis = cycleMillis;
     }
@@ -99,6 +107,7 @@ final class Cheques {
         return link.score > 0
                 || ledger.has(link.peer)
                 || (link.score == 0
+                        && !standings.hasGuest(link.peer)
                         && sums.total() == sums.proofs()
                         && sums.total() < Credit.LEAST_SUM
                         && ledger.hasSpareRoom());

@@ -69,6 +69,9 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
         double scoreNow(NodeId peer, long wallMillis);
 
         boolean isTrusted(NodeId peer);
+
+        /** Returns whether either end of the link to this peer is a guest, of which no account may remain. */
+        boolean hasGuest(NodeId peer);
     }
 
     /**
@@ -87,7 +90,7 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
         this.cycles = cycles;
         this.standings = standings;
         this.ledger = new Ledger(this::isInUse);
-        this.cheques = new Cheques(ledger, links, earnings, realm, cycles.lengthMillis());
+        this.cheques = new Cheques(ledger, links, earnings, standings, realm, cycles.lengthMillis());
         this.locks = new HashLocks(ledger, links);
         ClearingSearch search = new ClearingSearch(ledger, links, locks, random);
         this.clearing = new Clearing(ledger, links, locks, search, random);
@@ -239,7 +242,7 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
     }
 
     private long roomOfUntrusted(FeeLink link) {
-        if (link.score < 0) {
+        if (link.score < 0 || standings.hasGuest(link.peer)) {
             return 0;
         }
         return Math.min(

@@ -81,6 +81,11 @@ final class FeeMesh {
         }
 
         @Override
+        public boolean hasGuest(NodeId peer) {
+            return false;
+        }
+
+        @Override
         public boolean isTrusted(NodeId peer) {
             return scores.applyAsDouble(peer) >= 0.05;
         }
