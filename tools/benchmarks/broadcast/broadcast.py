@@ -11,6 +11,7 @@ import contextlib
 import itertools
 import math
 import os
+import shutil
 import subprocess
 import tempfile
 import time
@@ -123,9 +124,11 @@ async def share_with_holders(node: Node) -> float:
     return sum(known) / len(known)
 
 
-def gossipsub() -> list[float]:
-    subprocess.run(["npm", "install", "--silent"], cwd=HERE, check=True)
-    command = ["node", str(HERE / "gossipsub.mjs"), str(ROUNDS), str(ROUND_SECONDS)]
+def gossipsub(folder: Path) -> list[float]:
+    for name in "package.json", "gossipsub.mjs":
+        shutil.copy(HERE / name, folder)
+    subprocess.run(["npm", "install", "--silent"], cwd=folder, check=True)
+    command = ["node", str(folder / "gossipsub.mjs"), str(ROUNDS), str(ROUND_SECONDS)]
     done = subprocess.run(command, stdout=subprocess.PIPE, check=True, timeout=300)
     return [float(line) for line in done.stdout.split()]
 
@@ -183,7 +186,7 @@ def main() -> None:
         if only != "closed":
             asyncio.run(open_mesh(Path(folder)))
         if only != "open":
-            theirs = gossipsub()
+            theirs = gossipsub(Path(folder))
             row(
                 "gossipsub",
                 f"{median(theirs):.0f} a second, at worst {min(theirs):.0f}",
