@@ -28,7 +28,7 @@ class DocumentationTest {
         // The core loop raises these for the layers that it runs, and the last for those of them that store.
         List.of("GATEWAY", "DISCOVERY", "TRUST", "ROUTING", "GOSSIP", "STATE")
                 .forEach(layer -> raised.addAll(List.of(layer + "-CORE-FAILED", layer + "-CORE-ENDED")));
-        List.of("DISCOVERY", "TRUST", "ROUTING", "STATE")
+        List.of("GATEWAY", "DISCOVERY", "TRUST", "ROUTING", "STATE")
                 .forEach(layer -> raised.addAll(List.of(layer + "-STORE-UNAVAILABLE", layer + "-STORE-MENDED")));
         TreeSet<String> documented = SourceTree.inReference(Pattern.compile(CELL.formatted(code)));
         assertThat(documented).containsAll(raised);

@@ -31,6 +31,9 @@ import org.nonos.mesh.admin.PagedList;
 import org.nonos.mesh.admin.Route;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.capsule.ProofApi;
+import org.nonos.mesh.admin.event.EventApi;
+import org.nonos.mesh.admin.event.EventType;
 import org.nonos.mesh.admin.rollout.ApprovalsJson;
 import org.nonos.mesh.admin.rollout.RolloutApi;
 import org.nonos.mesh.admin.run.RunApi;
@@ -139,7 +142,10 @@ class ClientContractTest {
         calls.add(RolloutApi.withPublic(
                 RolloutApi.upload("x", HttpRequest.BodyPublishers.noBody(), "x", "x", 7, null, null), true));
         calls.add(RolloutApi.withPublic(RolloutApi.stageApprovals("x", new ApprovalsJson(List.of("x"))), true));
+        calls.add(EventApi.follow(7, Set.of(EventType.LINK_UP), Set.of("x")).query("fetch", true));
         for (Call<?> call : List.of(
+                EventApi.follow(7),
+                ProofApi.evidence("x").query("fetch", true),
                 CapsuleApi.show("x"),
                 CapsuleApi.content("x"),
                 CapsuleApi.fetch("x", FetchOptions.DEFAULT),
@@ -163,6 +169,7 @@ class ClientContractTest {
                         case "byte[]" -> new byte[1];
                         case "List" -> List.of("x");
                         case "Map" -> Map.of();
+                        case "Set" -> Set.of();
                         case "BodyPublisher" -> HttpRequest.BodyPublishers.noBody();
                         default -> {
                             Constructor<?> fullest = Collections.max(
