@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.gateway.GatewayAttachment;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.GossipClient;
@@ -51,8 +50,8 @@ final class StateEffects implements EffectHandler<StateEffect> {
     private final Refusals refusals;
     private final StateFindings findings;
     private final List<GossipItem> unpublished = new ArrayList<>();
-    /** The call that hands these items to gossip continues the trace of the first one that has a trace. */
-    private @Nullable TraceContext unpublishedTrace;
+    /** Hands these items to gossip within the trace of the last one that has a trace. */
+    private Runnable handOver = () -> {};
 
     StateEffects(
             GatewayAttachment gateway,
@@ -151,19 +150,21 @@ final class StateEffects implements EffectHandler<StateEffect> {
 
     @Override
     public void flush() {
-        handToGossip();
+        handOver.run();
         farStreams.flush();
         servedStreams.flush();
     }
 
     /** The items of one commit go to gossip in one call, which keeps a capsule's records together. */
     private void publish(GossipKind kind, byte[] payload) {
-        unpublished.add(GossipClient.item(kind, payload));
-        if (unpublishedTrace == null) {
-            unpublishedTrace = TraceContext.current();
+        Runnable untraced = this::handToGossip;
+        Runnable carried = TraceContext.carry(untraced);
+        if (unpublished.isEmpty() || !carried.equals(untraced)) {
+            handOver = carried;
         }
+        unpublished.add(GossipClient.item(kind, payload));
         if (unpublished.size() == GossipClient.MAX_TOGETHER) {
-            handToGossip();
+            handOver.run();
         }
     }
 
@@ -173,17 +174,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
             return;
         }
         List<GossipItem> items = List.copyOf(unpublished);
-        TraceContext trace = unpublishedTrace;
         unpublished.clear();
-        unpublishedTrace = null;
-        if (trace == null) {
-            publishTogether(items);
-        } else {
-            trace.run(() -> publishTogether(items));
-        }
-    }
-
-    private void publishTogether(List<GossipItem> items) {
         gossip.publishTogether(items, outcome -> {
             switch (outcome) {
                 case GossipClient.Outcome.Taken() -> {}
