@@ -36,7 +36,7 @@ final class Scores {
     /** By this node's own observations, and the host's judgements. */
     private final Map<NodeId, TrustScore> current = new HashMap<>();
 
-    /** For the nodes that the host has judged, this holds the scores that they would have otherwise. */
+    /** This map holds the score that each banned or reported node would have without that ban or report. */
     private final Map<NodeId, TrustScore> unjudged = new HashMap<>();
 
     private final Map<NodeId, TrustScore> announced = new HashMap<>();

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 
-/** One event of the node's own activity, before it has an id. */
+/** Describes one event of the node's own activity, before the journal gives that event an id. */
 public record Activity(String type, long atMillis, Map<String, String> attributes) {
 
     byte[] row() {

@@ -11,7 +11,7 @@ import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
-/** The stored form of operator events. Both rows of a batch have the journal id of its last event as their key. */
+/** Reads and writes the rows in which operator events are stored. Both rows of a batch have the journal id of its last event as their key. */
 public final class BatchRows {
     /** A row is {@code heard at i64 | key hash 32 | batch}. */
     static final String CONTENT = "batches";
@@ -23,7 +23,7 @@ public final class BatchRows {
     private BatchRows() {}
 
     /**
-     * What the node keeps in memory of a batch.
+     * Holds the facts about a batch that the node keeps in memory.
      *
      * @param bornAtMillis is when the batch entered the mesh, by this node's clock, because the issuer's clock may be wrong
      */

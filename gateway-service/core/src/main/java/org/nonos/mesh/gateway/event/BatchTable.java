@@ -24,14 +24,14 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.EstablishedNodes;
 
-/** The operator events that this node keeps. Their content stays on the disk, and this table has only the index. */
+/** Tracks the operator events that this node keeps. Their content stays on the disk, and this table has only the index. */
 public final class BatchTable {
     /** A row says how far a feed has been evicted and delivered. */
     private static final String FEEDS = "feeds";
 
     private static final int MAX_SPENT_FEEDS = 2 * EventLimits.MAX_FEEDS;
 
-    /** The last ids of some batches, newest first, and the number of all operator events. */
+    /** Holds the last journal id of each listed batch, newest first, and the number of all operator events. */
     public record Listing(List<Long> lastIds, int total) {}
 
     private final NodeId self;

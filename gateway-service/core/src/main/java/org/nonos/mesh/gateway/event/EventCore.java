@@ -14,7 +14,7 @@ import org.nonos.mesh.protocol.gossip.OperatorEvent;
 public final class EventCore implements LayerCore<EventInput, EventEffect> {
 
     /**
-     * The facts about the node that can change while it runs.
+     * Supplies the facts about the node that can change while the node runs.
      *
      * @param savingTraffic says whether the node is near its monthly traffic limit, and so leaves the offered events for later
      */

@@ -8,7 +8,7 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.nonos.mesh.protocol.identity.NodeId;
 
-/** What the {@link EventCore} wants done. */
+/** The {@link EventCore} asks its shell for these actions. */
 public sealed interface EventEffect {
 
     record Persist(List<Write> writes) implements EventEffect, Durable {}

@@ -38,7 +38,7 @@ import org.nonos.mesh.protocol.wire.Hashes;
  */
 final class EventExchange {
     static final long SUMMARY_MILLIS = 600_000;
-    /** For so long, a topic that one peer was asked for is not asked of another. */
+    /** After asking one peer for a topic's batches, the node waits this long before it asks other peers. */
     static final long EXCLUSIVE_MILLIS = 2_000;
 
     static final long REQUEST_MILLIS = 30_000;
@@ -242,7 +242,7 @@ final class EventExchange {
         return batch;
     }
 
-    /** Only members can send anything in a closed mesh, so it needs no budgets. An empty answer is not free either. */
+    /** Charges an answer to the budget, and at least the size of a batch's signatures. A closed mesh has only members, so nothing is charged there. */
     private void charge(TokenBucket budget, int bytes, Step step) {
         if (!mesh.isClosed()) {
             budget.takeInDebt(Math.max(bytes, EventBatch.SEAL_BYTES), step.steadyMillis());

@@ -7,7 +7,7 @@ import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.EstablishedNodes;
 
-/** What the {@link EventCore} is told or asked. */
+/** The shell gives these reports, requests and questions to the {@link EventCore}. */
 public sealed interface EventInput {
 
     /** Reports the node's own activity. */

@@ -1,7 +1,7 @@
 package org.nonos.mesh.gateway.event;
 
 /**
- * How much the node keeps of events.
+ * Limits the age and the size of the events that the node keeps.
  *
  * @param journalBytes is for the node's own activity
  * @param operatorBytes is for the operator events of all nodes

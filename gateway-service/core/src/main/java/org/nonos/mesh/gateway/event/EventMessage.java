@@ -8,13 +8,13 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
-/** What linked gateways say about operator events, as {@code type u8 | body}. The layout is in {@code docs/spec/events.md}. */
+/** Linked gateways exchange operator events with these messages. {@code docs/spec/events.md} has their layout. */
 public sealed interface EventMessage {
     int MAX_BYTES = 120 * 1024;
     int MAX_SPANS = 512;
     int MAX_BATCHES = 32;
 
-    /** The batches of a feed from one number to another, including both. */
+    /** Names the batches of a feed from one number to another, including both. */
     record Span(FeedId feed, long first, long last) {
         ByteWriter writeTo(ByteWriter out) {
             return feed.writeTo(out).u32(first).u32(last);
@@ -32,7 +32,7 @@ public sealed interface EventMessage {
     /** A batch that is not verified yet, with the time for which it has been in the mesh. */
     record Aged(long ageSeconds, byte[] encoded) {}
 
-    /** A hash of the newest batch of each feed that the sender keeps. */
+    /** Carries a hash of the highest batch number of each feed that the sender keeps. */
     record Summary(Bytes32 digest) implements EventMessage {}
 
     /** Offers batches that the sender keeps. */

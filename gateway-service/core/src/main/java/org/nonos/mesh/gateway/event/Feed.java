@@ -8,7 +8,7 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 
-/** The batches that this node keeps of one feed. */
+/** Lists the batches that this node keeps of one feed. */
 final class Feed {
     final FeedId id;
     final NavigableMap<Long, BatchRows.Entry> batches = new TreeMap<>();

@@ -15,7 +15,7 @@ public record FeedId(Topic topic, long run) {
     /** The events of this run were stored without a batch's signatures, so they are not offered to peers. */
     public static final long LOCAL_RUN = 0;
 
-    /** The events of one type from one issuer, which readers get in their order. */
+    /** Names the events of one type from one issuer. Readers get those events in their order. */
     public record Topic(NodeId issuer, String type) {}
 
     NodeId issuer() {

@@ -22,7 +22,7 @@ public final class JournalReader {
     /** A reader that names no id begins this many events before the newest. */
     private static final int RECENT = 256;
 
-    /** What a reader gets. */
+    /** A reader gets each event of the journal, and each gap, as one item. */
     public sealed interface Item {}
 
     /** Events of these types may be missing after the id. */
@@ -30,7 +30,7 @@ public final class JournalReader {
 
     public record Happened(long id, Activity activity) implements Item {}
 
-    /** One operator event. The key is the post-quantum key that has signed it. */
+    /** Holds one operator event, with the hash of the post-quantum key that has signed its batch. */
     public record Message(long id, long heardAtMillis, Bytes32 keyHash, OperatorEvent event) implements Item {}
 
     /**

@@ -14,9 +14,9 @@ import org.nonos.mesh.gateway.event.FeedId.Topic;
 import org.nonos.mesh.protocol.bound.TokenBucket;
 import org.nonos.mesh.protocol.identity.NodeId;
 
-/** What one linked peer has offered and been asked for, and its budgets. */
+/** Tracks one linked peer's offers, this node's open requests to that peer, and the peer's budgets. */
 final class PeerOffers {
-    /** As many again are reserved for established issuers. */
+    /** A peer may have this many open offers, and as many again for established issuers. */
     static final int MAX_OFFERS = 512;
 
     private static final int KIB = 1024;

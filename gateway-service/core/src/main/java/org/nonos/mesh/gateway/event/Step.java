@@ -6,7 +6,7 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 
-/** The time of one input, and what that input comes to. */
+/** Holds the time of one input, and collects the writes and effects that the input causes. */
 record Step(Clocks clocks, List<Write> writes, List<EventEffect> effects) {
 
     long wallMillis() {

@@ -168,7 +168,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
         }
     }
 
-    /** Not waited for: the exchange of roots makes up for what gossip missed. */
+    /** The layer does not wait for gossip's answer, because reconciliation later delivers any record that gossip has missed. */
     private void handToGossip() {
         if (unpublished.isEmpty()) {
             return;

@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How much the node keeps of events.
+ * Limits the age and the size of the events that the node keeps.
  *
  * @param maxBytes is shared equally between the node's own activity and operator events
  */
