@@ -50,17 +50,20 @@ export const get = path => send('GET', path);
  * Follows a list's cursor until it has enough items.
  * @template {keyof Api.Lists} Path
  * @param {Path} path
+ * @param {number} [wanted]
+ * @param {string} [filters] are further query parameters
  * @returns {Promise<Api.Page<Api.Lists[Path]>>}
  */
-export async function list(path, wanted = Infinity) {
+export async function list(path, wanted = Infinity, filters = '') {
   const items = [];
   /** @type {Api.Page<Api.Lists[Path]> & {nextCursor: string}} */
   let page = { items: [], total: 0, nextCursor: '' };
   do {
-    page = await get(`${path}?limit=${PAGE_ITEMS}&cursor=${encodeURIComponent(page.nextCursor)}`);
+    page = await get(`${path}?limit=${PAGE_ITEMS}&cursor=${encodeURIComponent(page.nextCursor)}${filters && '&'}${filters}`);
     items.push(...page.items);
   } while (page.nextCursor && items.length < wanted);
-  return { items, total: page.total };
+  // The node's total ignores filters.
+  return { items, total: filters && !page.nextCursor ? items.length : page.total };
 }
 
 /**

@@ -70,10 +70,11 @@ export function useAll(path) {
  * As much of a list as a table asks for.
  * @template {keyof Api.Lists} Path
  * @param {Path} path
+ * @param {string} [filters] are further query parameters
  */
-export function useList(path) {
+export function useList(path, filters = '') {
   const [wanted, onMore] = useState(PAGE_ITEMS);
-  const page = usePoll(() => list(path, wanted), wanted);
+  const page = usePoll(() => list(path, wanted, filters), `${wanted} ${filters}`);
   return { items: page?.items, total: page?.total, onMore };
 }
 

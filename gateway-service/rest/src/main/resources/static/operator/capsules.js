@@ -1,7 +1,7 @@
 import { send } from '../api.js';
 import { uploadUnchanged } from '../files/changes.js';
 import { brief, date, size } from '../format.js';
-import { html } from '../libraries.js';
+import { html, useState } from '../libraries.js';
 import { useAnswer, useList } from '../polling.js';
 import { capsuleReaders } from '../readers.js';
 import { Action } from '../ui/action.js';
@@ -14,6 +14,7 @@ import { Table } from '../ui/table.js';
 import { CapsuleActions } from './capsule-actions.js';
 
 const STORAGE_POLL_MILLIS = 5000;
+const NEWEST_FIRST = 'order=newest';
 
 /** @param {{file: File}} fields */
 async function publish({ file }) {
@@ -37,14 +38,32 @@ function proofButton({ name, proof }) {
   return proof && html`<${Action} readOnly label="Proof…" about=${name} work=${show} />`;
 }
 
-/** @type {(a: Api.Capsule, b: Api.Capsule) => number} */
-const newestFirst = (a, b) => b.storedAtMillis - a.storedAtMillis;
+/** @param {{self: string, onChange: (filters: string) => void}} props */
+function Filters({ self, onChange }) {
+  /** @param {Event & {currentTarget: HTMLFormElement}} event */
+  function apply(event) {
+    event.preventDefault();
+    const { name, which } = Object.fromEntries(new FormData(event.currentTarget));
+    const filters = new URLSearchParams(String(which));
+    if (String(name).trim()) filters.set('name', String(name).trim());
+    filters.set('order', 'newest');
+    onChange(filters.toString());
+  }
+  return html`
+    <form id="capsule-filters" class="fields" role="search" onInput=${apply} onSubmit=${apply}>
+      <${Field} label="Show" name="which" tag="select">
+        <option value="">All capsules, the newest first</option>
+        <option value="held=true">Held by this node</option>
+        <option value=${`publisher=${self}`}>Published by this node</option>
+      <//>
+      <${Field} label="With exactly this name" name="name" type="search" />
+    </form>`;
+}
 
 /** @param {{status: Api.Status, transfers: Api.Transfer[]}} props the newest transfer comes first */
 export function Capsules({ status, transfers }) {
-  const capsules = useList('capsules');
-  // The node lists capsules by id, so sorting only a part of them would pass old ones off as the newest.
-  const items = capsules.items?.length === capsules.total ? capsules.items?.toSorted(newestFirst) : capsules.items;
+  const [filters, setFilters] = useState(NEWEST_FIRST);
+  const capsules = useList('capsules', filters);
   const storage = useAnswer('storage', STORAGE_POLL_MILLIS);
   /** @param {Api.Capsule} capsule */
   const row = capsule => html`
@@ -61,6 +80,7 @@ export function Capsules({ status, transfers }) {
     <${Panel} title="Capsules" hint=${capsuleReaders(status)}>
       <${Form} id="publish" label="Publish" work=${publish}><${Field} id="file" label="File to publish without a label" name="file" type="file" required /><//>
       ${storage && usage(storage)}
-      <${Table} id="capsules" label="Capsules" columns=${['Name and version', 'Size', 'Holders', '']} ...${capsules} items=${items} row=${row} />
+      <${Filters} self=${status.onionAddress} onChange=${setFilters} />
+      <${Table} id="capsules" label="Capsules" columns=${['Name and version', 'Size', 'Holders', '']} ...${capsules} empty=${filters === NEWEST_FIRST ? undefined : 'No capsule matches these filters.'} row=${row} />
     <//>`;
 }

@@ -1,19 +1,42 @@
 package org.nonos.mesh.admin;
 
+import java.util.Collections;
 import java.util.Iterator;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Spliterator;
 import java.util.Spliterators;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** A list that a node returns page by page; {@link AdminClient#list} reads all of it. */
-public record PagedList<T>(Class<T> item, String path) {
+/**
+ * A list that a node returns page by page; {@link AdminClient#list} reads all of it.
+ *
+ * @param filters are sent as query parameters with each page
+ */
+public record PagedList<T>(Class<T> item, String path, Map<String, String> filters) {
 
     /** The largest page. */
     public static final int MAX_LIMIT = 200;
+
+    public PagedList {
+        filters = Collections.unmodifiableMap(new TreeMap<>(filters));
+    }
+
+    /** Creates the list without filters. */
+    public PagedList(Class<T> item, String path) {
+        this(item, path, Map.of());
+    }
+
+    /** Returns this list with one more query parameter, such as {@code where("order", "newest")}. */
+    public PagedList<T> where(String parameter, String value) {
+        Map<String, String> more = new TreeMap<>(filters);
+        more.put(parameter, value);
+        return new PagedList<>(item, path, more);
+    }
 
     /**
      * One page.
@@ -21,7 +44,11 @@ public record PagedList<T>(Class<T> item, String path) {
      * @param cursor {@link Page#nextCursor} of the previous page; empty for the first
      */
     public Call<Page<T>> page(int limit, String cursor) {
-        return Call.page(item, path).query("limit", limit).query("cursor", cursor, "");
+        Call<Page<T>> call = Call.page(item, path).query("limit", limit).query("cursor", cursor, "");
+        for (Map.Entry<String, String> filter : filters.entrySet()) {
+            call = call.query(filter.getKey(), filter.getValue());
+        }
+        return call;
     }
 
     /** All pages, at least one. Each is requested through {@code exchange} when it is needed. */

@@ -11,6 +11,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.catalogue.Outcome;
 import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.catalogue.WriteBuffer;
 import org.nonos.mesh.state.fetch.Transfers;
 import org.nonos.mesh.state.intake.FoundContent;
 import org.nonos.mesh.state.offer.ReceiptOutbox;
@@ -20,6 +21,7 @@ import org.nonos.mesh.state.time.AnchorChain;
 /** Gives the parts of the core back what the store holds of them. */
 final class Restorer {
 
+    private final WriteBuffer rows;
     private final Catalogue catalogue;
     private final AnchorChain cycles;
     private final ReceiptChecker checker;
@@ -31,12 +33,14 @@ final class Restorer {
     private final List<Write> deletions = new ArrayList<>();
 
     Restorer(
+            WriteBuffer rows,
             Catalogue catalogue,
             AnchorChain cycles,
             ReceiptChecker checker,
             Transfers transfers,
             FoundContent foundContent,
             ReceiptOutbox outbox) {
+        this.rows = rows;
         this.outbox = outbox;
         this.catalogue = catalogue;
         this.cycles = cycles;
@@ -49,6 +53,9 @@ final class Restorer {
     String restore(String table, byte[] key, byte[] value) {
         List<Write> writes = new ArrayList<>();
         String reason = restore(table, key, value, writes);
+        if (Tables.UNINDEXED.contains(table)) {
+            rows.delete(table, key);
+        }
         // A manifest that is evicted now may move to the private table.
         writes.stream()
                 .filter(write -> write.value() == null || !write.table().equals(table))
@@ -67,7 +74,7 @@ final class Restorer {
         return switch (table) {
             case Tables.MANIFEST -> taken(Tables.readManifest(value), stored -> catalogue.add(stored, 0, writes));
             case Tables.RECEIPT ->
-                taken(checker.reread(value), receipt -> catalogue.receipts().restore(receipt, cycles.current()));
+                taken(checker.reread(value), receipt -> catalogue.receipts().add(receipt, cycles.current()));
             case Tables.PRIVATE_MANIFEST ->
                 taken(Tables.readManifest(value), stored -> {
                     catalogue.privateRecords().add(stored, writes);
@@ -84,7 +91,6 @@ final class Restorer {
                     return Outcome.NEW;
                 });
             case Tables.RING_USE -> catalogue.rings().restore(key, value) ? "" : "bad-ring-use";
-            case Tables.PENDING_IDS -> catalogue.receipts().restoreIds(value) ? "" : "bad-ids";
             case Tables.HOLDER ->
                 taken(Holder.decode(value), holder -> catalogue.offer(holder, cycles.current(), writes));
             case Tables.HELD ->

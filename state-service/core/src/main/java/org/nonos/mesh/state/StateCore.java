@@ -140,7 +140,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.timing = timing;
         this.time = new TimeOfDay(Clocks.at(nowMillis));
         this.rows = new WriteBuffer(store);
-        this.catalogue = new Catalogue(self, limits, AnchorChain.perDay(proofCycles), rows, checker);
+        this.catalogue = new Catalogue(self, limits, proofCycles, rows, checker);
         this.cycles = new AnchorChain(proofCycles, nowMillis);
         this.intake = new RecordIntake(catalogue, cycles, checker, time);
         this.handovers = new Handovers(self, catalogue, sessions, random);
@@ -185,7 +185,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.missingProofs =
                 new MissingProofs(self, catalogue, intake.proofs(), sessions, neighbourhood.linked(), random);
         this.missingHolders = new MissingHolders(self, catalogue, intake, sessions, neighbourhood.linked(), random);
-        this.restorer = new Restorer(catalogue, cycles, checker, transfers, foundContent, outbox);
+        this.restorer = new Restorer(rows, catalogue, cycles, checker, transfers, foundContent, outbox);
     }
 
     /**
@@ -195,6 +195,21 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
      */
     public String restore(String table, byte[] key, byte[] value) {
         return restorer.restore(table, key, value);
+    }
+
+    /**
+     * Returns the writes that {@link #restore} has caused since the last call. Whoever restores many rows of {@link Tables#UNINDEXED}
+     * commits these now and then, so that they need not all be in memory. The first step writes what is left.
+     */
+    public List<Write> takeRestored() {
+        List<Write> writes = new ArrayList<>(restorer.takeDeletions());
+        writes.addAll(rows.take());
+        return writes;
+    }
+
+    /** Frees the memory of the writes from {@link #takeRestored} that have been committed. */
+    public void forgetCommitted() {
+        rows.forgetCommitted();
     }
 
     /** Gives the core the node's secret that hides the running capsules in its root. It must come before {@link #restore}. */
@@ -245,8 +260,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.LinkUp(NodeId peer) -> neighbourhood.linkUp(peer, nowMillis, out);
             case StateInput.LinkDown(NodeId peer) -> neighbourhood.linkDown(peer);
             case StateInput.LinksLost() -> neighbourhood.linksLost();
-            case StateInput.StorersChanged(Storers storers) ->
-                neighbourhood.changed(storers, cycles.current(), nowMillis, out);
+            case StateInput.StorersChanged(Storers storers) -> neighbourhood.changed(storers, nowMillis, out);
             case StateInput.TrustChanged score -> {
                 ranking.scored(score);
                 catalogue.established().scored(score.node(), score.score());
@@ -335,6 +349,10 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.HolderUnsigned(Bytes32 ignored) -> {
                 // Asked for again with all that is, after a while.
             }
+            case StateInput.RecordRoomChanged(var room) -> {
+                catalogue.established().room(room);
+                intake.declined().forgetAll();
+            }
             case StateInput.MoreVerifies() -> intake.declined().forgetAll();
             case StateInput.ReceiptIssued(ReceiptFacts receipt) -> ownReceipts.issued(receipt, out);
             case StateInput.Attest(ReceiptFacts receipt, var ask) -> {
@@ -360,6 +378,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     @Override
     public long idleMillis(Clocks clocks) {
         boolean idle = hasBegun
+                && !catalogue.hasMoreToExpire()
                 && sessions.open() == 0
                 && foundContent.isIdle()
                 && lookups.isIdle()
@@ -390,11 +409,15 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private void begin(Effects<StateEffect> out) {
         if (!hasBegun) {
             hasBegun = true;
-            List<Write> writes = new ArrayList<>(restorer.takeDeletions());
-            catalogue.expire(cycles.current(), writes);
-            if (!writes.isEmpty()) {
-                out.add(new Persist(writes));
-            }
+            catalogue.reviewOwnOffers();
+            expire(new ArrayList<>(restorer.takeDeletions()), out);
+        }
+    }
+
+    private void expire(List<Write> writes, Effects<StateEffect> out) {
+        catalogue.expire(cycles.current(), writes);
+        if (!writes.isEmpty()) {
+            out.add(new Persist(writes));
         }
     }
 
@@ -407,10 +430,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 // The clock was set, or the node slept: what was too old or too new may be right now.
                 intake.declined().forgetAll();
             }
-            List<Write> writes = new ArrayList<>();
-            writes.add(Tables.anchor(cycle));
-            catalogue.expire(cycles.current(), writes);
-            out.add(new Persist(writes));
+            expire(new ArrayList<>(List.of(Tables.anchor(cycle))), out);
             out.add(new Advertise(cycle.cycle(), cycle.anchor()));
             out.add(new Counted(Happening.CYCLE_CLOSED, 1));
             out.add(new Condition(Trouble.RECEIPTS_FULL, catalogue.receipts().isFull()));
@@ -426,6 +446,9 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     }
 
     private void tick(long nowMillis, Effects<StateEffect> out) {
+        if (catalogue.hasMoreToExpire()) {
+            expire(new ArrayList<>(), out);
+        }
         sessions.tick(nowMillis, out);
         foundContent.tick(out);
         lookups.tick(nowMillis, out).forEach(request -> {

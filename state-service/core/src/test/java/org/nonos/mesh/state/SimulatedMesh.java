@@ -59,6 +59,7 @@ import org.nonos.mesh.state.api.Timing;
 import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferShape;
 import org.nonos.mesh.state.api.Way;
+import org.nonos.mesh.state.catalogue.CatalogueTables;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.message.StreamCodec;
 import org.nonos.mesh.state.message.StreamMessage;
@@ -358,8 +359,14 @@ public final class SimulatedMesh {
         }
 
         public List<byte[]> storedReceipts() {
-            return List.of(Tables.RECEIPT, Tables.PENDING).stream()
-                    .flatMap(table -> stored(table).stream())
+            return storedRecords(CatalogueTables.RECEIPTS);
+        }
+
+        /** Returns the encoded records in one of {@link CatalogueTables#RECORDS}. A manifest follows the time at which it was stored. */
+        public List<byte[]> storedRecords(String table) {
+            return store.rows(List.of(table)).stream()
+                    .flatMap(row -> CatalogueTables.unindexed(table, row.key(), row.value()).stream())
+                    .map(Write::value)
                     .toList();
         }
 

@@ -29,6 +29,7 @@ import org.nonos.mesh.kit.local.LocalTransport;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
+import org.nonos.mesh.local.state.CapsulesRequest;
 import org.nonos.mesh.local.state.CarriedRecords;
 import org.nonos.mesh.local.state.ContentPart;
 import org.nonos.mesh.local.state.ContentRequest;
@@ -84,7 +85,8 @@ public class StateServiceTest {
         assertThat(published.getCapsule().getHeld()).isTrue();
         assertThat(published.getReceipt().getKind()).isEqualTo("published");
         ByteString id = published.getCapsule().getCapsuleId();
-        await(() -> second.state().capsules(PageRequest.getDefaultInstance()).getCapsulesCount() == 1);
+        await(() ->
+                second.state().capsules(CapsulesRequest.getDefaultInstance()).getCapsulesCount() == 1);
         TransferView started =
                 second.state().fetch(FetchRequest.newBuilder().setCapsuleId(id).build());
         assertThat(started.getState()).isEqualTo("running");
@@ -115,7 +117,8 @@ public class StateServiceTest {
         byte[] content = new byte[3_000_000];
         new Random(2).nextBytes(content);
         ByteString id = publish(first, "ranged", "", content).getCapsule().getCapsuleId();
-        await(() -> second.state().capsules(PageRequest.getDefaultInstance()).getCapsulesCount() == 1);
+        await(() ->
+                second.state().capsules(CapsulesRequest.getDefaultInstance()).getCapsulesCount() == 1);
         int[] bounds = {0, 1, 65_536, 262_143, 262_145, 2_999_999, 3_000_000};
 
         for (TwoNodes.Node node : mesh.nodes) {
@@ -234,18 +237,19 @@ public class StateServiceTest {
         byte[] content = new byte[700_000];
         new Random(3).nextBytes(content);
         ByteString id = publish(first, "outlives", "", content).getCapsule().getCapsuleId();
-        await(() -> second.state().capsules(PageRequest.getDefaultInstance()).getCapsulesCount() == 1);
+        await(() ->
+                second.state().capsules(CapsulesRequest.getDefaultInstance()).getCapsulesCount() == 1);
         first.stop();
         delete("state.db");
         delete(ContentRecovery.MANIFEST);
         first.start();
         await(() -> tellsOfLostRecords());
-        assertThat(first.state().capsules(PageRequest.getDefaultInstance()).getCapsulesCount())
+        assertThat(first.state().capsules(CapsulesRequest.getDefaultInstance()).getCapsulesCount())
                 .isZero();
 
         first.linkToOther();
         second.linkToOther();
-        await(() -> first.state().capsules(PageRequest.getDefaultInstance()).getCapsulesCount() == 1
+        await(() -> first.state().capsules(CapsulesRequest.getDefaultInstance()).getCapsulesCount() == 1
                 && capsule(first, id).getHeld());
         assertThat(content(first, id)).isEqualTo(content);
         await(() -> !tellsOfLostRecords());
@@ -256,7 +260,7 @@ public class StateServiceTest {
         delete("state.db");
         first.start();
         await(() -> first.runtime.isUp()
-                && first.state().capsules(PageRequest.getDefaultInstance()).getCapsulesCount() == 1
+                && first.state().capsules(CapsulesRequest.getDefaultInstance()).getCapsulesCount() == 1
                 && capsule(first, id).getHeld());
         assertThat(content(first, id)).isEqualTo(content);
     }
@@ -379,7 +383,7 @@ public class StateServiceTest {
 
     private TransferView fetchedVersion(String version, byte[] content) throws Exception {
         ByteString id = publish(first, "tool", version, content).getCapsule().getCapsuleId();
-        await(() -> second.state().capsules(PageRequest.getDefaultInstance()).getCapsulesList().stream()
+        await(() -> second.state().capsules(CapsulesRequest.getDefaultInstance()).getCapsulesList().stream()
                 .anyMatch(known -> known.getCapsuleId().equals(id)));
         second.state().fetch(FetchRequest.newBuilder().setCapsuleId(id).build());
         await(() -> capsule(second, id).getHeld());
@@ -458,7 +462,7 @@ public class StateServiceTest {
                                 .build()))
                 .hasMessageContaining("32 bytes");
         assertThatThrownBy(() -> first.state()
-                        .capsules(PageRequest.newBuilder().setCursor("zz").build()))
+                        .capsules(CapsulesRequest.newBuilder().setCursor("zz").build()))
                 .hasMessageContaining("cursor");
         assertThatThrownBy(() -> first.state()
                         .fetch(FetchRequest.newBuilder()
@@ -482,7 +486,7 @@ public class StateServiceTest {
         String cursor = "";
         do {
             var page = first.state()
-                    .capsules(PageRequest.newBuilder()
+                    .capsules(CapsulesRequest.newBuilder()
                             .setLimit(3)
                             .setCursor(cursor)
                             .build());

@@ -8,9 +8,9 @@ import java.util.Comparator;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.local.state.CapsulesRequest;
 import org.nonos.mesh.local.state.FetchProfile;
 import org.nonos.mesh.local.state.FetchRequest;
-import org.nonos.mesh.local.state.PageRequest;
 import org.nonos.mesh.local.state.PublishHeader;
 import org.nonos.mesh.local.state.PublishPart;
 import org.nonos.mesh.local.state.PublishedCapsule;
@@ -53,8 +53,8 @@ final class TransferRate {
         ByteString id = publish(first, megabytes, round);
         long published = System.nanoTime();
         int known = round;
-        StateServiceTest.await(
-                () -> second.state().capsules(PageRequest.getDefaultInstance()).getCapsulesCount() == known);
+        StateServiceTest.await(() ->
+                second.state().capsules(CapsulesRequest.getDefaultInstance()).getCapsulesCount() == known);
         long asked = System.nanoTime();
         second.state()
                 .fetch(FetchRequest.newBuilder()

@@ -17,7 +17,7 @@ public final class CapsuleApi {
 
     private CapsuleApi() {}
 
-    /** The capsules that the node knows. */
+    /** Lists the capsules that the node knows. {@link PagedList#where} takes {@code publisher}, {@code name}, {@code held} and {@code order}. */
     public static PagedList<CapsuleJson> list() {
         return new PagedList<>(CapsuleJson.class, "capsules");
     }

@@ -62,10 +62,11 @@ public final class Holder {
 
     /** From bytes of unknown origin: canonical, signature verified. Whether it still stands is the reader's question. */
     public static Decoded<Holder> decode(byte[] bytes) {
-        return SharedValues.of(bytes, Holder::parse);
+        return SharedValues.of(bytes, it -> reread(it).then(Holder::verified));
     }
 
-    private static Decoded<Holder> parse(byte[] bytes) {
+    /** Reads a record that this node verified before it stored it with a checksum. The signature is not verified again. */
+    public static Decoded<Holder> reread(byte[] bytes) {
         ByteReader reader = new ByteReader(bytes);
         if (reader.u8() != FORMAT) {
             reader.fail("unknown-version", "a holder record of a version that this node does not know");
@@ -74,15 +75,18 @@ public final class Holder {
         Bytes32 capsuleId = reader.bytes32();
         long since = reader.u63();
         long until = reader.u63();
-        byte[] signature = reader.bytes(Signatures.SIGNATURE_BYTES);
+        reader.bytes(Signatures.SIGNATURE_BYTES);
         if (!spanFits(since, until)) {
             reader.fail("bad-span", "cycles " + since + " to " + until);
         }
-        return reader.finish(() -> new Holder(holder, capsuleId, since, until, bytes.clone()))
-                .then(record ->
-                        Signatures.verify(holder, SignatureDomain.HOLDER, Arrays.copyOf(bytes, SIGNED_BYTES), signature)
-                                ? Decoded.ok(record)
-                                : Decoded.refused("bad-signature", "the holder record is not signed by its holder"));
+        return reader.finish(() -> new Holder(holder, capsuleId, since, until, bytes.clone()));
+    }
+
+    private Decoded<Holder> verified() {
+        byte[] signature = Arrays.copyOfRange(encoded, SIGNED_BYTES, BYTES);
+        return Signatures.verify(holder, SignatureDomain.HOLDER, Arrays.copyOf(encoded, SIGNED_BYTES), signature)
+                ? Decoded.ok(this)
+                : Decoded.refused("bad-signature", "the holder record is not signed by its holder");
     }
 
     public NodeId holder() {

@@ -15,7 +15,7 @@ import org.nonos.mesh.protocol.wire.SharedValues;
  * A capsule's description with its publisher's signature over it (domain {@code manifest}). Wire form: the signed part,
  * then 64 bytes of signature. Layout: {@code docs/spec/capsules.md}.
  *
- * <p>There is no manifest object whose signature has not been verified.
+ * <p>There is no manifest object whose signature this node has not verified, either now or before it stored the manifest.
  */
 public final class Manifest {
 
@@ -61,24 +61,30 @@ public final class Manifest {
 
     /** From bytes of unknown origin: bounded, canonical, signature verified. */
     public static Decoded<Manifest> decode(byte[] bytes) {
-        return SharedValues.of(bytes, Manifest::parse);
+        return SharedValues.of(bytes, it -> reread(it).then(Manifest::verified));
     }
 
-    private static Decoded<Manifest> parse(byte[] bytes) {
+    /** Reads a manifest that this node verified before it stored it with a checksum. The signature is not verified again. */
+    public static Decoded<Manifest> reread(byte[] bytes) {
         if (bytes.length > MAX_BYTES) {
             return Decoded.refused("manifest-too-long", bytes.length + " bytes, at most " + MAX_BYTES);
         }
         ByteReader reader = new ByteReader(bytes);
         var description = CapsuleDescription.read(reader);
-        int signedBytes = reader.position();
-        byte[] signature = reader.bytes(Signatures.SIGNATURE_BYTES);
+        reader.bytes(Signatures.SIGNATURE_BYTES);
         return reader.finish(description::orElseThrow)
-                .then(read -> check(read, Arrays.copyOf(bytes, signedBytes), signature));
+                .then(read -> Decoded.ok(new Manifest(read, read.capsuleId(), bytes.clone())));
     }
 
-    private static Decoded<Manifest> check(CapsuleDescription description, byte[] signedPart, byte[] signature) {
-        return Signatures.verify(description.publisher(), SignatureDomain.MANIFEST, signedPart, signature)
-                ? Decoded.ok(new Manifest(description, description.capsuleId(), join(signedPart, signature)))
+    private Decoded<Manifest> verified() {
+        int signedBytes = encoded.length - Signatures.SIGNATURE_BYTES;
+        byte[] signature = Arrays.copyOfRange(encoded, signedBytes, encoded.length);
+        return Signatures.verify(
+                        description.publisher(),
+                        SignatureDomain.MANIFEST,
+                        Arrays.copyOf(encoded, signedBytes),
+                        signature)
+                ? Decoded.ok(this)
                 : Decoded.refused("bad-signature", "the manifest is not signed by its publisher");
     }
 

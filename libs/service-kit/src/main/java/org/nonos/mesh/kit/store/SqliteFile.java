@@ -96,6 +96,16 @@ final class SqliteFile implements AutoCloseable {
         }
     }
 
+    long usedBytes() throws SQLException {
+        String sql =
+                "SELECT (page_count - freelist_count) * page_size FROM pragma_page_count, pragma_freelist_count, pragma_page_size";
+        return prepared(sql, query -> {
+            try (ResultSet rows = query.executeQuery()) {
+                return rows.next() ? rows.getLong(1) : 0;
+            }
+        });
+    }
+
     /** Afterwards nothing of it is in a log beside it: the file can be moved once it is closed. */
     void intoOneFile() throws SQLException {
         execute("PRAGMA journal_mode=DELETE");

@@ -122,6 +122,11 @@ public final class SqliteStore implements Store {
     }
 
     @Override
+    public synchronized long usedBytes() {
+        return attempt("read", SqliteFile::usedBytes);
+    }
+
+    @Override
     public synchronized Optional<Damage> lastDamage() {
         return mending == null ? Optional.empty() : mending.last();
     }

@@ -1,9 +1,11 @@
 package org.nonos.mesh.kit.store;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.nonos.mesh.protocol.core.Rows;
 import org.nonos.mesh.protocol.core.Write;
 
@@ -37,6 +39,23 @@ public interface Store extends Rows, AutoCloseable {
                 .map(row -> Write.put(table, row.key(), row.value()))
                 .toList();
     }
+
+    /** Empties a table in batches. Each row's replacements are committed together with its deletion. */
+    default void drain(String table, Function<Entry, List<Write>> instead) {
+        List<Entry> page;
+        do {
+            page = page(table, new byte[0], 4_096);
+            List<Write> writes = new ArrayList<>();
+            for (Entry row : page) {
+                writes.add(Write.delete(table, row.key()));
+                writes.addAll(instead.apply(row));
+            }
+            commit(writes);
+        } while (!page.isEmpty());
+    }
+
+    /** Returns the bytes that the rows take on the disk, without the room that deleted rows have left for new ones. */
+    long usedBytes();
 
     /**
      * The newest damage after which the file was mended. Entries of before that time may be missing, or be there although

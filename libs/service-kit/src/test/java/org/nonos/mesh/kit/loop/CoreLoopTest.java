@@ -60,6 +60,11 @@ class CoreLoopTest {
 
     private final Store store = new Store() {
         @Override
+        public long usedBytes() {
+            return 0;
+        }
+
+        @Override
         public void commit(List<Write> writes) {
             if (diskFull.get()) {
                 throw new StoreException("the disk is full", new java.io.IOException());

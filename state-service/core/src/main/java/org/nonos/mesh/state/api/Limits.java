@@ -4,9 +4,9 @@ package org.nonos.mesh.state.api;
  * Everything the state layer bounds. Checked at construction; an illegal value is named with its key.
  *
  * @param maxCapsuleBytes largest capsule that this node publishes or fetches
- * @param maxManifests manifests in the tree; each takes some 700 bytes of memory. What this node published, holds or fetches
+ * @param maxManifests manifests in the tree; each takes 14 to 26 bytes of memory. What this node published, holds or fetches
  *     stays beyond that
- * @param maxReceipts receipts kept beside those that manifests require; each takes some 50 bytes of memory and one
+ * @param maxReceipts receipts kept beside those that manifests require; each takes 14 to 26 bytes of memory and one
  *     verification
  * @param maxHolders holder records known at once, over all capsules
  * @param maxHoldersPerCapsule holder records of one capsule: enough to choose from
@@ -67,10 +67,10 @@ public record Limits(
         check("proof-burst-units", proofBurstUnits, 1, 1_000_000);
     }
 
-    /** What a node at home carries easily: about 300 MB at the very most. */
+    /** These limits fit the smallest documented heap, so that all nodes keep the same records. */
     public static Limits defaults() {
         return new Limits(
-                64L << 30, 100_000, 100_000, 200_000, 32, 256, 4, 64, 256, 16, 32, 2, 4_096, 1_024, 64, 4,
+                64L << 30, 1_000_000, 100_000, 2_000_000, 32, 256, 4, 64, 256, 16, 32, 2, 4_096, 1_024, 64, 4,
                 512, // a third of a core; 500 receipts a second, or 100 from rings of 64
                 2_048);
     }

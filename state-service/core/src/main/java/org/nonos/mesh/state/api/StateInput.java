@@ -249,18 +249,17 @@ public sealed interface StateInput {
     /** It does so no more; answered with what was reported. */
     record RemoveRunning(Bytes32 capsuleId, Ask<Reply<Running>> ask) implements StateInput {}
 
+    record RecordRoomChanged(RecordRoom room) implements StateInput {}
+
     /** A question about the state, answered at once. */
     sealed interface Asked extends StateInput, Question {}
 
-    /** Lists either the patches or all other capsules. */
-    record AskCapsules(boolean patches, Optional<Bytes32> after, int limit, Ask<RecordPage<CapsuleInfo>> ask)
-            implements Asked {
-        public AskCapsules(Optional<Bytes32> after, int limit, Ask<RecordPage<CapsuleInfo>> ask) {
-            this(false, after, limit, ask);
-        }
-    }
+    record AskCapsules(CapsuleQuery query, Ask<CapsulePage> ask) implements Asked {}
 
-    /** Those whose name begins so; for the state layer itself. */
+    /** Asks for the manifests of all patches that a node has published. */
+    record AskPatchesOf(NodeId publisher, Ask<List<Manifest>> ask) implements Asked {}
+
+    /** Lists the public capsules whose name begins so, in the order of their names; for the state layer itself. */
     record AskManifestsNamed(String prefix, Optional<Bytes32> after, int limit, Ask<RecordPage<Manifest>> ask)
             implements Asked {}
 

@@ -1,7 +1,7 @@
 package org.nonos.mesh.state.catalogue;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -23,6 +23,7 @@ import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.capsule.WithdrawalName;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.CapsuleInfo;
@@ -33,6 +34,7 @@ import org.nonos.mesh.state.message.RootsFrame;
 import org.nonos.mesh.state.message.StreamMessage.Tree;
 import org.nonos.mesh.state.receipt.ReceiptChecker;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
+import org.nonos.mesh.state.time.AnchorChain;
 import org.nonos.mesh.state.tree.PrefixTree;
 
 /**
@@ -49,6 +51,9 @@ public final class Catalogue {
 
     /** A private capsule whose key has just been revoked goes by names that match nothing, and never by its id. */
     private static final AccessKey NO_KEY = new AccessKey(Bytes32.ZERO);
+
+    /** One step expires or evicts at most this many records of each kind, which takes some tens of milliseconds. */
+    private static final int MAX_EXPIRING = 512;
 
     private final NodeId self;
     private final long manifestCycles;
@@ -77,10 +82,8 @@ public final class Catalogue {
     private long holdChanges;
     private Storers storers = Storers.NONE;
 
-    /** No manifest in the tree was last offered before this cycle, unless a capsule has lost its last offer since. */
-    private long oldestOfferCycle = Long.MAX_VALUE;
-
-    private long seenOffersLost;
+    private final KeyTable ownOffers;
+    private boolean hasMoreToExpire;
 
     /** No offer of this node's ends before this cycle. */
     private long firstOfferEndCycle = Long.MAX_VALUE;
@@ -88,17 +91,26 @@ public final class Catalogue {
     /** Capsules that somebody works on, and how many do. */
     private final Map<Bytes32, Integer> inUse = new HashMap<>();
 
-    /** @param cyclesPerDay how many proof cycles a day has */
-    public Catalogue(NodeId self, Limits limits, long cyclesPerDay, WriteBuffer rows, ReceiptChecker checker) {
+    /** Reads the trees from the store. */
+    public Catalogue(NodeId self, Limits limits, ProofCycles cycles, WriteBuffer rows, ReceiptChecker checker) {
+        long cyclesPerDay = AnchorChain.perDay(cycles);
         this.self = self;
         this.maxCapsuleBytes = limits.maxCapsuleBytes();
         this.manifestCycles = MANIFEST_DAYS * cyclesPerDay;
-        this.manifests = new ManifestTable(limits.maxManifests());
-        this.receipts = new ReceiptTable(self, limits.maxReceipts(), manifests, this::keeps, rows, checker);
-        this.proofs = new ProofTable(rows);
-        this.rings = new RingArchive(rows, checker.rings());
+        this.manifests = new ManifestTable(limits.maxManifests(), cycles, rows);
         this.established = new EstablishedNodes(self, manifests);
-        this.holders = new HolderTable(limits, cyclesPerDay, established);
+        this.receipts = new ReceiptTable(
+                self, limits.maxReceipts(), manifests, this::keeps, established::hasRoomFor, rows, checker);
+        this.proofs = new ProofTable(rows, manifests, established);
+        this.rings = new RingArchive(rows, checker.rings());
+        this.holders = new HolderTable(
+                limits.maxHolders(),
+                limits.maxHoldersPerCapsule(),
+                cyclesPerDay,
+                established,
+                rows,
+                this::reviewManifest);
+        this.ownOffers = new KeyTable(rows, CatalogueTables.OWN_OFFERS);
         this.running = new RunningTable(limits.maxRunning());
         this.privateRecords = new PrivateRecords(limits, cyclesPerDay, established, manifests.patches());
         this.access = new AccessTable(self, reviews);
@@ -118,9 +130,13 @@ public final class Catalogue {
         if (isOver && !isNeededHere(manifest)) {
             return Outcome.OVER;
         }
-        manifests.put(stored);
-        writes.add(Tables.manifest(stored));
-        if (!isOver) {
+        if (!established.hasRoomFor(manifest.description().publisher()) && !holds(id)) {
+            return Outcome.GIVES_WAY;
+        }
+        manifests.put(stored, lastOffered(manifest));
+        if (isOver) {
+            manifests.keepUnshared(manifest);
+        } else {
             share(manifest, writes);
         }
         if (!manifests.contains(id)) {
@@ -168,12 +184,17 @@ public final class Catalogue {
     }
 
     /** What others keep from now on leaves the trees. */
-    public void storers(Storers now, long currentCycle, List<Write> writes) {
+    public void storers(Storers now, List<Write> writes) {
         boolean moved = now.radius() != storers.radius() || !now.find(self).equals(storers.find(self));
         storers = now;
         established.verified(now.verified());
         if (moved && now.radius() > 0) {
-            endManifests(currentCycle, writes);
+            manifests
+                    .after(Optional.empty())
+                    .map(StoredManifest::manifest)
+                    .filter(manifest -> !keeps(manifest.capsuleId()))
+                    .toList()
+                    .forEach(manifest -> end(manifest, writes));
             receipts.narrowTree();
         }
     }
@@ -204,10 +225,15 @@ public final class Catalogue {
     }
 
     private void share(Manifest manifest, List<Write> writes) {
-        oldestOfferCycle = Math.min(oldestOfferCycle, lastOffered(manifest));
-        Optional<Manifest> next = manifests.share(manifest);
+        manifests.share(manifest, lastOffered(manifest));
         receipts.count(manifest);
-        next.ifPresent(other -> {
+        if (manifests.isOverfull()) {
+            evictManifest(writes);
+        }
+    }
+
+    private void evictManifest(List<Write> writes) {
+        manifests.evict().ifPresent(other -> {
             receipts.count(other);
             if (!isNeededHere(other)) {
                 forget(other, writes);
@@ -227,7 +253,6 @@ public final class Catalogue {
         withdrawnBy(manifest).ifPresent(target -> writes.addAll(marks.withdraw(target.capsuleId())));
         proofs.forgetPublic(manifest, privateRecords.manifest(id) != null);
         manifests.remove(manifest);
-        writes.add(Tables.noManifest(manifest.capsuleId()));
         receipts.forgotten(manifest);
         holders.manifestKnown(manifest.capsuleId(), false);
     }
@@ -253,23 +278,14 @@ public final class Catalogue {
         return taken;
     }
 
-    /** Ends what is over in this cycle. */
+    /** Ends what is over in this cycle or beyond a limit, or a part of that if {@link #hasMoreToExpire} says so afterwards. */
     public void expire(long currentCycle, List<Write> writes) {
-        if (oldestOfferCycle < currentCycle - manifestCycles || seenOffersLost != holders.lastOffersLost()) {
-            endManifests(currentCycle, writes);
-        }
-        for (Manifest manifest : manifests.notShared()) {
-            if (!isOver(manifest, currentCycle)) {
-                share(manifest, writes);
-            }
-            if (!manifests.isShared(manifest) && !isNeededHere(manifest)) {
-                forget(manifest, writes);
-            }
-        }
-        receipts.expire(currentCycle);
+        hasMoreToExpire = expireManifests(currentCycle, writes);
+        hasMoreToExpire |= receipts.expire(currentCycle, MAX_EXPIRING);
+        hasMoreToExpire |= holders.expire(currentCycle, MAX_EXPIRING);
+        hasMoreToExpire |= privateRecords.holders().expire(currentCycle, MAX_EXPIRING);
         rings.expire(currentCycle);
-        holders.expire(currentCycle, writes);
-        privateRecords.holders().expire(currentCycle, new ArrayList<>());
+        proofs.rotateLacking();
         privateRecords
                 .evictable(this::isNeededPrivately, currentCycle - manifestCycles)
                 .forEach(id -> forgetPrivate(id, writes));
@@ -280,14 +296,50 @@ public final class Catalogue {
         access.trim(this::isNeededPrivately, writes);
     }
 
-    private void endManifests(long currentCycle, List<Write> writes) {
-        oldestOfferCycle = Long.MAX_VALUE;
-        seenOffersLost = holders.lastOffersLost();
-        for (Manifest manifest : manifests.all()) {
-            if (isOver(manifest, currentCycle)) {
-                end(manifest, writes);
+    public boolean hasMoreToExpire() {
+        return hasMoreToExpire;
+    }
+
+    /** Returns whether more manifests are waiting. */
+    private boolean expireManifests(long currentCycle, List<Write> writes) {
+        List<Bytes32> due = manifests.takeReviews(currentCycle - manifestCycles, MAX_EXPIRING);
+        for (Bytes32 id : due) {
+            manifests
+                    .manifest(id)
+                    .filter(manifest -> isOver(manifest, currentCycle))
+                    .ifPresentOrElse(manifest -> end(manifest, writes), () -> reviewManifest(id));
+        }
+        int evicted = 0;
+        for (; evicted < MAX_EXPIRING && manifests.isOverfull(); evicted++) {
+            evictManifest(writes);
+        }
+        boolean hasMore = due.size() == MAX_EXPIRING || evicted == MAX_EXPIRING;
+        for (Manifest manifest : hasMore ? List.<Manifest>of() : manifests.someUnshared(MAX_EXPIRING)) {
+            if (manifests.contains(manifest.capsuleId()) && !isOver(manifest, currentCycle)) {
+                share(manifest, writes);
+            }
+            if (manifests.contains(manifest.capsuleId())
+                    && !manifests.isShared(manifest.capsuleId())
+                    && !isNeededHere(manifest)) {
+                forget(manifest, writes);
+            }
+        }
+        return hasMore;
+    }
+
+    private void reviewManifest(Bytes32 capsuleId) {
+        if (manifests.isShared(capsuleId)) {
+            manifests.manifest(capsuleId).ifPresent(manifest -> manifests.review(capsuleId, lastOffered(manifest)));
+        }
+    }
+
+    /** Queues all of this node's holder records for a review, because the node may have stopped before it corrected one. */
+    public void reviewOwnOffers() {
+        for (Bytes32 name : ownOffers.ids(Optional.empty()).toList()) {
+            if (holders.latest(name, self).isPresent()) {
+                reviews.add(name);
             } else {
-                oldestOfferCycle = Math.min(oldestOfferCycle, lastOffered(manifest));
+                ownOffers.remove(name.toArray());
             }
         }
     }
@@ -295,13 +347,18 @@ public final class Catalogue {
     /** An offer of somebody who holds a capsule, or of this node. */
     public Outcome offer(Holder offer, long currentCycle, List<Write> writes) {
         StoredManifest known = manifests.get(offer.capsuleId());
-        Outcome outcome = holders.add(offer, known != null, currentCycle, writes);
+        if (!established.hasRoomFor(offer.holder())
+                && holders.latest(offer.capsuleId(), offer.holder()).isEmpty()) {
+            return Outcome.GIVES_WAY;
+        }
+        Outcome outcome = holders.add(offer, known != null, currentCycle);
         if (offer.holder().equals(self)) {
+            ownOffers.add(offer.capsuleId().toArray());
             reviews.add(offer.capsuleId());
         }
         if (outcome == Outcome.NEW
                 && known != null
-                && !manifests.isShared(known.manifest())
+                && !manifests.isShared(offer.capsuleId())
                 && !isOver(known.manifest(), currentCycle)) {
             share(known.manifest(), writes);
         }
@@ -444,6 +501,10 @@ public final class Catalogue {
     /** Grows with every capsule that comes to be held, and every offer. */
     public long holdChanges() {
         return holdChanges + marks.changes();
+    }
+
+    NavigableSet<Bytes32> held() {
+        return Collections.unmodifiableNavigableSet(held.navigableKeySet());
     }
 
     public boolean holds(Bytes32 capsuleId) {
@@ -649,7 +710,7 @@ public final class Catalogue {
 
     public int patchCount() {
         return manifests.patches().size()
-                + (int) privateRecords.manifestsAfter(Optional.empty()).stream()
+                + (int) privateRecords.manifests().stream()
                         .filter(stored -> isPatch(stored) && !stored.manifest().isPrivate())
                         .count();
     }
@@ -678,13 +739,6 @@ public final class Catalogue {
         };
     }
 
-    /** Whether one of the keys begins with these bytes. */
-    static boolean hasStart(NavigableSet<Bytes32> keys, long start) {
-        byte[] first = ByteBuffer.allocate(Bytes32.LENGTH).putLong(start).array();
-        Bytes32 next = keys.ceiling(Bytes32.of(first));
-        return next != null && next.start() == start;
-    }
-
     /** Grows with each change of a tree; costs no hash. */
     public long changes() {
         return running.changes() + manifests.tree().changes() + receipts.tree().changes();
@@ -697,35 +751,6 @@ public final class Catalogue {
 
     public ManifestTable manifests() {
         return manifests;
-    }
-
-    /** A page in the order of capsule ids. */
-    public List<CapsuleInfo> capsulesAfter(boolean patches, Optional<Bytes32> after, int limit, long cycle) {
-        return Stream.of(manifests.after(after), privateRecords.manifestsAfter(after))
-                .flatMap(table ->
-                        table.stream().filter(it -> isPatch(it) == patches).limit(limit))
-                .sorted(Comparator.comparing(stored -> stored.manifest().capsuleId()))
-                .limit(limit)
-                .map(stored -> info(stored, cycle))
-                .toList();
-    }
-
-    /** The same of those whose name begins so, and that are either public or this node's own. */
-    public List<Manifest> manifestsNamed(String prefix, Optional<Bytes32> after, int limit) {
-        return Stream.concat(
-                        manifests.after(after).stream(),
-                        privateRecords.manifestsAfter(after).stream()
-                                .filter(it -> it.manifest().isPrivate() && isOwn(it.manifest())))
-                .map(StoredManifest::manifest)
-                .filter(manifest -> manifest.description().name().startsWith(prefix))
-                .sorted(Comparator.comparing(Manifest::capsuleId))
-                .limit(limit)
-                .toList();
-    }
-
-    private CapsuleInfo info(StoredManifest stored, long cycle) {
-        long length = stored.manifest().description().length();
-        return info(stored, cycle, holds(stored.manifest().capsuleId()) ? length : 0);
     }
 
     public CapsuleInfo info(StoredManifest stored, long cycle, long readableBytes) {

@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.VerifiedNodes;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.RecordRoom;
 
 /**
  * The nodes for which tables reserve room: those with a verified address, and those with some trust, which a node behind a NAT can earn
@@ -20,11 +22,17 @@ public final class EstablishedNodes {
     /** More than trust keeps scores of by default. */
     private static final int MAX_SCORED = 8_192;
 
+    /** Stands for the maker of a record that names none. */
+    static final NodeId NOBODY = new NodeId(Bytes32.ZERO);
+
+    private final NodeId self;
     private final ManifestTable manifests;
     private final Set<NodeId> scored = new HashSet<>();
     private VerifiedNodes verified = VerifiedNodes.NONE;
+    private RecordRoom room = RecordRoom.ALL;
 
     EstablishedNodes(NodeId self, ManifestTable manifests) {
+        this.self = self;
         this.manifests = manifests;
         scored.add(self);
     }
@@ -46,6 +54,24 @@ public final class EstablishedNodes {
     /** Returns whether the node has earned some trust, in a mesh of any size. */
     public boolean hasTrust(NodeId node) {
         return scored.contains(node);
+    }
+
+    /** Returns whether the node has some trust or a verified address, in a mesh of any size. */
+    boolean hasStanding(NodeId node) {
+        return hasTrust(node) || verified.contains(node);
+    }
+
+    public void room(RecordRoom now) {
+        room = now;
+    }
+
+    /** Returns whether the disk has room for a new record of this node. */
+    boolean hasRoomFor(NodeId node) {
+        return switch (room) {
+            case ALL -> true;
+            case ESTABLISHED -> hasStanding(node);
+            case OWN -> node.equals(self);
+        };
     }
 
     private boolean contains(NodeId node) {

@@ -1,102 +1,132 @@
 package org.nonos.mesh.state.catalogue;
 
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
- * Records in groups, of which only so many are kept: the group with most gives way first, its first record first. What
- * stays follows from the records alone, in whatever order they came: it is what lies foremost when each group's records
- * are counted from its last one, so a further record never brings back one that gave way.
+ * Decides which record is evicted from a full table: the earliest record of the group that has most. What stays follows from the records
+ * alone, in whatever order they came. It is what lies foremost when each group's records are counted from its last one, so a further record
+ * never brings back one that was evicted.
  *
- * <p>Half of the room is reserved for established groups: of the two classes, the one with more records gives way.
- *
- * @param <G> whose records they are
- * @param <R> a record
+ * <p>Half of the room is reserved for established groups: of the two classes, the one with more records loses one. Keys are free, so the
+ * groups lie in the store like their records. Only the established ones are in memory.
  */
-final class FairShare<G extends Comparable<G>, R> {
+final class FairShare {
 
-    private final Comparator<R> order;
-    private final Map<G, TreeSet<R>> groups = new HashMap<>();
-    private final TreeSet<Group<G>> bySize =
-            new TreeSet<>(Comparator.<Group<G>>comparingInt(Group::size).thenComparing(Group::name));
-    private final TreeSet<Group<G>> establishedBySize = new TreeSet<>(bySize.comparator());
-    private final Set<G> established = new HashSet<>();
-    private int size;
+    private record Group(Bytes32 name, int size) {}
+
+    private final RowTables rows;
+    private final KeyTable members;
+    private final String sizes;
+    private final String bySize;
+    private final String reserved;
+    private final Set<Bytes32> established = new HashSet<>();
+    private final TreeSet<Group> establishedBySize =
+            new TreeSet<>(Comparator.comparingInt(Group::size).thenComparing(Group::name));
     private int establishedSize;
 
-    private record Group<G>(G name, int size) {}
-
-    /** @param order total, over the records of a group; the first one gives way first */
-    FairShare(Comparator<R> order) {
-        this.order = order;
+    /** Begins with no established group, because trust and verified addresses are reported anew after each start. */
+    FairShare(RowTables rows, String table) {
+        List<String> tables = tables(table);
+        this.rows = rows;
+        this.members = new KeyTable(rows, table);
+        this.sizes = tables.get(1);
+        this.bySize = tables.get(2);
+        this.reserved = tables.get(3);
+        for (Write row : rows.all(reserved).toList()) {
+            Bytes32 group = RecordKey.lastId(row.key());
+            rows.delete(reserved, row.key());
+            rank(group, sizeOf(group));
+        }
     }
 
-    /** False when it was there already. */
-    boolean add(G group, R item) {
-        TreeSet<R> items = groups.computeIfAbsent(group, _ -> new TreeSet<>(order));
-        if (!items.add(item)) {
-            return false;
-        }
-        resized(group, items.size() - 1, items.size());
-        return true;
+    /** Names the tables of the records, the groups' sizes, the strangers by size, and the established groups. */
+    static List<String> tables(String table) {
+        return List.of(table, table + "_size", table + "_by_size", table + "_reserved");
     }
 
-    boolean remove(G group, R item) {
-        TreeSet<R> items = groups.get(group);
-        if (items == null || !items.remove(item)) {
-            return false;
+    /** Returns false if the record was there already. */
+    boolean add(RecordKey record) {
+        boolean added = members.add(record.byGroup());
+        if (added) {
+            resize(record.group(), 1);
         }
-        resized(group, items.size() + 1, items.size());
-        if (items.isEmpty()) {
-            groups.remove(group);
-        }
-        return true;
+        return added;
     }
 
-    void setEstablished(G group, boolean isEstablished) {
-        TreeSet<R> items = groups.get(group);
-        int count = items == null ? 0 : items.size();
-        resized(group, count, 0);
-        if (isEstablished) {
-            established.add(group);
-        } else {
-            established.remove(group);
+    boolean remove(RecordKey record) {
+        boolean removed = members.remove(record.byGroup());
+        if (removed) {
+            resize(record.group(), -1);
         }
-        resized(group, 0, count);
+        return removed;
     }
 
-    private void resized(G group, int before, int now) {
-        TreeSet<Group<G>> ofItsClass = established.contains(group) ? establishedBySize : bySize;
-        ofItsClass.remove(new Group<>(group, before));
-        if (now > 0) {
-            ofItsClass.add(new Group<>(group, now));
-        }
-        size += now - before;
-        establishedSize += established.contains(group) ? now - before : 0;
+    private void resize(Bytes32 group, int more) {
+        int before = sizeOf(group);
+        unrank(group, before);
+        rank(group, before + more);
+        StoredCount.write(rows, sizes, group.toArray(), before + more);
     }
 
-    boolean contains(G group, R item) {
-        TreeSet<R> items = groups.get(group);
-        return items != null && items.contains(item);
+    void setEstablished(Bytes32 group, boolean isEstablished) {
+        if (isEstablished != established.contains(group)) {
+            int size = sizeOf(group);
+            unrank(group, size);
+            if (isEstablished) {
+                established.add(group);
+            } else {
+                established.remove(group);
+            }
+            rank(group, size);
+        }
     }
 
-    /** The one that gives way next; null when there is none. */
-    @Nullable
-    R next() {
-        if (size == 0) {
-            return null;
+    private void rank(Bytes32 group, int size) {
+        if (size > 0 && established.contains(group)) {
+            establishedBySize.add(new Group(group, size));
+            establishedSize += size;
+            rows.put(reserved, group.toArray());
+        } else if (size > 0) {
+            rows.put(bySize, RecordKey.largestFirst(size, group));
         }
-        TreeSet<R> largest = groups.get(
-                (2 * establishedSize > size ? establishedBySize : bySize).last().name());
-        return largest == null ? null : largest.first();
+    }
+
+    private void unrank(Bytes32 group, int size) {
+        if (size > 0 && established.contains(group)) {
+            establishedBySize.remove(new Group(group, size));
+            establishedSize -= size;
+            rows.delete(reserved, group.toArray());
+        } else if (size > 0) {
+            rows.delete(bySize, RecordKey.largestFirst(size, group));
+        }
+    }
+
+    int sizeOf(Bytes32 group) {
+        return StoredCount.read(rows, sizes, group.toArray());
+    }
+
+    /** Returns the group's records, the earliest first. */
+    Stream<RecordKey> of(Bytes32 group) {
+        return members.under(group.toArray()).map(RecordKey::ofGroupKey);
+    }
+
+    /** Returns the record that is evicted next. */
+    Optional<RecordKey> next() {
+        Stream<Bytes32> largest = 2L * establishedSize > size()
+                ? Stream.of(establishedBySize.last().name())
+                : rows.all(bySize).map(row -> RecordKey.groupOfLargestFirst(row.key()));
+        return largest.flatMap(group -> of(group).findFirst().stream()).findFirst();
     }
 
     int size() {
-        return size;
+        return members.size();
     }
 }

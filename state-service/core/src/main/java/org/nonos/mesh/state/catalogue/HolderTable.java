@@ -1,15 +1,12 @@
 package org.nonos.mesh.state.catalogue;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.core.Write;
@@ -17,97 +14,182 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
-import org.nonos.mesh.state.api.Limits;
 
 /**
- * Who offers which capsule: the newest offer of each holder. Of a capsule with more holders than are kept, established ones
- * have up to half of the places. Of the rest, half are those
- * whose offers end last and half are drawn anew each day. In all, the
- * capsule with most offers gives way first, its offer that ends first. The last offer of a capsule whose manifest is known
- * stays when it is over: it says until when the capsule was offered. A withdrawal takes the place of the offer that it takes back,
- * and is the first to be evicted.
+ * Who offers which capsule: the newest offer of each holder. Of a capsule with more holders than are kept, established ones have up to half
+ * of the places. Of the rest, half are those whose offers end last and half are drawn anew each day. When the whole table is full, the
+ * capsule with most offers loses the one that ends first, a stranger's before an established holder's.
+ *
+ * <p>The last offer of a capsule whose manifest is known stays when it is over, because it says until when the capsule was offered. A
+ * withdrawal takes the place of the offer that it takes back, and is the first to be evicted.
  */
 public final class HolderTable {
 
     /** Of all places, this part is for capsules whose manifest is not known, or not yet. */
     private static final int EARLY_SHARE = 16;
 
-    private static final Comparator<Holder> FIRST_TO_END =
-            Comparator.comparingLong(Holder::untilCycle).thenComparing(Holder::holder);
+    private static final int MAX_CACHED = 256;
 
-    private final int most;
-    private final int mostPerCapsule;
+    private record Draw(Bytes32 capsuleId, NodeId holder, long day) {}
+
+    private final int max;
+    private final int maxPerCapsule;
     private final long cyclesPerDay;
     private final EstablishedNodes established;
-    private final Map<Bytes32, TreeMap<NodeId, Holder>> byCapsule = new HashMap<>();
-    private final FairShare<Bytes32, Holder> share = new FairShare<>(FIRST_TO_END);
-
-    /** Capsules with offers and without a manifest, the longest known first. */
-    private final Set<Bytes32> early = new LinkedHashSet<>();
-
-    /** All offers but those that are over and stay as the last of their capsule. */
-    private final TreeSet<Holder> ending = new TreeSet<>(FIRST_TO_END.thenComparing(Holder::capsuleId));
+    private final Consumer<Bytes32> shortened;
+    private final RowTables rows;
+    private final CheckedTable byCapsule;
+    private final Map<Bytes32, CapsuleOffers> cache = new BoundedMap<>(MAX_CACHED);
+    private final StoredCount size;
+    private final KeyTable early;
+    private long lastEarlyNumber;
 
     /** Each offer of a crowd is compared with the same kept offers, so their hashes are cached. */
     private final Map<Draw, Bytes32> draws;
 
-    private long lastOffersLost;
-
-    private record Draw(Bytes32 capsuleId, NodeId holder, long day) {}
-
-    HolderTable(Limits limits, long cyclesPerDay, EstablishedNodes established) {
-        this.established = established;
-        this.most = limits.maxHolders();
-        this.mostPerCapsule = limits.maxHoldersPerCapsule();
+    /** @param shortened is told of each capsule whose longest offer has been evicted */
+    HolderTable(
+            int max,
+            int maxPerCapsule,
+            long cyclesPerDay,
+            EstablishedNodes established,
+            RowTables rows,
+            Consumer<Bytes32> shortened) {
+        this.max = max;
+        this.maxPerCapsule = maxPerCapsule;
         this.cyclesPerDay = cyclesPerDay;
-        this.draws = new BoundedMap<>(4 * mostPerCapsule);
+        this.established = established;
+        this.shortened = shortened;
+        this.rows = rows;
+        this.byCapsule = new CheckedTable(rows, CatalogueTables.HOLDERS);
+        this.size = new StoredCount(rows, CatalogueTables.HOLDERS);
+        this.early = new KeyTable(rows, CatalogueTables.EARLY_OFFERS);
+        this.draws = new BoundedMap<>(4 * maxPerCapsule);
+    }
+
+    private CapsuleOffers read(Bytes32 capsuleId) {
+        return size.get() == 0
+                ? CapsuleOffers.NONE
+                : cache.computeIfAbsent(
+                        capsuleId,
+                        id -> byCapsule
+                                .get(id.toArray())
+                                .map(CapsuleOffers::decode)
+                                .orElse(CapsuleOffers.NONE));
+    }
+
+    /** Replaces the capsule's row, and its rows in the indexes. */
+    private void write(Bytes32 capsuleId, CapsuleOffers now) {
+        CapsuleOffers before = read(capsuleId);
+        indexRows(capsuleId, before).forEach(row -> rows.delete(row.table(), row.key()));
+        indexRows(capsuleId, now).forEach(rows::write);
+        if (before.isEarly()) {
+            early.remove(RecordKey.numbered(before.earlyNumber(), capsuleId));
+        }
+        if (now.isEarly()) {
+            early.add(RecordKey.numbered(now.earlyNumber(), capsuleId));
+        }
+        if (now.offers().isEmpty()) {
+            byCapsule.delete(capsuleId.toArray());
+        } else {
+            byCapsule.put(capsuleId.toArray(), now.encode());
+        }
+        cache.put(capsuleId, now);
+        size.add(now.offers().size() - before.offers().size());
+        if (now.offeredUntil() < before.offeredUntil() && !before.isEarly()) {
+            shortened.accept(capsuleId);
+        }
+    }
+
+    /** The usual capsule, which has one offer and a manifest, needs none of these rows. */
+    private static List<Write> indexRows(Bytes32 capsuleId, CapsuleOffers row) {
+        List<Write> index = new ArrayList<>();
+        row.expiring().stream()
+                .findFirst()
+                .ifPresent(first -> index.add(Write.put(
+                        CatalogueTables.OFFER_BY_END, RecordKey.numbered(first.untilCycle(), capsuleId), new byte[0])));
+        if (row.offers().size() > 1) {
+            index.add(Write.put(
+                    CatalogueTables.OFFER_BY_CROWD,
+                    RecordKey.largestFirst(row.offers().size(), capsuleId),
+                    new byte[0]));
+        }
+        return index;
     }
 
     /**
-     * Of one holder's offers for a capsule the one that ends last counts.
+     * Of one holder's offers for a capsule, the one that ends last counts.
      *
-     * @param isCapsuleKnown whether the manifest is
+     * @param isCapsuleKnown says whether the manifest is known
      */
-    Outcome add(Holder offer, boolean isCapsuleKnown, long cycle, List<Write> writes) {
+    Outcome add(Holder offer, boolean isCapsuleKnown, long cycle) {
         Bytes32 capsuleId = offer.capsuleId();
-        TreeMap<NodeId, Holder> offers = byCapsule.computeIfAbsent(capsuleId, _ -> new TreeMap<>());
-        Holder known = offers.get(offer.holder());
-        if (known != null && known.untilCycle() >= offer.untilCycle()) {
+        CapsuleOffers before = read(capsuleId);
+        if (before.of(offer.holder())
+                .filter(known -> known.untilCycle() >= offer.untilCycle())
+                .isPresent()) {
             return Outcome.KNOWN;
         }
-        if (known != null) {
-            share.remove(capsuleId, known);
-            ending.remove(known);
+        CapsuleOffers now = before.with(offer);
+        if (!isCapsuleKnown && !before.isEarly()) {
+            now = new CapsuleOffers(nextEarlyNumber(), now.offers());
         }
-        offers.put(offer.holder(), offer);
-        share.add(capsuleId, offer);
-        ending.addAll(offers.values());
-        writes.add(Tables.holder(offer));
-        if (!isCapsuleKnown) {
-            early.add(capsuleId);
+        while (now.offers().size() > maxPerCapsule) {
+            now = now.without(List.of(oneTooMany(now.offers(), cycle)));
         }
-        makeRoom(offers, cycle, writes);
-        return offer.equals(offers.get(offer.holder())) ? Outcome.NEW : Outcome.GIVES_WAY;
+        if (!now.equals(before)) {
+            write(capsuleId, now);
+            evictOne();
+        }
+        return of(capsuleId).contains(offer) ? Outcome.NEW : Outcome.GIVES_WAY;
     }
 
-    private void makeRoom(Map<NodeId, Holder> offers, long cycle, List<Write> writes) {
-        if (offers.size() > mostPerCapsule) {
-            remove(oneTooMany(offers.values(), cycle), writes);
+    /** The numbers continue those of the last run, whose highest is found once. */
+    private long nextEarlyNumber() {
+        if (lastEarlyNumber == 0) {
+            lastEarlyNumber = early.after(new byte[0])
+                    .mapToLong(key -> RecordKey.longAt(key, 0))
+                    .max()
+                    .orElse(0);
         }
-        while (early.size() > Math.max(1, most / EARLY_SHARE)) {
-            List.copyOf(of(early.iterator().next())).forEach(offer -> remove(offer, writes));
+        return ++lastEarlyNumber;
+    }
+
+    /** Evicts something if the table is over one of its limits, and returns whether it did. */
+    private boolean evictOne() {
+        if (early.size() > Math.max(1, max / EARLY_SHARE)) {
+            early.after(new byte[0]).findFirst().ifPresent(key -> {
+                write(RecordKey.lastId(key), CapsuleOffers.NONE);
+                early.remove(key);
+            });
+            return true;
         }
-        if (share.size() > most) {
-            Holder next = share.next();
-            if (next != null) {
-                remove(next, writes);
-            }
-        }
+        Optional<Bytes32> largest = size.get() <= max
+                ? Optional.empty()
+                : rows.all(CatalogueTables.OFFER_BY_CROWD)
+                        .map(row -> RecordKey.groupOfLargestFirst(row.key()))
+                        .filter(capsuleId -> !of(capsuleId).isEmpty())
+                        .findFirst()
+                        .or(() -> byCapsule
+                                .after(new byte[0])
+                                .map(row -> Bytes32.of(row.key()))
+                                .findFirst());
+        largest.ifPresent(capsuleId -> {
+            CapsuleOffers row = read(capsuleId);
+            write(
+                    capsuleId,
+                    row.without(row.offers().stream()
+                            .sorted(Comparator.comparing((Holder offer) -> established.hasStanding(offer.holder()))
+                                    .thenComparing(CapsuleOffers.FIRST_TO_END))
+                            .limit(1)
+                            .toList()));
+        });
+        return largest.isPresent();
     }
 
     private Holder oneTooMany(Collection<Holder> offers, long cycle) {
         Optional<Holder> withdrawal =
-                offers.stream().filter(Holder::isWithdrawal).min(FIRST_TO_END);
+                offers.stream().filter(Holder::isWithdrawal).min(CapsuleOffers.FIRST_TO_END);
         if (withdrawal.isPresent()) {
             return withdrawal.get();
         }
@@ -117,12 +199,12 @@ public final class HolderTable {
         List<NodeId> reserved = established
                 .among(offers.stream().sorted(byDraw).map(Holder::holder).toList())
                 .stream()
-                .limit(mostPerCapsule / 2)
+                .limit(maxPerCapsule / 2)
                 .toList();
         return offers.stream()
                 .filter(offer -> !reserved.contains(offer.holder()))
-                .sorted(FIRST_TO_END.reversed())
-                .skip((mostPerCapsule - reserved.size() + 1) / 2)
+                .sorted(CapsuleOffers.FIRST_TO_END.reversed())
+                .skip((maxPerCapsule - reserved.size() + 1) / 2)
                 .max(byDraw)
                 .orElseThrow();
     }
@@ -136,52 +218,42 @@ public final class HolderTable {
                 new ByteWriter(8).u63(day).toArray());
     }
 
-    private void remove(Holder offer, List<Write> writes) {
-        Bytes32 capsuleId = offer.capsuleId();
-        TreeMap<NodeId, Holder> offers = byCapsule.get(capsuleId);
-        if (offers == null || !offers.remove(offer.holder(), offer)) {
-            return;
-        }
-        if (offers.isEmpty()) {
-            byCapsule.remove(capsuleId);
-            lastOffersLost += early.remove(capsuleId) ? 0 : 1;
-        }
-        share.remove(capsuleId, offer);
-        ending.remove(offer);
-        writes.add(Tables.noHolder(offer));
-    }
-
     /** The capsule's manifest has become known, or is known no more. */
     void manifestKnown(Bytes32 capsuleId, boolean isKnown) {
-        if (isKnown) {
-            early.remove(capsuleId);
-        } else if (byCapsule.containsKey(capsuleId)) {
-            ending.addAll(of(capsuleId));
-            early.add(capsuleId);
+        CapsuleOffers row = read(capsuleId);
+        if (!row.offers().isEmpty() && row.isEarly() == isKnown) {
+            write(capsuleId, new CapsuleOffers(isKnown ? 0 : nextEarlyNumber(), row.offers()));
+            evictOne();
         }
     }
 
-    void expire(long currentCycle, List<Write> writes) {
-        while (!ending.isEmpty() && ending.first().untilCycle() < currentCycle) {
-            Holder offer = ending.removeFirst();
-            if (early.contains(offer.capsuleId()) || !offer.equals(last(offer.capsuleId()))) {
-                remove(offer, writes);
-            }
+    /** Deletes the offers that are over or beyond the limit, for at most so many capsules. Returns whether more are waiting. */
+    boolean expire(long currentCycle, int maxCapsules) {
+        List<byte[]> due = rows.all(CatalogueTables.OFFER_BY_END)
+                .map(Write::key)
+                .takeWhile(key -> RecordKey.longAt(key, 0) < currentCycle)
+                .limit(maxCapsules)
+                .toList();
+        for (byte[] key : due) {
+            rows.delete(CatalogueTables.OFFER_BY_END, key);
+            Bytes32 capsuleId = RecordKey.lastId(key);
+            CapsuleOffers row = read(capsuleId);
+            write(
+                    capsuleId,
+                    row.without(row.expiring().stream()
+                            .filter(offer -> offer.untilCycle() < currentCycle)
+                            .toList()));
         }
-    }
-
-    /** How often the only offer of a known capsule has given way. */
-    long lastOffersLost() {
-        return lastOffersLost;
-    }
-
-    private Holder last(Bytes32 capsuleId) {
-        return of(capsuleId).stream().max(FIRST_TO_END).orElseThrow();
+        int done = due.size();
+        while (done < maxCapsules && evictOne()) {
+            done++;
+        }
+        return done == maxCapsules;
     }
 
     /** The last cycle in which anybody offers the capsule, or did; 0 when nobody is known to have. */
     long offeredUntil(Bytes32 capsuleId) {
-        return of(capsuleId).stream().mapToLong(Holder::untilCycle).max().orElse(0);
+        return read(capsuleId).offeredUntil();
     }
 
     public List<NodeId> offering(Bytes32 capsuleId, long cycle) {
@@ -193,16 +265,11 @@ public final class HolderTable {
 
     /** The holder's last word on the capsule: an offer, which may be over, or a withdrawal. */
     public Optional<Holder> latest(Bytes32 capsuleId, NodeId holder) {
-        return Optional.ofNullable(byCapsule.get(capsuleId)).map(offers -> offers.get(holder));
+        return read(capsuleId).of(holder);
     }
 
     /** With withdrawals; the last one may be over. */
     public Collection<Holder> of(Bytes32 capsuleId) {
-        TreeMap<NodeId, Holder> offers = byCapsule.get(capsuleId);
-        return offers == null ? List.of() : offers.values();
-    }
-
-    int size() {
-        return share.size();
+        return read(capsuleId).offers();
     }
 }

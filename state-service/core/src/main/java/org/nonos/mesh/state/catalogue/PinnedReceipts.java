@@ -1,71 +1,88 @@
 package org.nonos.mesh.state.catalogue;
 
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.receipt.ReceiptFacts;
 
-/** The receipts that are held in memory: those that settle a manifest's proof, and those that are kept outside the tree. */
+/**
+ * Lists, for each capsule, the receipts that do not simply end when they expire: those that settle a proof that its manifest requires, and
+ * those that are kept outside the tree. A row holds {@code id 32 | expiry i64 | kind u8 | settles u8} for each.
+ */
 final class PinnedReceipts {
 
-    private final WriteBuffer rows;
-    private final TreeMap<Bytes32, ReceiptFacts> byId = new TreeMap<>();
-    private final Map<Bytes32, Set<ReceiptFacts>> byCapsule = new HashMap<>();
-    private final Map<Bytes32, ReceiptFacts> bySlot = new HashMap<>();
+    private static final int PIN_BYTES = Bytes32.LENGTH + Long.BYTES + 2;
+    private static final int MAX_CACHED = 256;
 
-    PinnedReceipts(WriteBuffer rows) {
-        this.rows = rows;
+    record Pin(RecordKey key, int kind, boolean settles) {}
+
+    private final CheckedTable table;
+    private final Map<Bytes32, List<Pin>> cache = new BoundedMap<>(MAX_CACHED);
+
+    PinnedReceipts(RowTables rows) {
+        this.table = new CheckedTable(rows, CatalogueTables.PINNED);
     }
 
-    /** One that {@link Tables#RECEIPT} holds already. */
-    void restore(ReceiptFacts receipt) {
-        byId.put(receipt.id(), receipt);
-        byCapsule
-                .computeIfAbsent(receipt.capsuleId(), _ -> new LinkedHashSet<>())
-                .add(receipt);
-        receipt.slot().ifPresent(slot -> bySlot.put(slot, receipt));
+    List<Pin> of(Bytes32 capsuleId) {
+        return cache.computeIfAbsent(
+                capsuleId,
+                id -> table.get(id.toArray()).map(row -> decode(id, row)).orElse(List.of()));
     }
 
-    void add(ReceiptFacts receipt) {
-        if (!byId.containsKey(receipt.id())) {
-            restore(receipt);
-            rows.write(Tables.receipt(receipt));
+    private static List<Pin> decode(Bytes32 capsuleId, byte[] row) {
+        return IntStream.iterate(0, at -> at < row.length, at -> at + PIN_BYTES)
+                .mapToObj(at -> new Pin(
+                        new RecordKey(capsuleId, RecordKey.longAt(row, at + Bytes32.LENGTH), RecordKey.idAt(row, at)),
+                        row[at + PIN_BYTES - 2] & 0xff,
+                        row[at + PIN_BYTES - 1] == 1))
+                .toList();
+    }
+
+    Optional<Pin> find(RecordKey key) {
+        return of(key.group()).stream().filter(pin -> pin.key().equals(key)).findFirst();
+    }
+
+    boolean settles(RecordKey key) {
+        return find(key).filter(Pin::settles).isPresent();
+    }
+
+    boolean isSettled(Bytes32 capsuleId, int kind) {
+        return of(capsuleId).stream().anyMatch(pin -> pin.settles() && pin.kind() == kind);
+    }
+
+    void put(Pin pin) {
+        if (!of(pin.key().group()).contains(pin)) {
+            write(
+                    pin.key().group(),
+                    Stream.concat(others(pin.key()), Stream.of(pin)).toList());
         }
     }
 
-    void remove(ReceiptFacts receipt) {
-        if (byId.remove(receipt.id()) != null) {
-            byCapsule.computeIfPresent(
-                    receipt.capsuleId(), (_, all) -> all.remove(receipt) && all.isEmpty() ? null : all);
-            receipt.slot().ifPresent(slot -> bySlot.remove(slot, receipt));
-            rows.write(Tables.noReceipt(receipt.id()));
+    void remove(RecordKey key) {
+        if (find(key).isPresent()) {
+            write(key.group(), others(key).toList());
         }
     }
 
-    Optional<ReceiptFacts> get(Bytes32 id) {
-        return Optional.ofNullable(byId.get(id));
+    private Stream<Pin> others(RecordKey key) {
+        return of(key.group()).stream().filter(pin -> !pin.key().equals(key));
     }
 
-    Optional<ReceiptFacts> inSlot(Bytes32 slot) {
-        return Optional.ofNullable(bySlot.get(slot));
-    }
-
-    List<ReceiptFacts> of(Bytes32 capsuleId) {
-        return List.copyOf(byCapsule.getOrDefault(capsuleId, Set.of()));
-    }
-
-    boolean contains(long start) {
-        return Catalogue.hasStart(byId.navigableKeySet(), start);
-    }
-
-    /** In the order of their ids. */
-    Stream<ReceiptFacts> after(Optional<Bytes32> id) {
-        return id.map(last -> byId.tailMap(last, false)).orElse(byId).values().stream();
+    private void write(Bytes32 capsuleId, List<Pin> pins) {
+        cache.put(capsuleId, pins);
+        if (pins.isEmpty()) {
+            table.delete(capsuleId.toArray());
+            return;
+        }
+        ByteWriter row = new ByteWriter(pins.size() * PIN_BYTES);
+        pins.forEach(pin -> row.bytes32(pin.key().id())
+                .i64(pin.key().cycle())
+                .u8(pin.kind())
+                .u8(pin.settles() ? 1 : 0));
+        table.put(capsuleId.toArray(), row.toArray());
     }
 }

@@ -1,6 +1,5 @@
 package org.nonos.mesh.state.catalogue;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,6 +31,9 @@ public final class PrivateRecords {
     /** Manifests of capsules that are neither held nor in use; they let a failed fetch resume. */
     static final int MAX_UNUSED = 1_024;
 
+    /** These holder records lie in memory. A sixteenth of this number is the limit on their capsules. */
+    private static final int MAX_HOLDERS = 16_384;
+
     private final TreeMap<Bytes32, StoredManifest> manifests = new TreeMap<>();
 
     /** Capsule id → kind → receipt; only of known manifests that require the kind. */
@@ -45,7 +47,13 @@ public final class PrivateRecords {
 
     PrivateRecords(Limits limits, long cyclesPerDay, EstablishedNodes established, PatchTable patches) {
         this.patches = patches;
-        this.holders = new HolderTable(limits, cyclesPerDay, established);
+        this.holders = new HolderTable(
+                Math.min(MAX_HOLDERS, limits.maxHolders()),
+                limits.maxHoldersPerCapsule(),
+                cyclesPerDay,
+                established,
+                new MemoryTables(),
+                _ -> {});
     }
 
     public void add(StoredManifest stored, List<Write> writes) {
@@ -54,7 +62,7 @@ public final class PrivateRecords {
             if (stored.manifest().isPrivate()) {
                 patches.add(stored.manifest());
             }
-            writes.add(Tables.manifest(Tables.PRIVATE_MANIFEST, stored));
+            writes.add(Tables.privateManifest(stored));
         }
     }
 
@@ -66,7 +74,7 @@ public final class PrivateRecords {
     }
 
     public void add(Holder offer, long cycle) {
-        holders.add(offer, false, cycle, new ArrayList<>());
+        holders.add(offer, false, cycle);
     }
 
     void removeManifest(Bytes32 capsuleId, List<Write> writes) {
@@ -111,12 +119,8 @@ public final class PrivateRecords {
         return manifests.get(capsuleId);
     }
 
-    /** In the order of capsule ids. */
-    Collection<StoredManifest> manifestsAfter(Optional<Bytes32> capsuleId) {
-        return capsuleId
-                .map(last -> manifests.tailMap(last, false))
-                .orElse(manifests)
-                .values();
+    Collection<StoredManifest> manifests() {
+        return manifests.values();
     }
 
     public List<ReceiptFacts> proofs(Bytes32 capsuleId) {

@@ -33,17 +33,29 @@ public final class ProofTable {
     /** A fetch asks about its proof for every shard. */
     private static final int MAX_CACHED = 128;
 
+    private static final int MAX_ASKED_FOR = 1_024;
+
     /** A stored row begins with the index of its binding in this list. */
     private static final List<Binding> STORED = List.of(Binding.UNCHECKED, Binding.MATCHES, Binding.DIFFERS);
 
     private final WriteBuffer rows;
     private final Map<Bytes32, Optional<KnownProof>> cache = new BoundedMap<>(MAX_CACHED);
     private final Set<Bytes32> hashing = new HashSet<>();
+    private final ManifestTable manifests;
+    private final EstablishedNodes established;
+    private final KeyTable allLacking;
+
+    /** Holds those of {@link #allLacking} that are being asked for. */
     private final Map<Bytes32, Manifest> lacking = new LinkedHashMap<>();
+
+    private Bytes32 lastLacking = Bytes32.ZERO;
     private final UnboundPublishers unboundPublishers = new UnboundPublishers();
 
-    ProofTable(WriteBuffer rows) {
+    ProofTable(WriteBuffer rows, ManifestTable manifests, EstablishedNodes established) {
         this.rows = rows;
+        this.manifests = manifests;
+        this.established = established;
+        this.allLacking = new KeyTable(rows, CatalogueTables.LACKING_PROOF);
     }
 
     public UnboundPublishers unboundPublishers() {
@@ -93,8 +105,10 @@ public final class ProofTable {
 
     /** Keeps the first proof of a manifest in the public table, and returns whether this is that proof. */
     public boolean addPublic(Manifest manifest, ProvedReceipt receipt) {
-        boolean wanted = lacking.remove(manifest.capsuleId()) != null;
+        boolean wanted = established.hasRoomFor(manifest.description().publisher())
+                && allLacking.remove(manifest.capsuleId().toArray());
         if (wanted) {
+            lacking.remove(manifest.capsuleId());
             write(Tables.PROOF, manifest.capsuleId(), receipt.encode());
         }
         return wanted;
@@ -107,7 +121,23 @@ public final class ProofTable {
         }
     }
 
-    /** Returns a live view of the public manifests without a public proof. Private reads have no effect on it. */
+    /** Returns whether a public manifest has no public proof. */
+    public boolean lacks(Bytes32 capsuleId) {
+        return allLacking.contains(capsuleId.toArray());
+    }
+
+    /** Lets {@link #lacking} show the next capsules, if it does not show all of them. */
+    void rotateLacking() {
+        if (lacking.size() < allLacking.size()) {
+            lacking.clear();
+            for (Bytes32 id : allLacking.idsAround(lastLacking, MAX_ASKED_FOR)) {
+                manifests.manifest(id).ifPresent(manifest -> lacking.put(id, manifest));
+                lastLacking = id;
+            }
+        }
+    }
+
+    /** Returns a live view of at most {@value #MAX_ASKED_FOR} public manifests without a public proof. Private reads have no effect on it. */
     public Map<Bytes32, Manifest> lacking() {
         return Collections.unmodifiableMap(lacking);
     }
@@ -119,7 +149,10 @@ public final class ProofTable {
     void learned(Manifest manifest) {
         if (ProvedReceipt.isRequiredBy(manifest)
                 && publicProof(manifest.capsuleId()).isEmpty()) {
-            lacking.put(manifest.capsuleId(), manifest);
+            allLacking.add(manifest.capsuleId().toArray());
+            if (lacking.size() < MAX_ASKED_FOR) {
+                lacking.put(manifest.capsuleId(), manifest);
+            }
         }
     }
 
@@ -129,6 +162,7 @@ public final class ProofTable {
             of(manifest).ifPresent(proof -> putPrivate(manifest, proof));
         }
         lacking.remove(manifest.capsuleId());
+        allLacking.remove(manifest.capsuleId().toArray());
         delete(Tables.PROOF, manifest);
     }
 

@@ -1,227 +1,233 @@
 package org.nonos.mesh.state.catalogue;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.bound.NewestMap;
+import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
+import org.nonos.mesh.state.catalogue.PinnedReceipts.Pin;
 import org.nonos.mesh.state.receipt.ReceiptChecker;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
 import org.nonos.mesh.state.tree.PrefixTree;
-import org.nonos.mesh.state.tree.SortedKeys;
 
 /**
- * The receipts that this node knows, and the tree over those that have not expired: which of them settle proofs that
- * manifests require, and which took whose slots. A receipt that a kept manifest requires stays with it. Of the others only so
- * many are kept: the capsule with most gives way first, its receipt that expires first.
+ * The receipts that this node knows, and the tree over those that have not expired: which of them settle proofs that manifests require, and
+ * which took whose slots. A receipt that a kept manifest requires stays with it. The others are pending, and only so many are kept: the
+ * capsule with most loses the one that expires first.
  */
 public final class ReceiptTable {
 
-    private static final Comparator<ReceiptFacts> FIRST_TO_EXPIRE =
-            Comparator.comparingLong(ReceiptFacts::expiresCycle).thenComparing(ReceiptFacts::id);
-
-    /** What one step does at most after a lowered limit, or after days of rest; the next cycle goes on. */
-    private static final int MOST_GIVING_WAY = 256;
-
-    private static final int MOST_EXPIRING = 100_000;
+    /** Outside the tree, a capsule keeps this many receipts that settle nothing, for readers who lack another receipt's ring. */
+    static final int MAX_SPARE = 8;
 
     /** Pending receipts that one question about a capsule has this node read. */
-    private static final int MOST_READ = 64;
+    private static final int MAX_READ = 64;
 
-    private static final int MOST_DOUBLED = 16_384;
+    private static final int MAX_DOUBLED = 16_384;
 
     private final NodeId self;
-    private final int most;
+    private final int maxPending;
     private final ManifestTable manifests;
     private final Predicate<Bytes32> kept;
+    private final Predicate<NodeId> hasRoom;
+    private final StoredReceipts stored;
+    private final PrefixTree tree;
 
     /** Those in the tree that no manifest needs which all nodes keep. */
-    private final PendingReceipts pending;
+    private final FairShare pending;
 
     private final PinnedReceipts pinned;
-    private final Set<Bytes32> doubledSlots = Collections.newSetFromMap(new NewestMap<>(MOST_DOUBLED));
-    private final RequiredProofs required = new RequiredProofs();
-    private final PrefixTree tree = new PrefixTree("receipts");
-
-    /** What this node has published, and has no receipt for under its name. */
-    private final TreeSet<Bytes32> unattested = new TreeSet<>();
-
-    /** The pinned ones, without those that have expired and were found to stay for their manifest. */
-    private final TreeSet<ReceiptFacts> expiring = new TreeSet<>(FIRST_TO_EXPIRE);
-
-    /** Those that are kept outside the tree. */
-    private final TreeSet<ReceiptFacts> outside = new TreeSet<>(FIRST_TO_EXPIRE);
+    private final KeyTable outside;
+    private final KeyTable unattested;
+    private final Set<Bytes32> doubledSlots = Collections.newSetFromMap(new NewestMap<>(MAX_DOUBLED));
 
     /**
      * @param manifests not changed here
      * @param kept whether the receipts of a capsule belong into the tree
+     * @param hasRoom says whether the disk has room for a node's records
      */
     ReceiptTable(
             NodeId self,
-            int most,
+            int maxPending,
             ManifestTable manifests,
             Predicate<Bytes32> kept,
-            WriteBuffer rows,
+            Predicate<NodeId> hasRoom,
+            RowTables rows,
             ReceiptChecker checker) {
-        this.pending = new PendingReceipts(rows, checker);
-        this.pinned = new PinnedReceipts(rows);
-        this.kept = kept;
         this.self = self;
-        this.most = most;
+        this.maxPending = maxPending;
         this.manifests = manifests;
+        this.kept = kept;
+        this.hasRoom = hasRoom;
+        this.stored = new StoredReceipts(rows, checker);
+        this.tree = new PrefixTree("receipts", new StoredPages(rows, CatalogueTables.RECEIPT_TREE));
+        this.pending = new FairShare(rows, CatalogueTables.PENDING);
+        this.pinned = new PinnedReceipts(rows);
+        this.outside = new KeyTable(rows, CatalogueTables.OUTSIDE);
+        this.unattested = new KeyTable(rows, CatalogueTables.UNATTESTED);
     }
 
     /** A manifest has become known, and may require what is here already. */
     void learned(Manifest manifest) {
         settle(manifest);
         if (manifest.description().publisher().equals(self)
-                && required.missing(manifest).stream().anyMatch(RequiredProofs::isSignedFor)) {
-            unattested.add(manifest.capsuleId());
+                && missing(manifest).stream().anyMatch(RequiredProofs::isSignedFor)) {
+            unattested.add(manifest.capsuleId().toArray());
         }
     }
 
     private void settle(Manifest manifest) {
-        List<ReceiptFacts> settling = new ArrayList<>();
-        Stream.concat(pinned.of(manifest.capsuleId()).stream(), pending.of(manifest.capsuleId()))
-                .filter(receipt -> required.isMissing(receipt, manifest))
-                .forEach(receipt -> {
-                    required.settle(receipt, manifest);
-                    settling.add(receipt);
-                });
-        settling.forEach(receipt -> place(receipt, tree.contains(receipt.id())));
+        for (int kind : missing(manifest)) {
+            of(manifest.capsuleId(), Integer.MAX_VALUE)
+                    .filter(receipt -> receipt.kindNumber() == kind && RequiredProofs.counts(receipt, manifest))
+                    .findFirst()
+                    .ifPresent(
+                            receipt -> place(new Pin(RecordKey.of(receipt), kind, true), tree.contains(receipt.id())));
+        }
+    }
+
+    /** Returns the capsule's pinned receipts, and then so many of its pending ones. */
+    private Stream<ReceiptFacts> of(Bytes32 capsuleId, int maxPendingRead) {
+        Stream<RecordKey> waiting = pending.size() == 0 || pending.sizeOf(capsuleId) == 0
+                ? Stream.empty()
+                : pending.of(capsuleId).limit(maxPendingRead);
+        return Stream.concat(pinned.of(capsuleId).stream().map(Pin::key), waiting)
+                .flatMap(key -> stored.get(key.id()).stream());
     }
 
     /** A manifest is known no more: its receipts stay only until they expire, as all others do. */
     void forgotten(Manifest manifest) {
-        for (ReceiptFacts receipt : pinned.of(manifest.capsuleId())) {
-            required.remove(receipt);
-            if (!tree.contains(receipt.id())) {
-                forget(receipt);
+        unattested.remove(manifest.capsuleId().toArray());
+        for (Pin pin : pinned.of(manifest.capsuleId())) {
+            if (tree.contains(pin.key().id())) {
+                place(new Pin(pin.key(), pin.kind(), false), true);
+            } else {
+                forget(pin.key());
             }
         }
-        count(manifest);
+        evict(CapsuleDescription.MAX_REQUIRED_PROOFS);
     }
 
     /** Sees again which of a manifest's receipts stay with it, after it came into the table or tree or left them. */
     void count(Manifest manifest) {
         pinned.of(manifest.capsuleId()).stream()
-                .filter(receipt -> tree.contains(receipt.id()))
-                .forEach(receipt -> place(receipt, true));
+                .filter(pin -> tree.contains(pin.key().id()))
+                .forEach(pin -> place(pin, true));
     }
 
-    /** Puts a receipt that stays where it belongs: among the pending ones, the pinned ones, or both. */
-    private void place(ReceiptFacts receipt, boolean inTree) {
-        StoredManifest stored = manifests.get(receipt.capsuleId());
-        boolean settles = required.isSettledBy(receipt);
-        if (inTree && !(settles && stored != null && manifests.isShared(stored.manifest()))) {
-            pending.add(receipt);
-        } else if (tree.contains(receipt.id())) {
-            pending.remove(ReceiptKey.of(receipt));
+    /** Puts a stored receipt where it belongs: among the pending ones, the pinned ones, or both. */
+    private void place(Pin receipt, boolean inTree) {
+        RecordKey key = receipt.key();
+        boolean wasInTree = tree.contains(key.id());
+        if (inTree && !(receipt.settles() && manifests.isShared(key.group()))) {
+            pending.add(key);
+        } else if (wasInTree) {
+            pending.remove(key);
         }
-        if (inTree) {
-            tree.put(receipt.id(), Bytes32.ZERO);
-            outside.remove(receipt);
-        } else {
-            tree.remove(receipt.id());
-            outside.add(receipt);
+        if (!inTree) {
+            tree.remove(key.id());
+            outside.add(key.byCycle());
+        } else if (!wasInTree) {
+            tree.put(key.id(), Bytes32.ZERO);
+            stored.watchExpiry(key);
+            pinned.find(key).ifPresent(_ -> outside.remove(key.byCycle()));
         }
-        if (settles || !inTree) {
-            pinned.add(receipt);
-            expiring.add(receipt);
+        if (receipt.settles() || !inTree) {
+            pinned.put(receipt);
         } else {
-            pinned.remove(receipt);
-            expiring.remove(receipt);
+            pinned.remove(key);
         }
     }
 
-    /** Whether a further receipt makes another give way. */
+    /** Returns whether a further receipt would evict another. */
     public boolean isFull() {
-        return pending.size() >= most;
-    }
-
-    /** A row of {@link Tables#PENDING_IDS}; false if it is damaged. */
-    public boolean restoreIds(byte[] ids) {
-        if (!SortedKeys.isSet(ids)) {
-            return false;
-        }
-        tree.putAll(ids);
-        pending.restore(ids);
-        return true;
-    }
-
-    /** A row of {@link Tables#RECEIPT}. A pending receipt moves from there to its own tables, as after the repair of their indexes. */
-    public Outcome restore(ReceiptFacts receipt, long currentCycle) {
-        pinned.restore(receipt);
-        return take(receipt, currentCycle);
+        return pending.size() >= maxPending;
     }
 
     /** Expired receipts stay outside the tree. */
     public Outcome add(ReceiptFacts receipt, long currentCycle) {
-        return holds(receipt) ? Outcome.KNOWN : take(receipt, currentCycle);
-    }
-
-    /** In the tree or beside it; reads nothing from the store. */
-    public boolean holds(ReceiptFacts receipt) {
-        return tree.contains(receipt.id()) || outside.contains(receipt);
-    }
-
-    private Outcome take(ReceiptFacts receipt, long currentCycle) {
-        StoredManifest stored = manifests.get(receipt.capsuleId());
-        if (stored != null) {
-            required.settle(receipt, stored.manifest());
+        if (holds(receipt)) {
+            return Outcome.KNOWN;
         }
-        if (RequiredProofs.isSignedFor(receipt.kindNumber()) && required.isSettledBy(receipt)) {
-            unattested.remove(receipt.capsuleId());
+        Optional<Manifest> manifest = manifests.manifest(receipt.capsuleId());
+        boolean settles = manifest.filter(
+                        it -> RequiredProofs.counts(receipt, it) && missing(it).contains(receipt.kindNumber()))
+                .isPresent();
+        boolean inTree = receipt.expiresCycle() >= currentCycle && kept.test(receipt.capsuleId());
+        if (!hasRoomFor(receipt, manifest) || !(settles || inTree || hasSparePlace(receipt.capsuleId()))) {
+            return Outcome.GIVES_WAY;
         }
-        if (required.isSettledBy(receipt)) {
+        if (settles) {
             // Others that stayed in its place may be needless now.
-            expiring.addAll(pinned.of(receipt.capsuleId()));
+            pinned.of(receipt.capsuleId()).forEach(pin -> stored.watchExpiry(pin.key()));
         }
-        place(receipt, receipt.expiresCycle() >= currentCycle && kept.test(receipt.capsuleId()));
-        makeRoom();
-        return holds(receipt) ? Outcome.NEW : Outcome.GIVES_WAY;
+        if (settles && RequiredProofs.isSignedFor(receipt.kindNumber())) {
+            unattested.remove(receipt.capsuleId().toArray());
+        }
+        stored.put(receipt);
+        stored.watchExpiry(RecordKey.of(receipt));
+        place(new Pin(RecordKey.of(receipt), receipt.kindNumber(), settles), inTree);
+        return evict(1) == 0 || holds(receipt) ? Outcome.NEW : Outcome.GIVES_WAY;
     }
 
-    private void makeRoom() {
-        for (int gone = 0; gone < MOST_GIVING_WAY && pending.size() > most; gone++) {
-            pending.nextToGiveWay().ifPresent(key -> leaveTree(key, required::isSettledBy));
-        }
+    /** An anonymous receipt counts as a record of its capsule's publisher. */
+    private boolean hasRoomFor(ReceiptFacts receipt, Optional<Manifest> manifest) {
+        return hasRoom.test(receipt.prover()
+                .or(() -> manifest.map(it -> it.description().publisher()))
+                .orElse(EstablishedNodes.NOBODY));
     }
 
-    private void leaveTree(ReceiptKey key, Predicate<ReceiptFacts> stays) {
-        ReceiptFacts receipt = get(key.id());
-        if (receipt == null) {
-            pending.remove(key);
-            tree.remove(key.id());
-        } else if (stays.test(receipt)) {
-            place(receipt, false);
-        } else {
-            forget(receipt);
+    private boolean hasSparePlace(Bytes32 capsuleId) {
+        return pinned.of(capsuleId).stream().filter(pin -> !pin.settles()).count() < MAX_SPARE;
+    }
+
+    /** Returns whether the receipt is in the tree or beside it. */
+    public boolean holds(ReceiptFacts receipt) {
+        return tree.contains(receipt.id())
+                || (outside.size() > 0 && pinned.find(RecordKey.of(receipt)).isPresent());
+    }
+
+    /** Evicts at most so many pending receipts beyond the limit, and returns their number. */
+    private int evict(int max) {
+        int evicted = 0;
+        for (; evicted < max && pending.size() > maxPending; evicted++) {
+            Optional<RecordKey> next = pending.next();
+            if (next.isEmpty()) {
+                break;
+            }
+            leaveTree(next.get(), _ -> false);
         }
+        return evicted;
+    }
+
+    /** A receipt that settles a proof always stays beside the tree. Another one stays if it passes the test and has a place. */
+    private void leaveTree(RecordKey key, Predicate<ReceiptFacts> isSpare) {
+        Optional<Pin> pin = pinned.find(key);
+        pin.filter(Pin::settles)
+                .or(() -> stored.get(key.id())
+                        .filter(receipt -> isSpare.test(receipt) && (pin.isPresent() || hasSparePlace(key.group())))
+                        .map(receipt -> new Pin(key, receipt.kindNumber(), false)))
+                .ifPresentOrElse(staying -> place(staying, false), () -> forget(key));
     }
 
     /** Takes out of the tree what no longer belongs there. */
     void narrowTree() {
-        Stream.concat(expiring.stream().map(ReceiptKey::of), pending.byExpiry())
-                .filter(key -> !kept.test(key.capsuleId()))
-                .toList()
-                .forEach(key -> leaveTree(key, _ -> true));
+        stored.watched().filter(key -> !kept.test(key.group())).toList().forEach(key -> leaveTree(key, _ -> true));
     }
 
     /** The receipt that has the same slot of the same key, and says another thing. */
     public @Nullable ReceiptFacts rivalOf(ReceiptFacts receipt) {
         return receipt.slot()
-                .flatMap(slot -> pinned.inSlot(slot).or(() -> pending.inSlot(slot)))
+                .flatMap(stored::inSlot)
                 .filter(other -> !other.equals(receipt))
                 .orElse(null);
     }
@@ -233,96 +239,100 @@ public final class ReceiptTable {
 
     /** Puts one receipt in the place of another of the same slot. */
     public void replace(ReceiptFacts rival, ReceiptFacts receipt, long currentCycle) {
-        forget(rival);
+        forget(RecordKey.of(rival));
         add(receipt, currentCycle);
     }
 
     /**
-     * Takes receipts that have expired out of the tree. Those that a known manifest requires stay in the store as long as it
-     * does, for whoever fetches the capsule later; the others go. Where the clock was set back they may be pending again.
+     * Takes receipts that have expired out of the tree. Those that a known manifest requires stay in the store as long as it does, for
+     * whoever fetches the capsule later; the others go. Where the clock was set back, they may be pending again.
+     *
+     * @return whether more than {@code max} receipts have expired or lie beyond the limit, so that another call should follow
      */
-    void expire(long currentCycle) {
-        pending.byExpiry()
-                .takeWhile(key -> key.expiresCycle() < currentCycle)
-                .limit(MOST_EXPIRING)
+    boolean expire(long currentCycle, int max) {
+        List<RecordKey> expired = stored.takeExpired(currentCycle, max);
+        expired.forEach(key -> leaveTree(key, this::isOfUse));
+        outside.after(new ByteWriter(Long.BYTES).i64(currentCycle).toArray())
+                .map(RecordKey::ofCycleKey)
+                .filter(key -> kept.test(key.group()))
+                .limit(max)
                 .toList()
-                .forEach(key -> leaveTree(key, this::isOfUse));
-        while (!expiring.isEmpty() && expiring.first().expiresCycle() < currentCycle) {
-            ReceiptFacts receipt = expiring.first();
-            leaveTree(ReceiptKey.of(receipt), this::isOfUse);
-            expiring.remove(receipt);
-        }
-        if (!outside.isEmpty() && outside.last().expiresCycle() >= currentCycle) {
-            outside.descendingSet().stream()
-                    .takeWhile(receipt -> receipt.expiresCycle() >= currentCycle)
-                    .toList()
-                    .forEach(receipt -> place(receipt, kept.test(receipt.capsuleId())));
-        }
-        makeRoom();
+                .forEach(key -> pinned.find(key).ifPresent(pin -> place(pin, true)));
+        // What has just come back may be evicted again, which is no reason for another call.
+        return evict(max + 1) > max || expired.size() == max;
     }
 
+    /** Nobody needs a receipt for a publication if its publisher's own is here, or if it names somebody else. */
     private boolean isOfUse(ReceiptFacts receipt) {
-        return isRequired(receipt) && !required.isNeedless(receipt);
+        boolean needless = RequiredProofs.isSignedFor(receipt.kindNumber())
+                && !pinned.settles(RecordKey.of(receipt))
+                && (receipt.prover().isPresent() || pinned.isSettled(receipt.capsuleId(), receipt.kindNumber()));
+        return !needless && isRequired(receipt);
     }
 
-    private void forget(ReceiptFacts receipt) {
-        pending.remove(ReceiptKey.of(receipt));
-        pinned.remove(receipt);
-        tree.remove(receipt.id());
-        expiring.remove(receipt);
-        outside.remove(receipt);
-        StoredManifest stored = manifests.get(receipt.capsuleId());
-        if (stored != null && required.remove(receipt)) {
-            settle(stored.manifest());
+    private void forget(RecordKey key) {
+        boolean settled = pinned.settles(key);
+        pending.remove(key);
+        pinned.remove(key);
+        tree.remove(key.id());
+        outside.remove(key.byCycle());
+        stored.remove(key);
+        if (settled) {
+            manifests.manifest(key.group()).ifPresent(this::settle);
         }
     }
 
     public boolean isRequired(ReceiptFacts receipt) {
-        StoredManifest stored = manifests.get(receipt.capsuleId());
-        return stored != null && RequiredProofs.isOfRequiredKind(receipt, stored.manifest());
+        return manifests
+                .manifest(receipt.capsuleId())
+                .filter(manifest -> RequiredProofs.isOfRequiredKind(receipt, manifest))
+                .isPresent();
     }
 
     /** For whoever fetches the capsule: first the receipts that this node goes by itself. */
     public List<ReceiptFacts> requiredOf(Bytes32 capsuleId) {
-        return Stream.concat(
-                        pinned.of(capsuleId).stream(), pending.of(capsuleId).limit(MOST_READ))
+        return of(capsuleId, MAX_READ)
                 .distinct()
                 .filter(this::isOfUse)
-                .sorted(Comparator.comparing(receipt -> !required.isSettledBy(receipt)))
+                .sorted(Comparator.comparing(receipt -> !pinned.settles(RecordKey.of(receipt))))
                 .toList();
     }
 
     /** The kinds of proof that the manifest requires and that nothing here settles. */
     List<Integer> missing(Manifest manifest) {
-        return required.missing(manifest);
+        return manifest.description().requiredProofs().stream()
+                .filter(kind -> !pinned.isSettled(manifest.capsuleId(), kind))
+                .toList();
     }
 
     /** The receipts that settle a capsule's proofs. */
     List<ReceiptFacts> settling(Bytes32 capsuleId) {
-        return pinned.of(capsuleId).stream().filter(required::isSettledBy).toList();
+        return pinned.of(capsuleId).stream()
+                .filter(Pin::settles)
+                .flatMap(pin -> stored.get(pin.key().id()).stream())
+                .toList();
     }
 
     /** Capsules that this node has published and should attest under its name, without these, at most {@code count}. */
     public List<Bytes32> unattested(Set<Bytes32> without, int count) {
-        return unattested.stream()
+        return unattested
+                .ids(Optional.empty())
                 .filter(capsuleId -> !without.contains(capsuleId))
                 .limit(count)
                 .toList();
     }
 
     public boolean hasUnattested() {
-        return !unattested.isEmpty();
+        return unattested.size() > 0;
     }
 
     public @Nullable ReceiptFacts get(Bytes32 id) {
-        return pinned.get(id)
-                .or(() -> tree.contains(id) ? pending.get(id) : Optional.empty())
-                .orElse(null);
+        return outside.size() > 0 || tree.hasStart(id.start()) ? stored.get(id).orElse(null) : null;
     }
 
     /** Whether there is one whose id begins with these bytes. */
     boolean contains(long start) {
-        return pinned.contains(start) || tree.sizeAt(PrefixTree.prefixOf(start)) > 0;
+        return tree.hasStart(start) || (outside.size() > 0 && stored.contains(start));
     }
 
     public int size() {
@@ -335,11 +345,6 @@ public final class ReceiptTable {
     }
 
     public List<ReceiptFacts> after(Optional<Bytes32> after, int limit) {
-        return Stream.concat(
-                        pinned.after(after).limit(limit), pending.after(after).limit(limit))
-                .distinct()
-                .sorted(Comparator.comparing(ReceiptFacts::id))
-                .limit(limit)
-                .toList();
+        return stored.after(after).limit(limit).toList();
     }
 }

@@ -19,15 +19,14 @@ import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferPhase;
 import org.nonos.mesh.state.api.TransferProgress;
 import org.nonos.mesh.state.api.TransferState;
-import org.nonos.mesh.state.receipt.ReceiptFacts;
 
 /** How the state layer's records lie in its store: table names, keys, values. Big-endian, as on the wire. */
 public final class Tables {
 
-    /** Capsule id → {@code storedAt i64 | manifest}. */
+    /** Maps a capsule id to {@code storedAt i64 | manifest}. This is one of the tables {@link #UNINDEXED}. */
     public static final String MANIFEST = "manifest";
 
-    /** Receipt id → receipt, of those that are read at the start. */
+    /** Maps a receipt id to the receipt. This is one of the tables {@link #UNINDEXED}. */
     public static final String RECEIPT = "receipt";
 
     /** As {@link #MANIFEST}, for {@link PrivateRecords}. */
@@ -54,32 +53,7 @@ public final class Tables {
     /** Ring root → {@code last cycle in which a receipt needs it i64 | bytes charged i32}. */
     public static final String RING_USE = "ring_use";
 
-    /** Receipt id → receipt, of those that are read when needed. */
-    public static final String PENDING = "pending";
-
-    /** Two bytes → the ids of the pending receipts that begin so, ascending. */
-    public static final String PENDING_IDS = "pending_ids";
-
-    /** {@code capsule id | expiry i64 | id} → slot, if it has one. */
-    static final String PENDING_BY_CAPSULE = "pending_by_capsule";
-
-    /** {@code expiry i64 | id | capsule id} → the same. */
-    static final String PENDING_BY_EXPIRY = "pending_by_expiry";
-
-    /** Slot → id. */
-    static final String PENDING_BY_SLOT = "pending_by_slot";
-
-    /** Capsule id → how many pending receipts it has, u32. */
-    static final String PENDING_COUNT = "pending_count";
-
-    /** {@code count u32 | capsule id} with all bits inverted → capsule id. */
-    static final String PENDING_BY_COUNT = "pending_by_count";
-
-    /** All that follows from {@link #PENDING}. */
-    public static final List<String> PENDING_INDEXES = List.of(
-            PENDING_IDS, PENDING_BY_CAPSULE, PENDING_BY_EXPIRY, PENDING_BY_SLOT, PENDING_COUNT, PENDING_BY_COUNT);
-
-    /** {@code capsule id | holder} → holder record. */
+    /** Maps {@code capsule id | holder} to the holder record. This is one of the tables {@link #UNINDEXED}. */
     public static final String HOLDER = "holder";
 
     /** {@code capsule id | generation u32} → the hashes of its shards, 32 bytes each; its chunks are on the disk. */
@@ -125,9 +99,14 @@ public final class Tables {
     public static final String LOST = "lost";
 
     /**
-     * What {@code StateCore#restore} takes, in this order: what is held or fetched says which manifests stay, and
-     * manifests that came after the pending ids would each look through the pending receipts. {@link
-     * #GENERATION} and {@link #SLOT} are read when needed.
+     * Public records wait in these tables after a repair, or as an earlier release left them. A start verifies them, and moves them into
+     * {@link CatalogueTables}.
+     */
+    public static final List<String> UNINDEXED = List.of(MANIFEST, RECEIPT, HOLDER);
+
+    /**
+     * What {@code StateCore#restore} takes, in this order, because what is held or fetched says which manifests stay. The other tables are
+     * read when they are needed.
      */
     public static final List<String> RESTORED = List.of(
             CYCLE,
@@ -137,10 +116,6 @@ public final class Tables {
             TRANSFER,
             PRIVATE_MANIFEST,
             PRIVATE_RECEIPT,
-            MANIFEST,
-            PENDING_IDS,
-            RECEIPT,
-            HOLDER,
             RUNNING,
             PUBLIC_RUNNING,
             RUNNING_LEASE,
@@ -150,7 +125,10 @@ public final class Tables {
             DENIED,
             OUTBOX,
             UNBOUND_PUBLISHER,
-            RING_USE);
+            RING_USE,
+            MANIFEST,
+            RECEIPT,
+            HOLDER);
 
     private static final byte[] ANCHOR_KEY = "anchor".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] RECORDS_KEY = "records".getBytes(StandardCharsets.US_ASCII);
@@ -163,22 +141,14 @@ public final class Tables {
 
     public record ClosedCycle(long cycle, Bytes32 anchor) {}
 
-    static Write manifest(StoredManifest stored) {
-        return manifest(MANIFEST, stored);
-    }
-
-    static Write manifest(String table, StoredManifest stored) {
+    static Write privateManifest(StoredManifest stored) {
         return Write.put(
-                table,
+                PRIVATE_MANIFEST,
                 stored.manifest().capsuleId().toArray(),
                 new ByteWriter()
                         .i64(stored.storedAtMillis())
                         .bytes(stored.manifest().encode())
                         .toArray());
-    }
-
-    static Write noManifest(Bytes32 capsuleId) {
-        return Write.delete(MANIFEST, capsuleId.toArray());
     }
 
     public static Decoded<StoredManifest> readManifest(byte[] value) {
@@ -190,20 +160,8 @@ public final class Tables {
                 .then(decoded -> Decoded.ok(new StoredManifest(decoded, storedAt)));
     }
 
-    static Write receipt(ReceiptFacts receipt) {
-        return Write.put(RECEIPT, receipt.id().toArray(), receipt.encoded());
-    }
-
-    static Write noReceipt(Bytes32 id) {
-        return Write.delete(RECEIPT, id.toArray());
-    }
-
     static Write holder(Holder holder) {
         return Write.put(HOLDER, holderKey(holder), holder.encode());
-    }
-
-    static Write noHolder(Holder holder) {
-        return Write.delete(HOLDER, holderKey(holder));
     }
 
     private static byte[] holderKey(Holder holder) {

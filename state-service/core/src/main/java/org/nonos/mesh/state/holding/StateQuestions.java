@@ -16,6 +16,7 @@ import org.nonos.mesh.state.api.StateEffect.Answer;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.StateInput.Asked;
 import org.nonos.mesh.state.api.StorageInfo;
+import org.nonos.mesh.state.catalogue.CapsuleLists;
 import org.nonos.mesh.state.catalogue.CapsuleMarks.PartsOrigin;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.catalogue.DenyList;
@@ -53,18 +54,12 @@ public final class StateQuestions {
 
     public Answer<?> answer(Asked question) {
         return switch (question) {
-            case StateInput.AskCapsules(boolean patches, var after, int limit, var ask) -> {
-                List<CapsuleInfo> capsules = catalogue.capsulesAfter(patches, after, limit, cycles.current());
-                yield new Answer<>(
-                        ask,
-                        RecordPage.of(
-                                capsules,
-                                limit,
-                                patches ? catalogue.patchCount() : catalogue.manifestCount(),
-                                info -> info.manifest().capsuleId()));
-            }
+            case StateInput.AskCapsules(var query, var ask) ->
+                new Answer<>(ask, new CapsuleLists(catalogue).page(query, cycles.current()));
+            case StateInput.AskPatchesOf(var publisher, var ask) ->
+                new Answer<>(ask, catalogue.patches().publishedBy(publisher));
             case StateInput.AskManifestsNamed(String prefix, var after, int limit, var ask) -> {
-                List<Manifest> manifests = catalogue.manifestsNamed(prefix, after, limit);
+                List<Manifest> manifests = new CapsuleLists(catalogue).named(prefix, after, limit);
                 yield new Answer<>(
                         ask,
                         RecordPage.of(manifests, limit, catalogue.manifests().size(), Manifest::capsuleId));

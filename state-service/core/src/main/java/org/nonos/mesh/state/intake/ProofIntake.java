@@ -31,7 +31,7 @@ public record ProofIntake(ProofTable proofs, RecordIntake records) {
 
     /** Takes the proof among these receipts for the public table. */
     public Result publicly(Manifest manifest, List<byte[]> receipts, Effects<StateEffect> out) {
-        return proofs.lacking().containsKey(manifest.capsuleId())
+        return proofs.lacks(manifest.capsuleId())
                 ? takeFirst(manifest, receipts, proof -> proofs.addPublic(manifest, proof), out)
                 : Result.KNOWN;
     }

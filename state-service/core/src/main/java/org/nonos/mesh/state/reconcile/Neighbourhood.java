@@ -55,9 +55,9 @@ public final class Neighbourhood {
         return everLinked && linked.isEmpty();
     }
 
-    public void changed(Storers storers, long currentCycle, long nowMillis, Effects<StateEffect> out) {
+    public void changed(Storers storers, long nowMillis, Effects<StateEffect> out) {
         List<Write> writes = new ArrayList<>();
-        catalogue.storers(storers, currentCycle, writes);
+        catalogue.storers(storers, writes);
         if (!writes.isEmpty()) {
             out.add(new StateEffect.Persist(writes));
         }

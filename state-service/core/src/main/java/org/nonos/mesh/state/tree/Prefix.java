@@ -1,5 +1,6 @@
 package org.nonos.mesh.state.tree;
 
+import java.util.HexFormat;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
@@ -20,6 +21,12 @@ public record Prefix(String digits) {
         if (digits.length() > MAX_DEPTH || !digits.chars().allMatch(c -> HEX.indexOf(c) >= 0)) {
             throw new IllegalArgumentException("not a prefix: " + digits.length() + " digits");
         }
+    }
+
+    /** Returns the first half-bytes of a key. */
+    static Prefix of(Bytes32 key, int depth) {
+        return new Prefix(
+                HexFormat.of().formatHex(key.toArray(), 0, (depth + 1) / 2).substring(0, depth));
     }
 
     public int depth() {

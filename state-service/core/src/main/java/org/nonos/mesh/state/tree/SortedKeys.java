@@ -1,26 +1,46 @@
 package org.nonos.mesh.state.tree;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Sets of 32-byte keys that lie ascending in one array. No array is changed. */
-public final class SortedKeys {
+final class SortedKeys {
 
     private static final int KEY = Bytes32.LENGTH;
 
+    static final byte[] NONE = {};
+
     private SortedKeys() {}
 
-    /** Whether the bytes are such a set. */
-    public static boolean isSet(byte[] keys) {
-        boolean ascending = keys.length % KEY == 0;
-        for (int at = KEY; ascending && at < keys.length; at += KEY) {
-            ascending = Arrays.compareUnsigned(keys, at - KEY, at, keys, at, at + KEY) < 0;
-        }
-        return ascending;
+    static int count(byte[] keys) {
+        return keys.length / KEY;
     }
 
-    public static byte[] with(byte[] keys, Bytes32 key) {
+    /** Returns {@link Bytes32#start} of each key. */
+    static long[] starts(byte[] keys) {
+        ByteBuffer all = ByteBuffer.wrap(keys);
+        long[] starts = new long[count(keys)];
+        Arrays.setAll(starts, index -> all.getLong(KEY * index));
+        return starts;
+    }
+
+    /** Divides keys that share {@code depth} half-bytes into sixteen sets, by their next half-byte. */
+    static List<byte[]> split(byte[] keys, int depth) {
+        List<byte[]> parts = new ArrayList<>(TreeNode.FAN_OUT);
+        for (int digit = 0, end = 0; digit < TreeNode.FAN_OUT; digit++) {
+            int first = end;
+            while (end < count(keys) && digit(keys, end, depth) == digit) {
+                end++;
+            }
+            parts.add(first == end ? NONE : Arrays.copyOfRange(keys, KEY * first, KEY * end));
+        }
+        return parts;
+    }
+
+    static byte[] with(byte[] keys, Bytes32 key) {
         int index = find(keys, key);
         if (index >= 0) {
             return keys;
@@ -33,7 +53,7 @@ public final class SortedKeys {
                 .array();
     }
 
-    public static byte[] without(byte[] keys, Bytes32 key) {
+    static byte[] without(byte[] keys, Bytes32 key) {
         int at = KEY * find(keys, key);
         return at < 0
                 ? keys
@@ -48,7 +68,7 @@ public final class SortedKeys {
     }
 
     /** A half-byte of the key with that index. */
-    static int digit(byte[] keys, int index, int depth) {
+    private static int digit(byte[] keys, int index, int depth) {
         return keys[KEY * index + depth / 2] >> (depth % 2 == 0 ? 4 : 0) & 15;
     }
 

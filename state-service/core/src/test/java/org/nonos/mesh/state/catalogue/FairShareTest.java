@@ -2,21 +2,33 @@ package org.nonos.mesh.state.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.SimulatedDisk;
 
 class FairShareTest {
 
-    private record Item(int group, int age) {}
+    private record Item(int group, int age) {
+
+        RecordKey key() {
+            return new RecordKey(id(group), age, id(age));
+        }
+    }
+
+    private static Bytes32 id(int number) {
+        return Bytes32.of(ByteBuffer.allocate(32).putInt(number).array());
+    }
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
@@ -37,7 +49,10 @@ class FairShareTest {
                 .toList());
         for (int run = 0; run < 5; run++) {
             Collections.shuffle(items, random);
-            assertThat(kept(items, most)).as("seed %d", seed).isEqualTo(expected);
+            assertThat(kept(items, most))
+                    .as("seed %d", seed)
+                    .containsExactlyInAnyOrderElementsOf(
+                            expected.stream().map(Item::key).toList());
         }
     }
 
@@ -48,15 +63,15 @@ class FairShareTest {
                 .count();
     }
 
-    private static Set<Item> kept(List<Item> items, int most) {
-        FairShare<Integer, Item> share = new FairShare<>(Comparator.comparingInt(Item::age));
-        Set<Item> kept = new HashSet<>();
+    private static Set<RecordKey> kept(List<Item> items, int most) {
+        FairShare share = new FairShare(new WriteBuffer(new SimulatedDisk(0)), "t");
+        Set<RecordKey> kept = new HashSet<>();
         for (Item item : items) {
-            share.add(item.group(), item);
-            kept.add(item);
+            share.add(item.key());
+            kept.add(item.key());
             if (share.size() > most) {
-                Item next = Objects.requireNonNull(share.next());
-                share.remove(next.group(), next);
+                RecordKey next = share.next().orElseThrow();
+                share.remove(next);
                 kept.remove(next);
             }
         }
@@ -65,14 +80,32 @@ class FairShareTest {
 
     @Test
     void whatIsGoneIsNotCounted() {
-        FairShare<Integer, Item> share = new FairShare<>(Comparator.comparingInt(Item::age));
-        assertThat(share.next()).isNull();
-        assertThat(share.add(1, new Item(1, 1))).isTrue();
-        assertThat(share.add(1, new Item(1, 1))).isFalse();
-        assertThat(share.remove(2, new Item(2, 1))).isFalse();
+        RowTables rows = new MemoryTables();
+        FairShare share = new FairShare(rows, "t");
+        assertThat(share.next()).isEmpty();
+        assertThat(share.add(new Item(1, 1).key())).isTrue();
+        assertThat(share.add(new Item(1, 1).key())).isFalse();
+        assertThat(share.remove(new Item(2, 1).key())).isFalse();
         assertThat(share.size()).isEqualTo(1);
-        assertThat(share.remove(1, new Item(1, 1))).isTrue();
-        assertThat(share.next()).isNull();
-        assertThat(share.size()).isZero();
+        assertThat(share.remove(new Item(1, 1).key())).isTrue();
+        assertThat(share.next()).isEmpty();
+        assertThat(FairShare.tables("t").stream().flatMap(rows::all)).isEmpty();
+    }
+
+    @Test
+    void aGroupThatWasEstablishedBeforeARestartIsRankedAgain() {
+        RowTables rows = new MemoryTables();
+        FairShare share = new FairShare(rows, "t");
+        share.setEstablished(id(1), true);
+        Stream.of(new Item(1, 1), new Item(1, 2), new Item(2, 1), new Item(3, 1))
+                .map(Item::key)
+                .forEach(share::add);
+        assertThat(share.next()).contains(new Item(3, 1).key());
+
+        FairShare restarted = new FairShare(rows, "t");
+
+        assertThat(restarted.next()).contains(new Item(1, 1).key());
+        restarted.setEstablished(id(1), true);
+        assertThat(restarted.next()).contains(new Item(3, 1).key());
     }
 }

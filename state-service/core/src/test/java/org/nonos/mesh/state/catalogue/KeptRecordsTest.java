@@ -18,6 +18,7 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -92,9 +93,9 @@ class KeptRecordsTest {
         mesh.runDays(2);
         assertThat(reader.capsule(abandoned)).isInstanceOf(Reply.Refused.class);
         assertThat(reader.capsule(held)).isInstanceOf(Reply.Given.class);
-        assertThat(reader.stored(Tables.MANIFEST)).hasSize(1);
+        assertThat(reader.storedRecords(CatalogueTables.MANIFESTS)).hasSize(1);
         assertThat(reader.storedReceipts()).hasSize(1);
-        assertThat(reader.stored(Tables.HOLDER)).hasSize(1);
+        assertThat(reader.storedRecords(CatalogueTables.HOLDERS)).hasSize(1);
         assertThat(mesh.agree()).isTrue();
 
         publisher.restart();
@@ -128,7 +129,7 @@ class KeptRecordsTest {
         Catalogue catalogue = new Catalogue(
                 new NodeId(Bytes32.ZERO),
                 few(10, 10, 4),
-                1_440,
+                ProofCycles.ofSeconds(60),
                 new WriteBuffer(new SimulatedDisk(0)),
                 new FakeReceipts());
         List<Holder> offers = IntStream.range(0, 200)
@@ -138,7 +139,7 @@ class KeptRecordsTest {
                         14_500 + i,
                         new IdentityKey(Hashes.sha256(new byte[] {(byte) i}).toArray())))
                 .toList();
-        catalogue.storers(verified(offers.getFirst().holder()), 14_400, new ArrayList<>());
+        catalogue.storers(verified(offers.getFirst().holder()), new ArrayList<>());
         offers.forEach(offer -> catalogue.offer(offer, 14_400, new ArrayList<>()));
         assertThat(catalogue.holders().of(Bytes32.ZERO)).hasSize(4).contains(offers.getFirst());
     }
@@ -152,7 +153,7 @@ class KeptRecordsTest {
         Catalogue catalogue = new Catalogue(
                 new IdentityKey(new byte[32]).nodeId(),
                 few(10, 10, 8),
-                1_440,
+                ProofCycles.ofSeconds(60),
                 new WriteBuffer(new SimulatedDisk(0)),
                 new FakeReceipts());
         Bytes32 capsule = Hashes.sha256(new byte[] {1});
@@ -194,7 +195,7 @@ class KeptRecordsTest {
             node.step(new StateInput.Gossiped(GossipKind.HOLDER, offer, Optional.empty(), true));
         }
         assertThat(node.known(capsule).holders()).containsExactly(node.id());
-        assertThat(node.stored(Tables.HOLDER)).hasSize(1 + 2);
+        assertThat(node.storedRecords(CatalogueTables.HOLDERS)).hasSize(1 + 2);
     }
 
     private static Limits few(int manifests, int receipts, int holdersPerCapsule) {

@@ -23,6 +23,7 @@ import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.catalogue.CatalogueTables;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.message.StreamCodec;
 import org.nonos.mesh.state.message.StreamMessage;
@@ -130,7 +131,7 @@ class PrivateFetchTest {
         publisher.silent = true;
 
         assertThat(fetches(follower, KEY, publisher, true)).isTrue();
-        assertThat(stranger.stored(Tables.HOLDER))
+        assertThat(stranger.storedRecords(CatalogueTables.HOLDERS))
                 .singleElement()
                 .matches(it ->
                         Holder.decode(it).asOptional().orElseThrow().capsuleId().equals(KEY.alias(release)));
@@ -182,7 +183,7 @@ class PrivateFetchTest {
         mesh.run(5_000);
 
         assertThat(answers(seed, KEY.token(release, seed.id()))).isFalse();
-        assertThat(stranger.stored(Tables.HOLDER))
+        assertThat(stranger.storedRecords(CatalogueTables.HOLDERS))
                 .singleElement()
                 .matches(it -> Holder.decode(it).asOptional().orElseThrow().isWithdrawal());
     }

@@ -17,6 +17,7 @@ import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.Running;
 import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.catalogue.CatalogueTables;
 import org.nonos.mesh.state.catalogue.DenyList;
 import org.nonos.mesh.state.catalogue.Tables;
 
@@ -59,7 +60,7 @@ class DenialsTest {
         deny(publisher, true);
 
         assertGone(publisher);
-        assertThat(reader.stored(Tables.HOLDER))
+        assertThat(reader.storedRecords(CatalogueTables.HOLDERS))
                 .singleElement()
                 .matches(record ->
                         Holder.decode(record).asOptional().orElseThrow().isWithdrawal());

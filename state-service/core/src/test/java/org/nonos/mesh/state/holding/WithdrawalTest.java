@@ -14,7 +14,7 @@ import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.StoredContent;
-import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.catalogue.CatalogueTables;
 
 /** Others list a node as a holder for as long as it serves the capsule. */
 class WithdrawalTest {
@@ -99,7 +99,7 @@ class WithdrawalTest {
 
     @Test
     void aReplayedOfferDoesNotUndoAWithdrawalEvenAfterARestart() {
-        List<byte[]> offers = witness.stored(Tables.HOLDER);
+        List<byte[]> offers = witness.storedRecords(CatalogueTables.HOLDERS);
         remove(holder);
         assertListed(publisher);
         witness.restart();

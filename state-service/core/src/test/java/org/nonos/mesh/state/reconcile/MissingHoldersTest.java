@@ -11,7 +11,7 @@ import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
-import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.catalogue.CatalogueTables;
 
 /** A node comes to know a holder of every capsule, however the manifest has reached it. */
 class MissingHoldersTest {
@@ -29,7 +29,7 @@ class MissingHoldersTest {
 
         mesh.run(4_800);
 
-        assertThat(reader.stored(Tables.HOLDER)).hasSize(200);
+        assertThat(reader.storedRecords(CatalogueTables.HOLDERS)).hasSize(200);
         assertThat(reader.requests(GET_ONE_HOLDER)).isEqualTo(Math.ceilDiv(200 - 32, 32));
     }
 
@@ -45,8 +45,8 @@ class MissingHoldersTest {
         assertThat(reader.requests(GET_ONE_HOLDER)).isZero();
         mesh.run(20_000);
 
-        assertThat(reader.stored(Tables.HOLDER)).hasSize(300);
-        assertThat(bystander.stored(Tables.HOLDER)).hasSize(300);
+        assertThat(reader.storedRecords(CatalogueTables.HOLDERS)).hasSize(300);
+        assertThat(bystander.storedRecords(CatalogueTables.HOLDERS)).hasSize(300);
     }
 
     @Test
@@ -56,7 +56,7 @@ class MissingHoldersTest {
 
         mesh.run(60_000);
 
-        assertThat(reader.stored(Tables.HOLDER)).hasSize(50);
+        assertThat(reader.storedRecords(CatalogueTables.HOLDERS)).hasSize(50);
         assertThat(reader.requests(GET_ONE_HOLDER)).isZero();
     }
 
@@ -69,7 +69,7 @@ class MissingHoldersTest {
         mesh.run(600_000);
 
         assertThat(reader.roots().roots()).isEqualTo(publisher.roots().roots());
-        assertThat(reader.stored(Tables.HOLDER)).hasSize(32);
+        assertThat(reader.storedRecords(CatalogueTables.HOLDERS)).hasSize(32);
         assertThat(reader.requests(GET_ONE_HOLDER)).isEqualTo(1 + 6);
         assertThat(reader.seen).noneMatch(StateEffect.Observe.class::isInstance);
         assertThat(reader.complaints()).isEmpty();
@@ -88,7 +88,7 @@ class MissingHoldersTest {
 
         mesh.run(7_000);
 
-        assertThat(reader.stored(Tables.HOLDER)).isEmpty();
+        assertThat(reader.storedRecords(CatalogueTables.HOLDERS)).isEmpty();
         assertThat(reader.observed("forged-holder")).isOne();
     }
 

@@ -19,13 +19,14 @@ import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
-import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.CapsulePage;
+import org.nonos.mesh.state.api.CapsuleQuery;
 import org.nonos.mesh.state.api.FetchOptions;
-import org.nonos.mesh.state.api.RecordPage;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.catalogue.Catalogue;
+import org.nonos.mesh.state.catalogue.CatalogueTables;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.message.StreamCodec;
 import org.nonos.mesh.state.message.StreamMessage;
@@ -47,7 +48,8 @@ class UnlistedCopyTest {
     private final Bytes32 capsule = publisher.publish("bait", new byte[100_000]);
     private final Manifest manifest = publisher.known(capsule).manifest();
     private final ReceiptFacts receipt = proofs(publisher).getFirst();
-    private final byte[] offer = publisher.stored(Tables.HOLDER).getFirst();
+    private final byte[] offer =
+            publisher.storedRecords(CatalogueTables.HOLDERS).getFirst();
     private long aheadMillis;
 
     @Test
@@ -59,7 +61,7 @@ class UnlistedCopyTest {
         reader.restart();
         assertThat(reader.holds(capsule)).isTrue();
         assertThat(proofs(reader)).containsExactly(receipt);
-        assertThat(reader.<RecordPage<CapsuleInfo>>ask(ask -> new StateInput.AskCapsules(Optional.empty(), 9, ask))
+        assertThat(reader.<CapsulePage>ask(ask -> new StateInput.AskCapsules(CapsuleQuery.first(9), ask))
                         .items())
                 .hasSize(1);
         assertAlike();

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -142,21 +143,51 @@ class PrefixTreeTest {
     }
 
     @Test
-    void setsOfKeysThatOverlapGiveTheTreeOfTheirKeys() {
-        PrefixTree singly = new PrefixTree("receipts");
-        PrefixTree together = new PrefixTree("receipts");
-        for (int count : new int[] {0, 3, 16, 17, 5, 700, 400}) {
-            byte[] keys = {};
-            for (int number = count; number < 2 * count; number++) {
-                Bytes32 key =
-                        Hashes.sha256(ByteBuffer.allocate(4).putInt(number).array());
-                keys = SortedKeys.with(keys, key);
-                singly.put(key, Bytes32.ZERO);
-            }
-            together.putAll(keys);
+    void aTreeThatIsReadFromItsPagesAnswersAsTheDefinitionSays() {
+        KeyPages pages = new MemoryPages();
+        PrefixTree written = new PrefixTree("t", pages);
+        List<Bytes32> keys = keys(new Random(8), 3_000);
+        keys.forEach(key -> written.put(key, Bytes32.ZERO));
+        for (int left : new int[] {3_000, 900, 400, 40, 17, 16, 0}) {
+            keys.subList(left, keys.size()).forEach(written::remove);
+            PrefixTree read = new PrefixTree("t", pages);
 
-            assertThat(SortedKeys.isSet(keys)).isTrue();
-            assertThat(together.root()).isEqualTo(singly.root());
+            assertThat(read.root()).isEqualTo(written.root());
+            for (int depth = 0; depth < 20; depth++) {
+                Prefix place = Prefix.of(keys.getFirst(), depth);
+                List<Bytes32> under =
+                        keys.stream().limit(left).filter(place::covers).sorted().toList();
+                List<Long> starts = new ArrayList<>();
+                read.forEachStart(place, starts::add);
+                assertThat(starts).isEqualTo(under.stream().map(Bytes32::start).toList());
+                assertThat(read.sizeAt(place)).isEqualTo(under.size());
+                assertThat(read.hashAt(place))
+                        .isEqualTo(naive(
+                                "t",
+                                under.stream()
+                                        .map(key -> Map.entry(key, Bytes32.ZERO))
+                                        .toList(),
+                                depth));
+                assertThat(read.nodeAt(place) instanceof TreeNode.Inner).isEqualTo(under.size() > TreeNode.BUCKET_KEYS);
+            }
+            assertThat(read.hasStart(keys.get(16).start())).isEqualTo(left > 16);
         }
+    }
+
+    @Test
+    void keysThatWereMadeToShareAPrefixMakeNoLargePage() {
+        KeyPages pages = new MemoryPages();
+        PrefixTree tree = new PrefixTree("t", pages);
+        IntStream.range(0, 1_000)
+                .forEach(number -> tree.put(
+                        Bytes32.of(ByteBuffer.allocate(32).putInt(28, number).array()), Bytes32.ZERO));
+
+        List<Integer> sizes = new ArrayList<>();
+        pages.forEach((_, keys) -> sizes.add(SortedKeys.count(keys)));
+        assertThat(sizes).allMatch(size -> size <= 64);
+        assertThat(sizes.stream().mapToInt(Integer::intValue).sum()).isEqualTo(1_000);
+        assertThat(tree.contains(
+                        Bytes32.of(ByteBuffer.allocate(32).putInt(28, 1_000).array())))
+                .isFalse();
     }
 }

@@ -28,6 +28,7 @@ import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.CapsulePage;
 import org.nonos.mesh.state.api.KnownProof;
 import org.nonos.mesh.state.api.LegInfo;
 import org.nonos.mesh.state.api.Owners;
@@ -87,9 +88,9 @@ public final class StateViews {
                 .build();
     }
 
-    public static CapsulesResponse capsules(RecordPage<CapsuleInfo> page) {
+    public static CapsulesResponse capsules(CapsulePage page) {
         CapsulesResponse.Builder response =
-                CapsulesResponse.newBuilder().setNextCursor(cursor(page.next())).setTotal(page.total());
+                CapsulesResponse.newBuilder().setNextCursor(page.nextCursor()).setTotal(page.total());
         page.items().forEach(info -> response.addCapsules(capsule(info)));
         return response.build();
     }

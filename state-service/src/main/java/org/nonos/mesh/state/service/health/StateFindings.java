@@ -5,6 +5,7 @@ import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.protocol.text.Plurals;
+import org.nonos.mesh.state.api.RecordRoom;
 import org.nonos.mesh.state.api.StateEffect.Trouble;
 import org.nonos.mesh.state.service.storage.ContentRoom;
 
@@ -88,6 +89,18 @@ public final class StateFindings {
                         Plurals.count(count, "record") + " in the state layer's store could not be read and "
                                 + Plurals.form(count, "was", "were") + " left out.",
                         "Check the disk. The node fetches missing manifests and receipts from its peers automatically."));
+    }
+
+    public void recordRoom(RecordRoom room) {
+        findings.when(
+                room != RecordRoom.ALL,
+                Finding.warning(
+                        "STATE-RECORDS-NO-ROOM",
+                        room == RecordRoom.OWN
+                                ? "The disk is almost full, so this node accepts no new manifests, receipts or holder records from others."
+                                : "The records of capsules take a tenth of the disk, so this node accepts new ones only from nodes that have"
+                                        + " some trust or a verified address.",
+                        "Free some space, or move the data folder to a larger disk. The node then fetches the missing records by itself."));
     }
 
     public void contentWaits(int capsules) {

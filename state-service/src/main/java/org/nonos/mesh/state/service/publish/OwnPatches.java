@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.service.publish;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,7 +12,6 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.PatchSavings;
-import org.nonos.mesh.state.api.RecordPage;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.service.call.CoreCalls;
@@ -24,11 +24,10 @@ public record OwnPatches(CoreCalls core, NodeId self) {
     /** Returns the patches that this node has published and still offers. */
     public Map<PatchName, Manifest> held() {
         Set<Bytes32> listed = core.ask(StateInput.AskListed::new);
-        RecordPage<Manifest> named =
-                core.ask(ask -> new StateInput.AskManifestsNamed("patch-", Optional.empty(), Integer.MAX_VALUE, ask));
+        List<Manifest> own = core.ask(ask -> new StateInput.AskPatchesOf(self, ask));
         Map<PatchName, Manifest> patches = new HashMap<>();
-        named.items().stream()
-                .filter(it -> it.description().publisher().equals(self) && listed.contains(it.capsuleId()))
+        own.stream()
+                .filter(it -> listed.contains(it.capsuleId()))
                 .forEach(it -> PatchName.of(it.description()).ifPresent(name -> patches.put(name, it)));
         return patches;
     }

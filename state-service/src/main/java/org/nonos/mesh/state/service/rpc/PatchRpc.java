@@ -13,13 +13,12 @@ import org.nonos.mesh.local.patch.PatchRequest;
 import org.nonos.mesh.local.patch.PatchWorkView;
 import org.nonos.mesh.local.patch.PatchesGrpc;
 import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.local.state.CapsulesRequest;
 import org.nonos.mesh.local.state.CapsulesResponse;
 import org.nonos.mesh.local.state.PageRequest;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.PatchName;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.api.StateInput;
-import org.nonos.mesh.state.service.call.StateViews;
 import org.nonos.mesh.state.service.publish.OwnPatches;
 import org.nonos.mesh.state.service.publish.PatchJob;
 import org.nonos.mesh.state.service.publish.PatchOrder;
@@ -75,12 +74,11 @@ public final class PatchRpc extends PatchesGrpc.PatchesImplBase {
 
     @Override
     public void known(PageRequest request, StreamObserver<CapsulesResponse> answer) {
-        reply(
-                answer,
-                () -> StateViews.capsules(runtime.engine()
-                        .core()
-                        .ask(ask -> new StateInput.AskCapsules(
-                                true, StateRpc.cursor(request), StateRpc.limit(request), ask))));
+        CapsulesRequest page = CapsulesRequest.newBuilder()
+                .setLimit(request.getLimit())
+                .setCursor(request.getCursor())
+                .build();
+        reply(answer, () -> StateRpc.capsules(runtime.engine().core(), true, page));
     }
 
     private static HeldPatchView view(PatchName name, Manifest patch) {

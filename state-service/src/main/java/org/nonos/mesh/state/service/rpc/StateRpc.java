@@ -20,6 +20,7 @@ import org.nonos.mesh.local.shared.StreamData;
 import org.nonos.mesh.local.state.AuditHolderRequest;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
+import org.nonos.mesh.local.state.CapsulesRequest;
 import org.nonos.mesh.local.state.CapsulesResponse;
 import org.nonos.mesh.local.state.CarriedRecords;
 import org.nonos.mesh.local.state.ClaimRequest;
@@ -71,6 +72,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.CapsuleQuery;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.Running;
@@ -156,11 +158,27 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     }
 
     @Override
-    public void capsules(PageRequest request, StreamObserver<CapsulesResponse> answer) {
-        reply(
-                answer,
-                () -> StateViews.capsules(
-                        core().ask(ask -> new StateInput.AskCapsules(cursor(request), limit(request), ask))));
+    public void capsules(CapsulesRequest request, StreamObserver<CapsulesResponse> answer) {
+        reply(answer, () -> capsules(core(), false, request));
+    }
+
+    static CapsulesResponse capsules(CoreCalls core, boolean patches, CapsulesRequest request) {
+        CapsuleQuery query;
+        try {
+            query = new CapsuleQuery(
+                    patches,
+                    request.getNewestFirst(),
+                    Optional.of(request.getPublisher())
+                            .filter(key -> !key.isEmpty())
+                            .map(key -> new NodeId(id(key))),
+                    Optional.of(request.getName()).filter(name -> !name.isEmpty()),
+                    request.getHeldOnly(),
+                    request.getCursor(),
+                    limit(PageRequest.newBuilder().setLimit(request.getLimit()).build()));
+        } catch (IllegalArgumentException e) {
+            throw Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException();
+        }
+        return StateViews.capsules(core.ask(ask -> new StateInput.AskCapsules(query, ask)));
     }
 
     @Override

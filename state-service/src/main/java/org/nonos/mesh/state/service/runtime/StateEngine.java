@@ -76,6 +76,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     private final ReceiptProver prover;
     private final CycleAdvertiser advertiser;
     private final SourceSubscription sources;
+    private final RecordBudget budget;
     private final long cacheLimitBytes;
     private boolean hasNewEvents;
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
@@ -97,7 +98,9 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
             LongSupplier clock) {}
 
     StateEngine(Parts parts) {
-        Limits limits = parts.properties().limits().toLimits();
+        Limits limits =
+                parts.properties().limits().toLimits(Runtime.getRuntime().maxMemory());
+        int damagedRecords = parts.storage().repair();
         Timing timing = parts.properties().toTiming();
         StateCore core = new StateCore(
                 parts.signer().nodeId(),
@@ -109,7 +112,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 new SecureRandom(),
                 parts.clock().getAsLong());
         core.keyRunningTree(parts.runningSecret());
-        parts.findings().recordsDamaged(parts.storage().restore(core));
+        parts.findings().recordsDamaged(damagedRecords + parts.storage().restore(core));
         outbox = new EventOutbox(parts.storage().records(), MAX_UNTAKEN_EVENTS, new SecureRandom().nextLong());
         String name = Layer.STATE.id();
         loop = new LayerLoop<>(
@@ -135,6 +138,10 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 storage.floorBytes(room.diskBytes()),
                 (bytes, wantedFor, files) -> evict(bytes, storage.evicts(), wantedFor, files));
         cacheLimitBytes = storage.cacheLimitBytes(room.diskBytes());
+        budget = new RecordBudget(parts.storage().records()::usedBytes, room, now -> {
+            parts.findings().recordRoom(now);
+            tell(new StateInput.RecordRoomChanged(now));
+        });
         sources = new SourceSubscription(parts.channels(), this::tell);
         farStreams = new FarStreams(parts.channels(), new Inbox(), timing.openMillis());
         shards = new ShardSource(parts.storage());
@@ -232,6 +239,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
         loop.repeat(new StateInput.Tick(), TICK_MILLIS);
         timer.execute(this::beginAdvertising);
         timer.scheduleWithFixedDelay(servedStreams::closeIdle, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(budget::check, 0, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
         keeper.start();
         sources.start();
         return this;

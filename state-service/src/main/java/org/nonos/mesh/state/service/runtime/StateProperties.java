@@ -85,9 +85,9 @@ public record StateProperties(
     /** {@code mesh.state.limits.*}; reasons stand at {@link Limits}. */
     public record LimitSettings(
             @DefaultValue("68719476736") long maxCapsuleBytes,
-            @DefaultValue("100000") int maxManifests,
+            @DefaultValue("1000000") int maxManifests,
             @DefaultValue("100000") int maxReceipts,
-            @DefaultValue("200000") int maxHolders,
+            @DefaultValue("2000000") int maxHolders,
             @DefaultValue("32") int maxHoldersPerCapsule,
             @DefaultValue("256") int maxRunning,
             @DefaultValue("4") int maxTransfers,
@@ -104,10 +104,16 @@ public record StateProperties(
             @DefaultValue("2048") int proofBurstUnits) {
 
         public Limits toLimits() {
+            return toLimits(Long.MAX_VALUE);
+        }
+
+        /** Lowers the limits on manifests and receipts if their trees would not fit this heap. */
+        Limits toLimits(long heapBytes) {
+            double part = RecordBudget.partThatFits(maxManifests, maxReceipts, heapBytes);
             return new Limits(
                     maxCapsuleBytes,
-                    maxManifests,
-                    maxReceipts,
+                    (int) Math.ceil(part * maxManifests),
+                    (int) Math.ceil(part * maxReceipts),
                     maxHolders,
                     maxHoldersPerCapsule,
                     maxRunning,

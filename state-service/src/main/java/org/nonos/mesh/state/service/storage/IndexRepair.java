@@ -1,45 +1,48 @@
 package org.nonos.mesh.state.service.storage;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.wire.ByteWriter;
-import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.catalogue.CatalogueTables;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * After a store was mended, the indexes of its pending receipts may no longer fit them. They are deleted, and the receipts
- * go where earlier formats had them, from where the core indexes them anew. A repair that is cut short begins again.
+ * After damage to the store, the indexes may no longer fit the records. This deletes the indexes, and moves the intact records into
+ * {@link Tables#UNINDEXED}, from where the start verifies and indexes them again. A repair that is cut short begins again.
  */
 final class IndexRepair {
 
-    /** When a damage was found, i64 → nothing. */
-    private static final String REPAIRED = "repaired";
+    private static final Logger LOG = LoggerFactory.getLogger(IndexRepair.class);
 
-    private static final int BATCH_ROWS = 4_096;
+    /** Lists the times at which repaired damage was found, i64. */
+    private static final String REPAIRED = "repaired";
 
     private IndexRepair() {}
 
-    static void after(Store.Damage damage, Store records) {
-        byte[] found = new ByteWriter(Long.BYTES).i64(damage.foundAtMillis()).toArray();
-        if (records.get(REPAIRED, found).isEmpty()) {
-            Tables.PENDING_INDEXES.forEach(table -> empty(records, table, _ -> List.of()));
-            empty(records, Tables.PENDING, row -> List.of(Write.put(Tables.RECEIPT, row.key(), row.value())));
-            records.commit(List.of(Write.put(REPAIRED, found, new byte[0])));
+    /** Repairs the store if SQLite or a checksum has shown damage since the last repair. Returns the number of damaged records. */
+    static int ifNeeded(Optional<Store.Damage> damage, Store records) {
+        damage.map(it -> new ByteWriter(Long.BYTES).i64(it.foundAtMillis()).toArray())
+                .filter(found -> records.get(REPAIRED, found).isEmpty())
+                .ifPresent(found -> records.commit(
+                        List.of(CatalogueTables.rebuildWanted(), Write.put(REPAIRED, found, new byte[0]))));
+        if (records.page(CatalogueTables.REBUILD, new byte[0], 1).isEmpty()) {
+            return 0;
         }
-    }
-
-    private static void empty(Store records, String table, Function<Store.Entry, List<Write>> instead) {
-        List<Store.Entry> page;
-        do {
-            page = records.page(table, new byte[0], BATCH_ROWS);
-            List<Write> writes = new ArrayList<>();
-            for (Store.Entry row : page) {
-                writes.add(Write.delete(table, row.key()));
-                writes.addAll(instead.apply(row));
-            }
-            records.commit(writes);
-        } while (page.size() == BATCH_ROWS);
+        LOG.warn("the state layer's store was damaged, so its indexes are being rebuilt");
+        AtomicInteger damaged = new AtomicInteger();
+        CatalogueTables.INDEXES.forEach(table -> records.drain(table, _ -> List.of()));
+        for (String table : CatalogueTables.RECORDS) {
+            records.drain(table, row -> {
+                List<Write> moved = CatalogueTables.unindexed(table, row.key(), row.value());
+                damaged.addAndGet(moved.isEmpty() ? 1 : 0);
+                return moved;
+            });
+        }
+        records.drain(CatalogueTables.REBUILD, _ -> List.of());
+        return damaged.get();
     }
 }

@@ -4,31 +4,39 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.StateCore;
+import org.nonos.mesh.state.catalogue.CatalogueTables;
 import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.service.migration.StateMigrations;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The state layer's folder: {@code state.db} for records, {@code content/} for content, locked against a second node.
  */
 public record StateStorage(DataFolder folder, Store records, ContentStore content) implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(StateStorage.class);
+    private static final int BATCH_ROWS = 1_024;
+    private static final int LOGGED_ROWS = 32_768;
+
     /** Content lies in folders that are named by the first two digits of capsule ids. */
     static final String CONTENT_FOLDERS = "[0-9a-f][0-9a-f]";
 
     /** @throws OperatorError with one sentence when the folder is locked, open to others, or cannot be written */
     public static StateStorage open(Path path) {
-        DataFolder folder = DataFolder.openUnchanged(path);
+        DataFolder folder = DataFolder.open(path);
         try {
             ContentStore content = ContentStore.open(path.resolve("content"));
-            return new StateStorage(folder, folder.store("state.db"), content);
+            return new StateStorage(folder, folder.store("state.db", StateMigrations.STEPS), content);
         } catch (IOException e) {
             folder.close();
             throw DataFolder.unusable("the folder " + path + " cannot be used", e, path);
@@ -44,7 +52,8 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
 
     /** Whether there is content and the records know of no capsule; before the core runs, which may learn of one. */
     public boolean recordsLost() {
-        if (!records.page(Tables.MANIFEST, new byte[0], 1).isEmpty()) {
+        if (Stream.of(CatalogueTables.MANIFESTS, Tables.MANIFEST)
+                .anyMatch(table -> !records.page(table, new byte[0], 1).isEmpty())) {
             return false;
         }
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(contentFolder(), CONTENT_FOLDERS)) {
@@ -61,19 +70,33 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
                 .anyMatch(entry -> Arrays.equals(Arrays.copyOf(entry.key(), id.length), id));
     }
 
+    /** Repairs the indexes if the store was damaged. It must come before the core is made. Returns the number of damaged records. */
+    public int repair() {
+        return IndexRepair.ifNeeded(records.lastDamage(), records);
+    }
+
     /** Gives the core everything back; answers with how many entries were damaged and left out. */
     public int restore(StateCore core) {
-        records.lastDamage().ifPresent(damage -> IndexRepair.after(damage, records));
-        List<String> refused = new ArrayList<>();
+        int refused = 0;
+        long indexed = 0;
         for (String table : Tables.RESTORED) {
-            records.scan(table, (key, value) -> {
-                String reason = core.restore(table, key, value);
-                if (!reason.isEmpty()) {
-                    refused.add(reason);
+            boolean indexes = Tables.UNINDEXED.contains(table);
+            List<Store.Entry> page = records.page(table, new byte[0], BATCH_ROWS);
+            for (; !page.isEmpty(); page = records.page(table, page.getLast().key(), BATCH_ROWS)) {
+                for (Store.Entry row : page) {
+                    refused += core.restore(table, row.key(), row.value()).isEmpty() ? 0 : 1;
                 }
-            });
+                if (indexes) {
+                    records.commit(core.takeRestored());
+                    core.forgetCommitted();
+                    indexed += page.size();
+                    if (indexed % LOGGED_ROWS < page.size()) {
+                        LOG.info("the state layer has verified and indexed {} stored records", indexed);
+                    }
+                }
+            }
         }
-        return refused.size();
+        return refused;
     }
 
     /** The shard hashes of a generation whose chunks were written. */

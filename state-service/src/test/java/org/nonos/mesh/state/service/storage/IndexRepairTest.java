@@ -4,29 +4,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.kit.store.SqliteStore;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.protocol.core.Write;
-import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.catalogue.CatalogueTables;
 
 class IndexRepairTest {
 
-    @Test
-    void afterEachDamageThePendingReceiptsAreIndexedAnewOnce(@TempDir Path folder) {
-        byte[] id = {1};
-        List<Write> pending = List.of(
-                Write.put(Tables.PENDING, id, new byte[] {2}), Write.put(Tables.PENDING_INDEXES.getFirst(), id, id));
-        try (Store store = SqliteStore.open(folder.resolve("state.db"))) {
-            store.commit(pending);
-            IndexRepair.after(new Store.Damage(1, folder), store);
-            assertThat(store.get(Tables.RECEIPT, id)).contains(new byte[] {2});
-            assertThat(pending).allMatch(row -> store.get(row.table(), id).isEmpty());
+    private static final byte[] KEY = {1};
+    private static final Write INDEX_ROW = Write.put(CatalogueTables.INDEXES.getFirst(), KEY, KEY);
 
-            store.commit(pending);
-            IndexRepair.after(new Store.Damage(1, folder), store);
-            assertThat(pending).allMatch(row -> store.get(row.table(), id).isPresent());
+    @Test
+    void theIndexesAreDeletedOnceAfterEachDamage(@TempDir Path folder) {
+        Optional<Store.Damage> damage = Optional.of(new Store.Damage(1, folder));
+        try (Store store = SqliteStore.open(folder.resolve("state.db"))) {
+            store.commit(List.of(INDEX_ROW, Write.put(CatalogueTables.RECEIPTS, KEY, new byte[9])));
+
+            assertThat(IndexRepair.ifNeeded(damage, store))
+                    .as("records with a wrong checksum")
+                    .isOne();
+            assertThat(store.get(INDEX_ROW.table(), KEY)).isEmpty();
+
+            store.commit(List.of(INDEX_ROW));
+            assertThat(IndexRepair.ifNeeded(damage, store)).isZero();
+            assertThat(store.get(INDEX_ROW.table(), KEY)).isPresent();
+
+            store.commit(List.of(CatalogueTables.rebuildWanted()));
+            assertThat(IndexRepair.ifNeeded(Optional.empty(), store)).isZero();
+            assertThat(store.get(INDEX_ROW.table(), KEY)).isEmpty();
         }
     }
 }

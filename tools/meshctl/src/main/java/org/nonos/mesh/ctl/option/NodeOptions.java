@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.NoContent;
+import org.nonos.mesh.admin.Page;
 import org.nonos.mesh.admin.PagedList;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -40,6 +41,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 
 /** What every command that talks to a node shares. */
 public final class NodeOptions {
@@ -254,12 +256,32 @@ public final class NodeOptions {
             printAll(out, list.pages(client::exchange));
             return;
         }
-        client.list(list).forEach(item -> table.row(row.apply(item)));
+        client.list(list).forEach(item -> table.row(row.apply(item)).printIfLong(out));
         if (table.isEmpty() && !none.isEmpty()) {
             out.println(none);
         } else {
             table.print(out, "");
         }
+    }
+
+    /** Shows the first items of a list, as a table or as one page of JSON. */
+    public <T> void showFirst(
+            PrintStream out, NodeClient client, PagedList<T> list, int count, Table table, Function<T, String[]> row) {
+        ArrayNode items = Pretty.MAPPER.createArrayNode();
+        Answer<Page<T>> page;
+        String cursor = "";
+        int left = count;
+        do {
+            page = client.exchange(list.page(Math.min(left, PagedList.MAX_LIMIT), cursor));
+            if (json) {
+                page.json().path("items").forEach(items::add);
+            } else {
+                page.value().items().forEach(item -> table.row(row.apply(item)).printIfLong(out));
+            }
+            left -= page.value().items().size();
+            cursor = page.value().nextCursor();
+        } while (left > 0 && cursor != null);
+        show(out, page.json().asObject().deepCopy().set("items", items), () -> table.print(out, ""));
     }
 
     /** Page by page, since a hundred thousand receipts need more memory than this process should take. */

@@ -4,7 +4,7 @@ import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
-import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.catalogue.CatalogueTables;
 
 /** A fault that the simulator must find: what a layer would do that has a mistake in it. */
 enum PlantedFault {
@@ -34,7 +34,7 @@ enum PlantedFault {
         }
         return (input, clocks, out) -> core.step(input, clocks, effect -> {
             boolean forgotten = effect instanceof Durable durable
-                    && durable.writes().stream().anyMatch(write -> write.table().equals(Tables.MANIFEST));
+                    && durable.writes().stream().anyMatch(write -> write.table().equals(CatalogueTables.MANIFESTS));
             if (!forgotten) {
                 out.add(effect);
             }

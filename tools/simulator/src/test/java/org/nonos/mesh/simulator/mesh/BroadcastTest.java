@@ -15,7 +15,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateInput;
-import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.catalogue.CatalogueTables;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
 import org.nonos.mesh.trust.fee.FeeInput;
 
@@ -90,8 +90,9 @@ class BroadcastTest {
             mesh.time.passMillis(30_000);
 
             assertThat(mesh.population.all())
-                    .map(node ->
-                            node.disk(Layer.STATE).rows(List.of(Tables.HOLDER)).size())
+                    .map(node -> node.disk(Layer.STATE)
+                            .rows(List.of(CatalogueTables.HOLDERS))
+                            .size())
                     .containsOnly(2_000);
         });
     }

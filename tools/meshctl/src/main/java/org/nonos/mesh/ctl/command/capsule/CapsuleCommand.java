@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.PagedList;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.capsule.FetchOptions;
@@ -18,6 +19,7 @@ import org.nonos.mesh.ctl.file.Target;
 import org.nonos.mesh.ctl.option.FareOptions;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
+import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
@@ -56,6 +58,8 @@ public final class CapsuleCommand {
                     "Lists the capsules that this node knows, with the date on which it published or first heard of each.")
     static final class List implements Callable<Integer> {
 
+        private static final int MAX_LIMIT = 10_000;
+
         @Mixin
         NodeOptions node = new NodeOptions();
 
@@ -65,15 +69,61 @@ public final class CapsuleCommand {
                         "List the patches between releases instead. NAME gives the base of each, and VERSION its target.")
         boolean patches;
 
+        @Option(
+                names = "--publisher",
+                paramLabel = "NODE",
+                description = "List only this node's capsules, the newest first.")
+        @Nullable
+        String publisher;
+
+        @Option(
+                names = "--name",
+                paramLabel = "NAME",
+                description = "List only capsules of exactly this name, the newest first.")
+        @Nullable
+        String name;
+
+        @Option(names = "--held", description = "List only the capsules that this node holds.")
+        boolean held;
+
+        @Option(names = "--newest", description = "List the newest capsules first, instead of ordering them by id.")
+        boolean newest;
+
+        @Option(names = "--limit", paramLabel = "COUNT", description = "List at most this many capsules, 1 to 10000.")
+        @Nullable
+        Integer limit;
+
         @Override
         public Integer call() {
+            if (patches && (publisher != null || name != null || held || newest)) {
+                throw new CtlFailure(
+                        ExitCode.USAGE, "--patches cannot be combined with --publisher, --name, --held or --newest");
+            }
+            if (limit != null && (limit < 1 || limit > MAX_LIMIT)) {
+                throw new CtlFailure(
+                        ExitCode.USAGE, "--limit must be 1 to " + MAX_LIMIT + "; leave it out to list all capsules");
+            }
+            if (name != null && name.isEmpty()) {
+                throw new CtlFailure(ExitCode.USAGE, "--name is empty; leave it out to list capsules of every name");
+            }
             try (NodeClient client = node.connect()) {
                 Table capsules = new Table(
                         "CAPSULE", "NAME", "VERSION", "DATE", "SIZE", "HERE", "HOLDERS", "OWNERS", "VISIBILITY");
-                node.showAll(
-                        System.out, client, patches ? CapsuleApi.patches() : CapsuleApi.list(), capsules, List::row);
+                if (limit == null) {
+                    node.showAll(System.out, client, chosen(client), capsules, List::row);
+                } else {
+                    node.showFirst(System.out, client, chosen(client), limit, capsules, List::row);
+                }
             }
             return ExitCode.OK;
+        }
+
+        private PagedList<CapsuleJson> chosen(NodeClient client) {
+            PagedList<CapsuleJson> list = patches ? CapsuleApi.patches() : CapsuleApi.list();
+            list = publisher == null ? list : list.where("publisher", new NodeNames(client).address(publisher));
+            list = name == null ? list : list.where("name", name);
+            list = held ? list.where("held", "true") : list;
+            return newest ? list.where("order", "newest") : list;
         }
 
         private static String[] row(CapsuleJson capsule) {

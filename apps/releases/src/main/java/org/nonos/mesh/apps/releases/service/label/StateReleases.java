@@ -18,7 +18,6 @@ import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.capsule.zip.ZipIndex;
 import org.nonos.mesh.capsule.zip.ZipLimits;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
-import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.call.SmallCapsules;
 import org.nonos.mesh.local.patch.HeldPatchView;
 import org.nonos.mesh.local.patch.PatchCostView;
@@ -28,6 +27,7 @@ import org.nonos.mesh.local.patch.PatchesGrpc;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
+import org.nonos.mesh.local.state.CapsulesRequest;
 import org.nonos.mesh.local.state.GrantRequest;
 import org.nonos.mesh.local.state.HintRequest;
 import org.nonos.mesh.local.state.PublishHeader;
@@ -156,8 +156,13 @@ public final class StateReleases implements ReleaseStore {
 
     @Override
     public List<Bytes32> matching(ShortId id) {
-        return StateCopies.await(
-                        layers.state(StateGrpc.StateStub::capsules, Params.page(2, id.cursor()), LayerCalls.PATIENT))
+        return StateCopies.await(layers.state(
+                        StateGrpc.StateStub::capsules,
+                        CapsulesRequest.newBuilder()
+                                .setLimit(2)
+                                .setCursor(id.cursor())
+                                .build(),
+                        LayerCalls.PATIENT))
                 .getCapsulesList()
                 .stream()
                 .map(it -> Bytes32.of(it.getCapsuleId().toByteArray()))

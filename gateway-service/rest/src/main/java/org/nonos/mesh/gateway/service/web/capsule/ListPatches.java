@@ -7,6 +7,7 @@ import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.local.patch.PatchesGrpc;
+import org.nonos.mesh.local.state.PageRequest;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
@@ -18,7 +19,9 @@ record ListPatches(LayerCalls layers, ProofPolicy proofs) {
     @GetMapping("/patches")
     Mono<Page<CapsuleJson>> listPatches(
             @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
-        return layers.patches(PatchesGrpc.PatchesStub::known, Params.page(limit, cursor), LayerCalls.PATIENT)
-                .map(answer -> ListCapsules.page(answer, limit, proofs));
+        PageRequest request =
+                Params.page(limit, cursor).toBuilder().setLimit(limit).build();
+        return layers.patches(PatchesGrpc.PatchesStub::known, request, LayerCalls.PATIENT)
+                .map(answer -> ListCapsules.page(answer, proofs));
     }
 }
