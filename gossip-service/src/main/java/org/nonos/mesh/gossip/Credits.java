@@ -54,12 +54,19 @@ final class Credits {
         }
         trust.provedItself(source.id, now);
         receiptsBrought.merge(source.id, 1, Integer::sum);
-        receiptsProved.merge(prover.orElse(source.id), 1, Integer::sum);
+        if (counts(source, now)) {
+            receiptsProved.merge(prover.orElse(source.id), 1, Integer::sum);
+        }
         if (now >= nextReceiptsMillis || receiptsProved.size() >= MAX_PROVERS) {
             settleReceipts(now, out);
         } else {
             receiptsDue.setBy(nextReceiptsMillis);
         }
+    }
+
+    /** Good proofs outweigh lies, so the bounded fast lane must not let a stranger collect them faster than its tier allows. */
+    private boolean counts(PeerState source, long now) {
+        return trust.isFast(source.id) || source.creditPacer.take(now, Pacer.Rate.ofSource(trust.tier(source.id)));
     }
 
     private void settleReceipts(long now, Effects<GossipEffect> out) {

@@ -73,6 +73,7 @@ final class PeerState {
     final Pacer helloPacer = new Pacer();
     final Pacer announcePacer = new Pacer();
     final Pacer pullPacer = new Pacer();
+    final Pacer creditPacer = new Pacer();
 
     int pendingCount;
     int pendingSlowProofs;

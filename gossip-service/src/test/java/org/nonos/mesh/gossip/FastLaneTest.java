@@ -74,6 +74,24 @@ class FastLaneTest {
     }
 
     @Test
+    void theLaneLetsNoStrangerCollectGoodProofsFasterThanItsTierAllows() {
+        Node peer = proven();
+        for (int second = 0; second < 20; second++) {
+            push(peer, 40, _ -> receipt(NAMELESS));
+            network.run(1_000);
+        }
+        network.run(1_000);
+
+        Pacer.Rate tier = Pacer.Rate.ofSource(TIER);
+        assertThat(near.delivered).hasSizeGreaterThan(800);
+        assertThat(near.observations.stream()
+                        .filter(it -> it.reason().equals("verified-receipt"))
+                        .mapToLong(GossipEffect.Observe::positive)
+                        .sum())
+                .isBetween(19 * tier.perSecond(), 21 * tier.perSecond() + tier.burst());
+    }
+
+    @Test
     void aTierWorseThanAStrangersClosesTheLane() {
         Node peer = proven();
         near.tell(new GossipInput.Tier(peer.id, TIER + 1));
