@@ -3,6 +3,7 @@ package org.nonos.mesh.trust;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
@@ -15,9 +16,7 @@ public record PeerReport(NodeId subject, String reason) {
     static final int MAX_REASON_BYTES = 200;
 
     public static Decoded<PeerReport> check(NodeId subject, String reason) {
-        return reason.isBlank()
-                        || reason.getBytes(UTF_8).length > MAX_REASON_BYTES
-                        || reason.chars().anyMatch(Character::isISOControl)
+        return reason.isBlank() || reason.getBytes(UTF_8).length > MAX_REASON_BYTES || !TypedText.isPlainLine(reason)
                 ? Decoded.refused(
                         "bad-reason",
                         "A report needs a reason of one line, with at most " + MAX_REASON_BYTES + " bytes.")

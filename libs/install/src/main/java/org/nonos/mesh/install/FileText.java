@@ -8,23 +8,20 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.platform.SystemPermissions;
 import org.nonos.mesh.platform.name.Substitute;
 import org.nonos.mesh.protocol.text.Plurals;
+import org.nonos.mesh.protocol.text.TypedText;
 
 /** Describes files and their failures for a terminal or a log. */
 public final class FileText {
-    /** With these a stranger's text could break its row, or turn what stands beside it around. */
-    private static final Pattern LAYOUT =
-            Pattern.compile("[\\p{Cc}\\x{061c}\\x{200e}\\x{200f}\\x{2028}-\\x{202e}\\x{2066}-\\x{2069}]");
 
     private FileText() {}
 
     /** Makes a text that another node has written fit for a terminal. */
     public static String plain(CharSequence text) {
-        return LAYOUT.matcher(text).replaceAll("?").strip();
+        return TypedText.LAYOUT.matcher(text).replaceAll("?").strip();
     }
 
     static String files(int count) {

@@ -28,7 +28,17 @@ public final class TypedText {
     private static final Pattern HYPHEN = Pattern.compile("[\\x{2010}\\x{2011}]");
     private static final Pattern LIGATURE = Pattern.compile("[\\x{fb00}-\\x{fb06}]");
 
+    /** With these a text could break its row, or turn what stands beside it around. */
+    public static final Pattern LAYOUT =
+            Pattern.compile("[\\p{Cc}\\x{061c}\\x{200e}\\x{200f}\\x{2028}-\\x{202e}\\x{2066}-\\x{2069}]");
+
     private TypedText() {}
+
+    /** Returns whether a free text can be shown as it is: it is well-formed Unicode, and has none of the {@link #LAYOUT} characters. */
+    public static boolean isPlainLine(String text) {
+        return !LAYOUT.matcher(text).find()
+                && text.codePoints().noneMatch(c -> Character.getType(c) == Character.SURROGATE);
+    }
 
     /**
      * Returns the one spelling of a name that identifies something, so that names which look the same are equal. Every kind of space

@@ -11,6 +11,7 @@ import org.nonos.mesh.admin.event.NewOperatorEventJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.event.OperatorEventService;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
+import org.nonos.mesh.protocol.text.TypedText;
 
 /** Checks that an event can carry what an operator wants to send. */
 final class OperatorEventChecks {
@@ -54,9 +55,9 @@ final class OperatorEventChecks {
         if (given == null) {
             throw refused(what + " is missing.");
         }
-        if (given.codePoints()
-                .anyMatch(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE)) {
-            throw refused(what + " must be one line of printable characters.");
+        if (!TypedText.isPlainLine(given)) {
+            throw refused(what
+                    + " must be one line of printable characters, without marks that change the direction of text.");
         }
         int bytes = given.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > maxBytes) {
