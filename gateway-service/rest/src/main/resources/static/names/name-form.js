@@ -13,7 +13,7 @@ export function NameForm({ link }) {
     /** @param {boolean} replace */
     const put = replace => send('PUT', `names/${encodeURIComponent(name)}?replace=${replace}`, { target: link ?? target });
     await put(false).catch(async error => {
-      if (!(error instanceof ApiError && error.code === 'conflict')) throw error;
+      if (!(error instanceof ApiError && error.code === 'name-taken')) throw error;
       // The name of an own zone cannot be replaced.
       const used = (await list('names')).items.find(each => each.name === name.toLowerCase());
       if (!used) throw error;

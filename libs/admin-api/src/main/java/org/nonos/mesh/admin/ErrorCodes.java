@@ -285,6 +285,57 @@ public final class ErrorCodes {
     /** 409: the call's own description says what this means; or a layer cannot do it in its current state. */
     public static final String CONFLICT = "conflict";
 
+    /** 409: something else has that name. */
+    public static final String NAME_TAKEN = "name-taken";
+
+    /** 409: a follow, a label, a fetch or another command uses it just now. */
+    public static final String IN_USE = "in-use";
+
+    /** 409: somebody has cancelled the request. */
+    public static final String CANCELLED = "cancelled";
+
+    /** 409: only a change of the node's settings or of its start allows this. */
+    public static final String NEEDS_SETTING = "needs-setting";
+
+    /** 409: this node does not own the zone, or lacks its root key. */
+    public static final String NOT_OWN_ZONE = "not-own-zone";
+
+    /** 409: the zone or label has a version that the request did not expect. */
+    public static final String VERSION_CHANGED = "version-changed";
+
+    /** 409: no mirror offers what the request needs. */
+    public static final String NO_SUITABLE_MIRROR = "no-suitable-mirror";
+
+    /** 409: this node's copy of the files is damaged or gone. */
+    public static final String COPY_DAMAGED = "copy-damaged";
+
+    /** 409: a publish token cannot make this undo. */
+    public static final String UNDO_NOT_ALLOWED = "undo-not-allowed";
+
+    /** 409: the rollout that is to be promoted has failed or has not completed. */
+    public static final String ROLLOUT_INCOMPLETE = "rollout-incomplete";
+
+    /** 409: the update would remove all or nearly all of the zone. */
+    public static final String SHARE_SHRUNK = "share-shrunk";
+
+    /** 409: the follow cannot go on just now; this also appears as its problemCode. */
+    public static final String FOLLOW_BLOCKED = "follow-blocked";
+
+    /** 409: the invitation has another post-quantum key than the pinned one. */
+    public static final String KEY_MISMATCH = "key-mismatch";
+
+    /** 409: the call or one of its options does not apply to this zone, read or capsule. */
+    public static final String NOT_APPLICABLE = "not-applicable";
+
+    /** 409: the manifest, the required proofs and the content do not fit together. */
+    public static final String CAPSULE_INVALID = "capsule-invalid";
+
+    /** 409: the fetch that was to supply the bytes has failed. */
+    public static final String FETCH_FAILED = "fetch-failed";
+
+    /** 409: this node no longer has the ring or key of the receipt. */
+    public static final String RING_MISSING = "ring-missing";
+
     /** 507: the disk or a quota is full. */
     public static final String RESOURCE_EXHAUSTED = "resource-exhausted";
 

@@ -38,7 +38,7 @@ record PinningInvitations(HybridIdentity identity, PinStore store, Links links, 
         Optional<Link> unchecked = links.find(inviter).filter(_ -> isNew);
         if (!store.table().pin(inviter, invitation.keyHash().get(), PinTable.Source.INVITATION)) {
             throw CallFailure.conflict(
-                    ErrorCodes.CONFLICT,
+                    ErrorCodes.KEY_MISMATCH,
                     "The invitation contains a post-quantum key that differs from the one pinned for its"
                             + " node, so one of them is forged. If you trust the invitation, run: mesh peers unpin "
                             + inviter.onionAddress().text());

@@ -36,6 +36,12 @@ public record LayerRefusal(String code, String sentence, int retryAfterSeconds) 
     public static final String NOT_OWN_CAPSULE = "not-own-capsule";
     public static final String RECEIPT_INVALID = "receipt-invalid";
     public static final String CANNOT_PROVE = "cannot-prove";
+    public static final String IN_USE = "in-use";
+    public static final String CAPSULE_INVALID = "capsule-invalid";
+    public static final String FETCH_FAILED = "fetch-failed";
+    public static final String RING_MISSING = "ring-missing";
+    public static final String NOT_APPLICABLE = "not-applicable";
+    public static final String NEEDS_SETTING = "needs-setting";
 
     private static final Metadata.Key<String> RETRY_AFTER =
             Metadata.Key.of("mesh-retry-after", Metadata.ASCII_STRING_MARSHALLER);

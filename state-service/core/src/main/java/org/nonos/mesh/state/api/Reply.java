@@ -15,8 +15,10 @@ public sealed interface Reply<A> {
     /** Kinds of refusal, as callers tell them apart. */
     enum Why {
         NOT_FOUND,
-        /** The request cannot be carried out as things stand, for a reason that has no kind of its own. */
-        BAD_REQUEST,
+        ALREADY_HELD,
+        IN_USE,
+        INVALID_CAPSULE,
+        FETCH_FAILED,
         /** The request contradicts itself. */
         INVALID,
         /** A table is full, and stays so until something is removed. */

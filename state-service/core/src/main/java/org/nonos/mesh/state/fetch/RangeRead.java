@@ -57,7 +57,7 @@ final class RangeRead {
             answer(Reply.given(chunks), out);
             transfer.stored(List.of(next++), nowMillis, out);
         } else if (transfer.state() == TransferState.FAILED) {
-            answer(Reply.refused(Reply.Why.BAD_REQUEST, transfer.failure()), out);
+            answer(Reply.refused(Reply.Why.FETCH_FAILED, transfer.failure()), out);
         }
     }
 

@@ -82,7 +82,7 @@ public final class Transfers {
             return Reply.refused(Why.NOT_FOUND, parts.catalogue().whyUnknown(capsuleId));
         }
         if (parts.catalogue().holds(capsuleId)) {
-            return Reply.refused(Why.BAD_REQUEST, "This node holds the capsule already.");
+            return Reply.refused(Why.ALREADY_HELD, "This node holds the capsule already.");
         }
         Manifest manifest = stored.manifest();
         if (parts.catalogue().isWithdrawn(manifest)) {

@@ -84,7 +84,7 @@ public record BindingChecks(Catalogue catalogue, Transfers transfers, Retention 
         if (known == null || !refused.test(known.manifest())) {
             return false;
         }
-        out.add(new StateEffect.Answer<>(ask, Reply.refused(Reply.Why.BAD_REQUEST, sentence)));
+        out.add(new StateEffect.Answer<>(ask, Reply.refused(Reply.Why.INVALID_CAPSULE, sentence)));
         return true;
     }
 }

@@ -29,7 +29,7 @@ public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transf
         Reply<CapsuleInfo> reply = switch (Manifest.decode(expected.manifest())) {
             case Decoded.Ok<Manifest>(Manifest manifest) -> learn(manifest, expected.receipts(), out);
             case Decoded.Refused<Manifest>(String _, String detail) ->
-                Reply.refused(Reply.Why.BAD_REQUEST, "Its manifest is not usable: " + detail + ".");
+                Reply.refused(Reply.Why.INVALID_CAPSULE, "Its manifest is not usable: " + detail + ".");
         };
         out.add(new StateEffect.Answer<>(expected.ask(), reply));
     }
@@ -59,7 +59,7 @@ public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transf
         }
         return catalogue.isProven(manifest)
                 ? questions.capsule(id)
-                : Reply.refused(Reply.Why.BAD_REQUEST, "Its manifest requires proofs that did not come with it.");
+                : Reply.refused(Reply.Why.INVALID_CAPSULE, "Its manifest requires proofs that did not come with it.");
     }
 
     public void take(StateInput.Import imported, long nowMillis, Effects<StateEffect> out) {
@@ -71,7 +71,7 @@ public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transf
             if (catalogue.proofs().isUnchecked(manifest)) {
                 out.add(new StateEffect.DeleteContent(id));
                 out.add(new StateEffect.Answer<>(
-                        imported.ask(), Reply.refused(Reply.Why.BAD_REQUEST, BindingChecks.DIFFERS)));
+                        imported.ask(), Reply.refused(Reply.Why.INVALID_CAPSULE, BindingChecks.DIFFERS)));
                 return;
             }
             List<Write> writes = new ArrayList<>();

@@ -69,7 +69,7 @@ final class Ownership {
         Claim claim = new Claim(input.owner(), input.needed(), input.spare(), input.listed());
         if (!ClaimTable.isOwnerName(claim.owner())) {
             return Reply.refused(
-                    Reply.Why.BAD_REQUEST,
+                    Reply.Why.INVALID,
                     "An owner's name must begin with follow: or label:, and have at most " + ClaimTable.MAX_OWNER_BYTES
                             + " printable bytes.");
         }

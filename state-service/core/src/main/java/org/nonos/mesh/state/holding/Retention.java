@@ -208,11 +208,10 @@ public final class Retention {
         }
         Optional<String> objection = ownership.objection(id, force);
         if (objection.isPresent()) {
-            return Reply.refused(Reply.Why.BAD_REQUEST, objection.get());
+            return Reply.refused(Reply.Why.IN_USE, objection.get());
         }
         if (catalogue.isInUse(id)) {
-            return Reply.refused(
-                    Reply.Why.BAD_REQUEST, "The capsule is being fetched or checked; cancel that, or wait.");
+            return Reply.refused(Reply.Why.IN_USE, "The capsule is being fetched or checked; cancel that, or wait.");
         }
         delete(id, "capsule-removed", out);
         return Reply.given(id);

@@ -105,7 +105,7 @@ class RangeReadTest {
 
         assertThat(reader.readRange(1))
                 .isEqualTo(Reply.refused(
-                        Reply.Why.BAD_REQUEST,
+                        Reply.Why.FETCH_FAILED,
                         "The capsule could not be fetched: no circuit to the destination. Try again later."));
     }
 

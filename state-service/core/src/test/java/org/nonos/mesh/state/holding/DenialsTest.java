@@ -146,6 +146,6 @@ class DenialsTest {
         mesh.run(1_000);
         deny(reader, true);
 
-        assertThat(reader.readRange(1)).isEqualTo(Reply.refused(Reply.Why.BAD_REQUEST, DenyList.SENTENCE));
+        assertThat(reader.readRange(1)).isEqualTo(Reply.refused(Reply.Why.FETCH_FAILED, DenyList.SENTENCE));
     }
 }

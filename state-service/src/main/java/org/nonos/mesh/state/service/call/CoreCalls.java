@@ -49,7 +49,10 @@ public final class CoreCalls {
     private static StatusRuntimeException refusal(Reply.Why why, String sentence) {
         return switch (why) {
             case NOT_FOUND -> Status.NOT_FOUND.withDescription(sentence).asRuntimeException();
-            case BAD_REQUEST ->
+            case IN_USE -> LayerRefusal.conflict(LayerRefusal.IN_USE, sentence);
+            case INVALID_CAPSULE -> LayerRefusal.conflict(LayerRefusal.CAPSULE_INVALID, sentence);
+            case FETCH_FAILED -> LayerRefusal.conflict(LayerRefusal.FETCH_FAILED, sentence);
+            case ALREADY_HELD ->
                 Status.FAILED_PRECONDITION.withDescription(sentence).asRuntimeException();
             case INVALID -> Status.INVALID_ARGUMENT.withDescription(sentence).asRuntimeException();
             case DENIED -> Status.PERMISSION_DENIED.withDescription(sentence).asRuntimeException();

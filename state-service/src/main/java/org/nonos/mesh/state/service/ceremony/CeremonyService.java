@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.groth16.Groth16Properties;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.ceremony.Workers;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -184,9 +185,9 @@ public final class CeremonyService implements AutoCloseable {
 
     private void requireEnabled() {
         if (!enabled) {
-            throw Status.FAILED_PRECONDITION
-                    .withDescription("This node takes part in no ceremonies; set mesh.proof.groth16.enabled to true.")
-                    .asRuntimeException();
+            throw LayerRefusal.conflict(
+                    LayerRefusal.NEEDS_SETTING,
+                    "This node takes part in no ceremonies; set mesh.proof.groth16.enabled to true.");
         }
     }
 

@@ -207,9 +207,9 @@ public final class Publisher implements AutoCloseable {
                     "Only the node that has published a capsule can withdraw it. To refuse the capsule on this node, use mesh deny.");
         }
         if (PatchName.isPatch(target) || WithdrawalName.of(target.description()).isPresent()) {
-            throw Status.FAILED_PRECONDITION
-                    .withDescription("A patch is withdrawn with its release, and a withdrawal cannot be taken back.")
-                    .asRuntimeException();
+            throw LayerRefusal.conflict(
+                    LayerRefusal.NOT_APPLICABLE,
+                    "A patch is withdrawn with its release, and a withdrawal cannot be taken back.");
         }
         if (capsule.withdrawn()) {
             return;

@@ -6,6 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.kit.trace.TraceContext;
 import org.nonos.mesh.local.state.ContentPart;
@@ -62,9 +63,8 @@ final class ContentCall implements Runnable {
             long available = (fetches ? layout.length() : capsule.readableBytes()) - request.getOffset();
             long bytes = all ? available : Math.min(available, request.getMaxBytes());
             if (request.getOffset() < 0 || bytes <= 0 || all && !capsule.held() && !fetches) {
-                throw Status.FAILED_PRECONDITION
-                        .withDescription("This node does not hold the capsule; fetch it first.")
-                        .asRuntimeException();
+                throw LayerRefusal.conflict(
+                        LayerRefusal.CAPSULE_NOT_HELD, "This node does not hold the capsule; fetch it first.");
             }
             stream(layout, request.getOffset() + bytes, fetches, lease);
         } catch (StatusRuntimeException e) {

@@ -137,7 +137,7 @@ final class FolderFollow extends LabelFollow {
                 case WriterRequest.Checked(long asked, Optional<String> problem) -> {
                     unhealthy = problem.map(it -> new Fault(
                             runningCapsule(),
-                            new RolloutFailure(RolloutFailure.Kind.BLOCKED, ErrorCodes.CONFLICT, it)));
+                            new RolloutFailure(RolloutFailure.Kind.BLOCKED, ErrorCodes.FOLLOW_BLOCKED, it)));
                     requests.answer(asked);
                 }
                 case WriterRequest.Warn(Optional<String> sentence) -> warning = sentence;

@@ -111,7 +111,7 @@ public final class FolderTable {
         closeSilentSessions();
         if (sessions.size() >= MAX_SESSIONS) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+                    ZoneFailure.Reason.LIMIT_REACHED,
                     "This node has follows for " + MAX_SESSIONS
                             + " folders already; remove those that have ended with mesh capsule stop.");
         }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.releases.signal.SignalInbox;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
@@ -227,7 +228,7 @@ public final class FollowTable {
         Optional<FollowLoops<NodeFollow>> before = Optional.ofNullable(follows.get(asked.name()));
         if (before.isEmpty() && follows.size() >= MAX_FOLLOWS) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+                    ZoneFailure.Reason.LIMIT_REACHED,
                     "This node has reached its limit of " + MAX_FOLLOWS + " follows; stop one with mesh capsule stop.");
         }
         before.ifPresent(FollowLoops::close);
@@ -359,7 +360,7 @@ public final class FollowTable {
 
     private void requireAwake() {
         if (dormant) {
-            throw new ZoneFailure(ZoneFailure.Reason.CONFLICT, DORMANT);
+            throw ZoneFailure.conflict(ErrorCodes.NEEDS_SETTING, DORMANT);
         }
     }
 

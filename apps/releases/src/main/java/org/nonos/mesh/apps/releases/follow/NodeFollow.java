@@ -75,7 +75,7 @@ final class NodeFollow extends LabelFollow {
     @Override
     void requireConfirmed(Bytes32 capsule) {
         if (hold().isPresent() && !runningCapsule().equals(Optional.of(capsule))) {
-            throw new RolloutFailure(RolloutFailure.Kind.BLOCKED, ErrorCodes.CONFLICT, hold().orElseThrow());
+            throw new RolloutFailure(RolloutFailure.Kind.BLOCKED, ErrorCodes.FOLLOW_BLOCKED, hold().orElseThrow());
         }
     }
 

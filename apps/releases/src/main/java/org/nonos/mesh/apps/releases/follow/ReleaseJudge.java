@@ -251,7 +251,9 @@ final class ReleaseJudge implements ApprovalGate.Host {
         try {
             if (!change.getAsBoolean()) {
                 throw new RolloutFailure(
-                        RolloutFailure.Kind.TRANSIENT, ErrorCodes.CONFLICT, "The follow is starting or has ended.");
+                        RolloutFailure.Kind.TRANSIENT,
+                        ErrorCodes.FOLLOW_BLOCKED,
+                        "The follow is starting or has ended.");
             }
         } catch (ZoneFailure e) {
             throw new RolloutFailure(RolloutFailure.Kind.TRANSIENT, ErrorCodes.RESOURCE_EXHAUSTED, e.sentence());

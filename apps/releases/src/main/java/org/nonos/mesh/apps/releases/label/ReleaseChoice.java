@@ -2,6 +2,7 @@ package org.nonos.mesh.apps.releases.label;
 
 import java.util.List;
 import java.util.Optional;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.text.TypedId;
@@ -35,8 +36,8 @@ public final class ReleaseChoice {
         }
         Revision previous = history.previous().orElseThrow(() -> lacks(history, "earlier release"));
         if (history.mayHaveGapAfter(previous.number())) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.VERSION_CHANGED,
                     "This node did not record the last move of "
                             + history.name().text()
                             + ", for example because it was restored from a backup, so releases may be missing after revision "

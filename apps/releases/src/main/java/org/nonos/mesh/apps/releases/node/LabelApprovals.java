@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.approval.ApprovalRefusal;
 import org.nonos.mesh.approval.Approvals;
 import org.nonos.mesh.approval.Armor;
@@ -200,8 +201,8 @@ public final class LabelApprovals {
     private Carried publish(OwnLabels.Locked label, Approvals approvals, boolean isPrivate) {
         if (underCompanionsLabel(label).filter(it -> !mayBeCompanion(it)).isPresent()) {
             LabelName taken = companionOf(label.history().name());
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.NAME_TAKEN,
                     "The approvals need the label " + taken.text()
                             + ", which names another capsule. Remove that label with mesh zone unset "
                             + taken.zone().text() + " " + taken.label().text() + ", and try again.");

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.releases.label.HistoryTable;
 import org.nonos.mesh.apps.releases.label.LabelHistory;
 import org.nonos.mesh.apps.releases.label.ReleaseStore;
@@ -55,8 +56,8 @@ final class OwnLabels {
         String zone = typed.zone().text();
         if (roles.names().find(typed.zone()).isPresent()
                 && roles.owned().latest(roles.typed().zone(zone)).isEmpty()) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.NOT_OWN_ZONE,
                     zone
                             + " is your name for a zone that this node does not own. Use its owner's node, or choose another name.");
         }

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.apps.releases.label.FailedReleases;
 import org.nonos.mesh.apps.releases.label.HistoryTable;
@@ -336,8 +337,8 @@ public final class ReleaseService {
             LabelHistory history = requireReleases(label);
             boolean named = revision.isPresent() || id.isPresent();
             if (options.token().isPresent() && named) {
-                throw new ZoneFailure(
-                        ZoneFailure.Reason.CONFLICT,
+                throw ZoneFailure.conflict(
+                        ErrorCodes.UNDO_NOT_ALLOWED,
                         "A publish token can go back only to the previous release or to the last good one. Leave the target out.");
             }
             Optional<Bytes32> unrecorded =
@@ -387,8 +388,8 @@ public final class ReleaseService {
                 .filter(it -> it.cause() == Revision.Cause.PUBLISH)
                 .map(Revision::token);
         if (options.token().isPresent() && !options.token().equals(publisher)) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.UNDO_NOT_ALLOWED,
                     history.name().text()
                             + " was not moved, because a publish token can undo only a release that it has published, and only while the label names that release.");
         }
@@ -404,8 +405,8 @@ public final class ReleaseService {
         Revision source = origin.current().orElseThrow(() -> noRelease(from));
         new ReleaseGuards(store, origin, options).requireExpected(to);
         if (ifComplete && source.outcome() != Revision.Outcome.COMPLETE) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.ROLLOUT_INCOMPLETE,
                     to.text() + " was not moved, because the rollout of " + from.text()
                             + (source.outcome().hasFailed() ? " has failed" : " has not completed")
                             + "; mesh rollout status " + from.text() + " shows its servers.");
@@ -505,8 +506,7 @@ public final class ReleaseService {
 
     private void requireWanted(Planned planned, MoveOptions options) {
         if (options.cancelled().getAsBoolean()) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT, "The request was cancelled, so the label was not moved.");
+            throw ZoneFailure.conflict(ErrorCodes.CANCELLED, "The request was cancelled, so the label was not moved.");
         }
         LabelHistory now = table.of(planned.history().name());
         if (now.ticket() > planned.history().ticket()

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.approval.Companion;
 import org.nonos.mesh.apps.releases.report.AcceptedNodes;
 import org.nonos.mesh.apps.releases.report.ReportReader;
@@ -190,8 +191,8 @@ public record ReportService(NodeRoles roles, ReportSender sender, ReportReader r
                             + "; mesh rollout status lists them.");
         }
         if (found.size() > 1) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.NAME_TAKEN,
                     "Several servers report under that name; give the id that mesh rollout status shows.");
         }
         return found.getFirst();

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.message.Fields;
 import org.nonos.mesh.apps.sharing.zone.report.ReportStore;
@@ -60,8 +61,8 @@ public final class AcceptedNodes {
                 .filter(it -> !removed.contains(it))
                 .toList();
         if (nodes.isEmpty()) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.NOT_APPLICABLE,
                     "The list would be empty. Add another node first, or let all holders of the link count with --anybody.");
         }
         return put(target, nodes);

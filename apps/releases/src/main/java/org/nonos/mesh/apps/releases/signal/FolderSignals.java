@@ -45,7 +45,7 @@ public final class FolderSignals {
         List<Watched> zones = zonesOf(resolver.start(typed)).toList();
         if (!waits.tryAcquire()) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+                    ZoneFailure.Reason.LIMIT_REACHED,
                     MAX_WAITS + " commands already wait for signals on this node; stop some of them.");
         }
         try {

@@ -1,5 +1,6 @@
 package org.nonos.mesh.apps.sharing.zone;
 
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.ZoneRefusal;
 
@@ -39,10 +40,25 @@ public final class ZoneFailure extends RuntimeException {
     }
 
     private final Reason reason;
+    private final String conflictCode;
 
     public ZoneFailure(Reason reason, String sentence) {
+        this(reason, ErrorCodes.CONFLICT, sentence);
+    }
+
+    private ZoneFailure(Reason reason, String conflictCode, String sentence) {
         super(sentence);
         this.reason = reason;
+        this.conflictCode = conflictCode;
+    }
+
+    /** Creates a {@link Reason#CONFLICT}. Only clients tell these apart, by one of the {@link ErrorCodes}. */
+    public static ZoneFailure conflict(String code, String sentence) {
+        return new ZoneFailure(Reason.CONFLICT, code, sentence);
+    }
+
+    public String conflictCode() {
+        return conflictCode;
     }
 
     /** Returns the value, or throws its refusal. */

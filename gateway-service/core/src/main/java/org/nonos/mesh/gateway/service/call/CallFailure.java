@@ -4,9 +4,12 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.kit.local.LayerRefusal;
+import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.kit.store.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,12 +55,7 @@ public final class CallFailure extends RuntimeException {
     }
 
     private CallFailure(Kind kind, String code, String detail, int retryAfterSeconds) {
-        this(
-                kind,
-                code,
-                detail,
-                retryAfterSeconds,
-                code.equals(ErrorCodes.INTERNAL) || code.equals(ErrorCodes.LAYER_FAILED));
+        this(kind, code, detail, retryAfterSeconds, kind == Kind.INTERNAL || kind == Kind.UPSTREAM_FAILED);
     }
 
     private CallFailure(Kind kind, String code, String detail, int retryAfterSeconds, boolean outcomeUnknown) {
@@ -113,6 +111,13 @@ public final class CallFailure extends RuntimeException {
             case StatusRuntimeException grpc ->
                 LayerRefusal.in(grpc).flatMap(CallFailure::ofRefusal).orElseGet(() -> ofStatus(grpc.getStatus()));
             case StatusException grpc -> ofStatus(grpc.getStatus());
+            case CompletionException wrapped when wrapped.getCause() instanceof Throwable cause -> of(cause);
+            case LayerLoop.BusyException _ ->
+                busy("The node is overloaded, and has not begun this request; try again.");
+            case TimeoutException _ ->
+                busy("The node did not finish this request in time, and may still carry it out."
+                                + " Run mesh status to see whether its disk is full.")
+                        .afterSending();
             case StoreException store ->
                 new CallFailure(
                         Kind.NO_ROOM,
@@ -146,6 +151,12 @@ public final class CallFailure extends RuntimeException {
                             LayerRefusal.CAPSULE_EXISTS,
                             LayerRefusal.NOT_OWN_CAPSULE,
                             LayerRefusal.RECEIPT_INVALID,
+                            LayerRefusal.IN_USE,
+                            LayerRefusal.CAPSULE_INVALID,
+                            LayerRefusal.FETCH_FAILED,
+                            LayerRefusal.RING_MISSING,
+                            LayerRefusal.NOT_APPLICABLE,
+                            LayerRefusal.NEEDS_SETTING,
                             LayerRefusal.CANNOT_PROVE -> conflict(refusal.code(), sentence);
 
                     case LayerRefusal.STARTING, LayerRefusal.NO_FREE_PLACE -> busy(sentence);

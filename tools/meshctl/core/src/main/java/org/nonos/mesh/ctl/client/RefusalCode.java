@@ -16,7 +16,7 @@ public enum RefusalCode {
     NO_SUCH_READ(ErrorCodes.NO_SUCH_READ),
     STALE_BASE(ErrorCodes.STALE_BASE),
     DENIED(ErrorCodes.DENIED),
-    CONFLICT(ErrorCodes.CONFLICT),
+    NAME_TAKEN(ErrorCodes.NAME_TAKEN),
     LAYER_BUSY(ErrorCodes.LAYER_BUSY),
     BAD_PROOF(ErrorCodes.BAD_PROOF),
     PROOF_REQUIRED(ErrorCodes.PROOF_REQUIRED),

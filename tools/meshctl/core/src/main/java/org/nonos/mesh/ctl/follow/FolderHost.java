@@ -327,6 +327,6 @@ final class FolderHost {
                 || (missingMayPass && failure.exitCode() == ExitCode.NOT_FOUND);
         return mayPass
                 ? new RolloutFailure(RolloutFailure.Kind.TRANSIENT, ErrorCodes.LINK_UNREACHABLE, sentence, failure)
-                : new RolloutFailure(RolloutFailure.Kind.BLOCKED, ErrorCodes.CONFLICT, sentence, failure);
+                : new RolloutFailure(RolloutFailure.Kind.BLOCKED, ErrorCodes.FOLLOW_BLOCKED, sentence, failure);
     }
 }

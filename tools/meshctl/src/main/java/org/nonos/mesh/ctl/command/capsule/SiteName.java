@@ -54,7 +54,7 @@ record SiteName(NodeClient client, Bytes32 folder) {
         } catch (NodeRefusal e) {
             // A publish token may not make this call.
             boolean unavailable = e.exitCode() == ExitCode.DENIED;
-            if (!unavailable && !NodeRefusal.hasCode(e, RefusalCode.CONFLICT)) {
+            if (!unavailable && !NodeRefusal.hasCode(e, RefusalCode.NAME_TAKEN)) {
                 throw e;
             }
             return unavailable;

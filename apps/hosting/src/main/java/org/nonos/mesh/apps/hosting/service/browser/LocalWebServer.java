@@ -64,7 +64,7 @@ public final class LocalWebServer implements LocalNames, AutoCloseable {
     public String open(String typed, boolean stale) {
         if (socksPort.getAsInt() == 0) {
             throw CallFailure.conflict(
-                    ErrorCodes.CONFLICT,
+                    ErrorCodes.NEEDS_SETTING,
                     "Sites are shown at the SOCKS port, which is not open; set mesh.gateway.socks-enabled=true, or see mesh doctor.");
         }
         return started().router().open(typed, stale, socksPort.getAsInt());

@@ -137,7 +137,7 @@ record SiteNames(ZoneSites zones, FollowedLabels follows) {
     /** The sentence omits the follow's name, because a site that is still open must not learn its petname. */
     private static CallFailure nothingAccepted(FollowedLabels.Followed follow) {
         return CallFailure.conflict(
-                ErrorCodes.CONFLICT,
+                ErrorCodes.FOLLOW_BLOCKED,
                 "This node follows that label, and shows only a version that the follow has accepted. It has none now. "
                         + follow.problem().map(it -> it + " ").orElse("")
                         + "Run mesh capsule ps to see the follow's state.");

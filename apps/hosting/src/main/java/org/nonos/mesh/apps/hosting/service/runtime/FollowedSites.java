@@ -135,7 +135,7 @@ public final class FollowedSites implements AutoCloseable {
         byName.forEach((other, serving) -> {
             if (!other.equals(name) && serving.service.id().equals(next.serviceId())) {
                 throw CallFailure.conflict(
-                        ErrorCodes.CONFLICT,
+                        ErrorCodes.NAME_TAKEN,
                         "This node already serves the same label as " + other + "; stop one of the two.");
             }
         });

@@ -126,7 +126,7 @@ public final class RunTable {
     public ProgramRun findFinished(String id) {
         ProgramRun run = find(id);
         if (!run.result().isDone()) {
-            throw CallFailure.conflict(ErrorCodes.CONFLICT, "The run has not ended. Wait for it, and try again.");
+            throw CallFailure.conflict(ErrorCodes.STILL_RUNNING, "The run has not ended. Wait for it, and try again.");
         }
         return run;
     }

@@ -34,7 +34,7 @@ class RunTableTest extends WithFakeRunners {
         ProgramRun first = start(0, "");
         ProgramRun second = start(1, "");
         assertRefused(ErrorCodes.LAYER_BUSY, () -> start(2, ""));
-        assertRefused(ErrorCodes.CONFLICT, () -> runs.findFinished(first.id()));
+        assertRefused(ErrorCodes.STILL_RUNNING, () -> runs.findFinished(first.id()));
         assertThat(runs.stop(capsule(2))).isFalse();
         assertThat(runs.stop(capsule(0))).isTrue();
         first.result().join();

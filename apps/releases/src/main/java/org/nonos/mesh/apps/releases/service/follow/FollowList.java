@@ -134,7 +134,7 @@ public final class FollowList implements FollowedLabels {
                 + it.name() + ".";
         return follow.state(JsonEnums.text(FollowJson.State.FAILED))
                 .problem(Objects.requireNonNullElse(it.problem(), stopped))
-                .problemCode(Objects.requireNonNullElse(it.problemCode(), ErrorCodes.CONFLICT))
+                .problemCode(Objects.requireNonNullElse(it.problemCode(), ErrorCodes.FOLLOW_BLOCKED))
                 .build();
     }
 

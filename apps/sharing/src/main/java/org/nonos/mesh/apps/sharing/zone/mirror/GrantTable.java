@@ -3,6 +3,7 @@ package org.nonos.mesh.apps.sharing.zone.mirror;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.store.RowTable;
@@ -82,8 +83,8 @@ public final class GrantTable {
     /** Zones that are stored already stay until they expire. */
     public Grant setQuota(Grant grant, long quotaBytes) {
         if (grant.kind() == Grant.Kind.OPEN && configuredOpenBytes > 0) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.NEEDS_SETTING,
                     "The setting mesh.gateway.zones.open-quota gives this quota; change it there.");
         }
         return put(new Grant(grant.id(), grant.kind(), grant.note(), quotaBytes, grant.source()));

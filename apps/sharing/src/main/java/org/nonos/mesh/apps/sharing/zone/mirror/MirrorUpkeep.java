@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.Schedule;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
@@ -177,7 +178,8 @@ public final class MirrorUpkeep {
             context.count(ZoneEvent.STORAGE_FAILED);
             throw diskFailed;
         }
-        throw new ZoneFailure(ZoneFailure.Reason.CONFLICT, "The version was replaced or deleted while it was fetched.");
+        throw ZoneFailure.conflict(
+                ErrorCodes.VERSION_CHANGED, "The version was replaced or deleted while it was fetched.");
     }
 
     private ReadAhead source(ZoneHead head, HeadAnswers answers) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.message.PackChunk;
@@ -64,8 +65,8 @@ public record Seeding(ZoneContext context, ZoneNetwork network, MirrorStore stor
 
     static void requirePromised(ZoneReply reply) {
         if (reply == ZoneReply.Refusal.OUTDATED) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT, "This node knows a newer version of the zone; try again.");
+            throw ZoneFailure.conflict(
+                    ErrorCodes.VERSION_CHANGED, "This node knows a newer version of the zone; try again.");
         }
         if (reply == ZoneReply.Refusal.STORAGE_FAILED) {
             throw new ZoneFailure(

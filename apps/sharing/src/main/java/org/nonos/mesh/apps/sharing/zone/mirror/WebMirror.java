@@ -2,6 +2,7 @@ package org.nonos.mesh.apps.sharing.zone.mirror;
 
 import java.util.Optional;
 import java.util.function.Function;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneEvent;
@@ -43,8 +44,8 @@ public final class WebMirror implements WebContent {
 
     public WebAddress requireAddress() {
         return address.orElseThrow(
-                () -> new ZoneFailure(
-                        ZoneFailure.Reason.CONFLICT,
+                () -> ZoneFailure.conflict(
+                        ErrorCodes.NEEDS_SETTING,
                         "This node has no public https address; set mesh.gateway.web.url and mesh.gateway.web.contact, behind a proxy as in docs/web.md."));
     }
 
@@ -57,8 +58,8 @@ public final class WebMirror implements WebContent {
         if (monthlyBytes > 0) {
             requireAddress();
             if (grant.kind() != Grant.Kind.TICKET || grant.quotaBytes() == 0) {
-                throw new ZoneFailure(
-                        ZoneFailure.Reason.CONFLICT,
+                throw ZoneFailure.conflict(
+                        ErrorCodes.NOT_APPLICABLE,
                         "Only zones of a valid ticket are served to browsers; mesh mirror invite --web makes one.");
             }
         }

@@ -2,6 +2,7 @@ package org.nonos.mesh.apps.sharing.zone.node;
 
 import java.util.Collection;
 import java.util.Optional;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.directory.HeadDirectory;
@@ -185,8 +186,8 @@ public record NodeRoles(
         if (zones.stream()
                 .flatMap(zone -> owned.latest(zone).stream())
                 .anyMatch(it -> !it.head().isWithdrawn())) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.NOT_APPLICABLE,
                     "This node owns one of these zones; mesh withdraw deletes it, at its mirrors too.");
         }
         denied.set(zones, true);
@@ -215,8 +216,8 @@ public record NodeRoles(
     /** Petnames and the names of own zones are one namespace. */
     public PetnameTable.Binding addName(Petname name, ZoneLink link, boolean replace) {
         if (owned.named(name).filter(it -> !it.address().equals(link.address())).isPresent()) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT, "One of this node's own zones has that name; choose another.");
+            throw ZoneFailure.conflict(
+                    ErrorCodes.NAME_TAKEN, "One of this node's own zones has that name; choose another.");
         }
         return names.put(name, link, replace);
     }
@@ -225,8 +226,8 @@ public record NodeRoles(
     public Petname ownName(String typed) {
         Petname name = ZoneFailure.require(Petname.parse(typed), ZoneFailure.Reason.BAD_LINK);
         if (owned.named(name).isEmpty() && names.find(name).isPresent()) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.NAME_TAKEN,
                     "That name already refers to another zone; choose another, or free it with mesh name remove.");
         }
         return name;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.message.PackChunk;
 import org.nonos.mesh.apps.sharing.zone.owner.DeliveredHeads;
@@ -262,8 +263,8 @@ public final class OwnerService {
                 () -> store.root(owned.orElseThrow(OwnerStore::notOwned).hash()));
         if (!owned.map(OwnedZone::hash)
                 .equals(store.latest(root.address().id().hash()).map(OwnedZone::hash))) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.NOT_OWN_ZONE,
                     "That root key belongs to another zone; mesh zone list shows their names.");
         }
         String name = owned.map(OwnedZone::name).orElseGet(() -> name(zone).text());

@@ -1,6 +1,7 @@
 package org.nonos.mesh.apps.sharing.zone.owner;
 
 import java.util.Collection;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.store.RowFormat;
 import org.nonos.mesh.apps.sharing.zone.store.RowTable;
@@ -49,8 +50,8 @@ public final class CombinedZones {
     private void require(OwnedZone zone, String problem) {
         if (!allowed.get(zone.hash()).orElse(false)) {
             String name = OwnerStore.labelledName(zone).text();
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.NOT_APPLICABLE,
                     "The link of " + name + " " + problem + ", or allow both under one link with mesh zone combine "
                             + (zone.name().isEmpty() ? "LINK" : name) + ".");
         }

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneEvent;
@@ -82,8 +83,8 @@ final class HeadWriter {
                 throw it.isOvertaken() ? withdrawnElsewhere() : withdrawn();
             }
             if (it.isOvertaken() && !overwrite) {
-                throw new ZoneFailure(
-                        ZoneFailure.Reason.CONFLICT,
+                throw ZoneFailure.conflict(
+                        ErrorCodes.VERSION_CHANGED,
                         "The mesh has version " + it.head().version()
                                 + " of this zone, which was not written here, so nothing was changed."
                                 + " After a restored backup, mesh zone recover takes it over, or mesh share --overwrite replaces it. Otherwise the key is stolen: run mesh zone rotate.");

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.message.ChunkId;
@@ -205,8 +206,8 @@ public final class OwnerStore {
     public RootKey root(Bytes32 zone) {
         commit(zone);
         return roots.get(zone)
-                .orElseThrow(() -> new ZoneFailure(
-                        ZoneFailure.Reason.CONFLICT,
+                .orElseThrow(() -> ZoneFailure.conflict(
+                        ErrorCodes.NOT_OWN_ZONE,
                         "This node does not have the zone's root key; use the file that mesh zone export wrote."));
     }
 
@@ -298,8 +299,8 @@ public final class OwnerStore {
                 && (writing.containsValue(name)
                         || holderOf(name).filter(it -> !it.hash().equals(zone)).isPresent());
         if (writing.containsKey(zone) || nameIsTaken) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT, "Another command is changing this zone; try again when it has ended.");
+            throw ZoneFailure.conflict(
+                    ErrorCodes.IN_USE, "Another command is changing this zone; try again when it has ended.");
         }
         if (!table.keys().contains(zone) && table.keys().size() + staged.zones().size() >= MAX_ZONES) {
             throw new ZoneFailure(

@@ -3,6 +3,7 @@ package org.nonos.mesh.apps.sharing.zone.owner;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -57,7 +58,7 @@ public final class ShareAttempt {
     /** @throws ZoneFailure if the share has been cancelled */
     public synchronized void requireNotCancelled() {
         if (outcome.equals(Optional.of(Outcome.CANCELLED))) {
-            throw new ZoneFailure(ZoneFailure.Reason.CONFLICT, "The upload was cancelled, so nothing was shared.");
+            throw ZoneFailure.conflict(ErrorCodes.CANCELLED, "The upload was cancelled, so nothing was shared.");
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.Mailbox;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
@@ -98,8 +99,8 @@ public final class TicketTable {
             throw noTicket();
         }
         if (!isNew && !mirrors.equals(Set.copyOf(invitedFor(zone)))) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.NOT_APPLICABLE,
                     "This zone is already stored on other mirrors, and --mirror (mirrors over REST) applies only to a new link;"
                             + " leave out --mirror, or share under a new name.");
         }
@@ -108,8 +109,8 @@ public final class TicketTable {
     /** Only invited mirrors are used directly: they know the ticket's user already, and open ones are strangers. */
     private Set<NodeId> directTo(Set<NodeId> invited, DirectChoice choice) {
         if (choice == DirectChoice.DIRECT && invited.isEmpty()) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.NO_SUITABLE_MIRROR,
                     "A direct share goes to a mirror that has invited you, and there is none; run mesh mirror use TICKET, or leave out --direct.");
         }
         return switch (choice) {
@@ -190,7 +191,7 @@ public final class TicketTable {
         }
         if (!table.keys().contains(key) && table.keys().size() >= HeadSettings.MAX_MIRRORS) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+                    ZoneFailure.Reason.LIMIT_REACHED,
                     "This node has reached its limit of " + HeadSettings.MAX_MIRRORS
                             + " mirrors; remove one with mesh mirror forget.");
         }

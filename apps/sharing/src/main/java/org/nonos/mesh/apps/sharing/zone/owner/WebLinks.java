@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneReply;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
@@ -47,7 +48,7 @@ public final class WebLinks {
     /** Holds for later versions too. A zone stays with its mirror, which would otherwise go on serving it unnoticed. */
     public synchronized void enable(OwnedZone zone) {
         if (!zone.head().isLive(owner.context().nowMillis())) {
-            throw new ZoneFailure(ZoneFailure.Reason.CONFLICT, "This link has ended; share the files again.");
+            throw ZoneFailure.conflict(ErrorCodes.NOT_APPLICABLE, "This link has ended; share the files again.");
         }
         hosts.retain(owner.store().zones());
         List<NodeId> mirrors = hosts.mirrorOf(zone.hash())
@@ -116,15 +117,15 @@ public final class WebLinks {
         }
         throw refusals.contains(ZoneReply.Refusal.NOT_HELD) || refusals.contains(ZoneReply.Refusal.INVALID)
                 ? notHeld()
-                : new ZoneFailure(
-                        ZoneFailure.Reason.CONFLICT,
+                : ZoneFailure.conflict(
+                        ErrorCodes.NO_SUITABLE_MIRROR,
                         "No mirror serves browsers for you. A mirror's operator can allow that with mesh mirror"
                                 + " invite --web, or with mesh mirror web for a ticket that is in use.");
     }
 
     private static ZoneFailure notHeld() {
-        return new ZoneFailure(
-                ZoneFailure.Reason.CONFLICT,
+        return ZoneFailure.conflict(
+                ErrorCodes.NO_SUITABLE_MIRROR,
                 "No mirror that serves browsers has these files; mesh zone show says why.");
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneEvent;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
@@ -129,8 +130,8 @@ public final class ZoneOwner {
                 FilteredSource.of(files, sourceOf(target, attempt)),
                 parts.mirrors().uploadEarly(target.key().address().id(), copies));
         if (version.empties(before) && !request.force()) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.SHARE_SHRUNK,
                     "This update would remove all or nearly all of the zone, also on the machines that"
                             + " follow it, so nothing was shared. Check the source, such as whether its disk is"
                             + " mounted; mesh share --force shares it anyway.");
@@ -242,8 +243,8 @@ public final class ZoneOwner {
                             entry -> sink.add(entry, reader.attributes(entry), reader.read(entry, 0, entry.bytes()))),
                     new ShareAttempt().from(store.sourceOf(zone.name())).overwriting(overwrite));
         } catch (IOException e) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.COPY_DAMAGED,
                     "This node's copy of that version is damaged; check the disk, or restore another.");
         }
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.remote.HeadAnswers;
 import org.nonos.mesh.protocol.text.Plurals;
@@ -130,8 +131,8 @@ public final class ZoneRecovery {
         return heads.change(zone, name, found -> {
             Optional<OwnedZone> old = store.find(zone);
             if (old.isEmpty() && choice != Choice.ADOPT) {
-                throw new ZoneFailure(
-                        ZoneFailure.Reason.CONFLICT,
+                throw ZoneFailure.conflict(
+                        ErrorCodes.NOT_APPLICABLE,
                         "This node has written nothing for that zone; --adopt takes it over with its newest content.");
             }
             HeadAnswers answers = found.orElseGet(() -> parts.mirrors()
@@ -166,8 +167,8 @@ public final class ZoneRecovery {
         if (foreign && choice == Choice.NONE) {
             throw latest.isWithdrawn()
                     ? HeadWriter.withdrawnElsewhere()
-                    : new ZoneFailure(
-                            ZoneFailure.Reason.CONFLICT,
+                    : ZoneFailure.conflict(
+                            ErrorCodes.VERSION_CHANGED,
                             "The mesh has version " + latest.version()
                                     + ", which was not written here, so nothing was changed. Look at it with mesh get;"
                                     + " then --adopt keeps it, and --overwrite replaces it by what this node wrote last.");
@@ -194,8 +195,8 @@ public final class ZoneRecovery {
         if (own.equals(WrittenVersion.EMPTY)
                 || !own.packs().stream()
                         .allMatch(it -> store.packs().has(latest.zone().hash(), it))) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.COPY_DAMAGED,
                     "The files that this node wrote are no longer on its disk, so nothing was changed; rotate with --adopt, then share them again.");
         }
         return own;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.Optional;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.store.RowFormat;
 import org.nonos.mesh.apps.sharing.zone.store.RowTable;
@@ -44,8 +45,8 @@ public final class PetnameTable {
     public synchronized Binding put(Petname name, ZoneLink link, boolean replace) {
         Optional<ZoneLink> old = find(name);
         if (!replace && old.filter(it -> !it.address().equals(link.address())).isPresent()) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.NAME_TAKEN,
                     "That name already refers to another zone; choose another name, or remove this one first.");
         }
         if (old.isEmpty() && table.keys().size() >= MAX_NAMES) {

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
@@ -56,8 +57,8 @@ public final class ReadLookups {
                                 .files()
                                 .equals(read.zone().content().files()))
                         .isEmpty()) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.VERSION_CHANGED,
                     "The owner has replaced these files since the link was opened; open it again to get the new ones.");
         }
     }

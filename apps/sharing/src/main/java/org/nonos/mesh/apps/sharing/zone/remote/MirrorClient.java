@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
 import org.nonos.mesh.apps.sharing.zone.ZoneEvent;
@@ -167,8 +168,8 @@ public record MirrorClient(
 
     private PackChunk read(ChunkId id) {
         return packs.read(head.zone().hash(), id)
-                .orElseThrow(() -> new ZoneFailure(
-                        ZoneFailure.Reason.CONFLICT,
+                .orElseThrow(() -> ZoneFailure.conflict(
+                        ErrorCodes.COPY_DAMAGED,
                         "This node's copy of the files is damaged or gone; share them again."));
     }
 

@@ -28,7 +28,7 @@ public final class DirectTable {
     public synchronized void remember(NodeId mirror) {
         if (!mirrors.keys().contains(mirror.key()) && mirrors.keys().size() >= MAX_MIRRORS) {
             throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+                    ZoneFailure.Reason.LIMIT_REACHED,
                     "This node uses " + MAX_MIRRORS + " mirrors directly; drop one with mesh mirror direct --off.");
         }
         mirrors.put(mirror.key(), true);

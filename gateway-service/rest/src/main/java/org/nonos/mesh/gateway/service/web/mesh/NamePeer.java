@@ -17,7 +17,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary = "Gives a node a name, which the page and `mesh` then show. No other node learns it."
-                + " The status is 409 `conflict` if another node has that name.")
+                + " The status is 409 `name-taken` if another node has that name.")
 record NamePeer(PeerNames names) {
 
     @PutMapping("/peer-names/{node}")
@@ -30,7 +30,7 @@ record NamePeer(PeerNames names) {
                 case TAKEN ->
                     throw new CallFailure(
                             CallFailure.Kind.CONFLICT,
-                            ErrorCodes.CONFLICT,
+                            ErrorCodes.NAME_TAKEN,
                             "Another node has that name. Choose a different one, or first remove it with mesh peers unname.");
                 case FULL ->
                     throw CallFailure.conflict(

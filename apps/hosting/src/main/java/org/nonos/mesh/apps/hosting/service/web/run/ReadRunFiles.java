@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary = "Returns the files that the run left in /out, as a ZIP archive. The status is 409"
-                + " `conflict` until the run ends.")
+                + " `still-running` until the run ends.")
 record ReadRunFiles(RunTable runs) {
     private static final LocalDateTime FILE_TIME = LocalDateTime.of(2000, 1, 1, 12, 0);
 

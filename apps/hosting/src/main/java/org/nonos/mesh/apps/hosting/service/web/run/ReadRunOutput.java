@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 
 @ApiEndpoint(
         summary = "Returns the run's standard output, or its standard error with `errors=true`. The status"
-                + " is 409 `conflict` until the run ends.")
+                + " is 409 `still-running` until the run ends.")
 final class ReadRunOutput {
 
     private final RunTable runs;

@@ -85,7 +85,7 @@ final class FollowMapper {
         FollowJson follow = find(follows, typed);
         if (follow.jobId() != null) {
             throw CallFailure.conflict(
-                    ErrorCodes.CONFLICT,
+                    ErrorCodes.IN_USE,
                     "A mesh follow command writes " + follow.name()
                             + " to a folder, and the node cannot steer it. Press Ctrl-C there or, if it is a kept job,"
                             + " run mesh capsule stop " + follow.name() + " on its machine.");

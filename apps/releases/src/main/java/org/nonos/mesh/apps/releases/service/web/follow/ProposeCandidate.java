@@ -1,5 +1,6 @@
 package org.nonos.mesh.apps.releases.service.web.follow;
 
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.follow.CandidateJson;
 import org.nonos.mesh.apps.releases.node.ReleaseService;
 import org.nonos.mesh.apps.releases.node.ReportService;
@@ -28,8 +29,8 @@ record ProposeCandidate(CandidateService candidates, ReleaseService releases, Re
     private CandidateJson propose(LabelName name, Bytes32 capsule) {
         // A token for one label must not make seeds fetch the node's other capsules.
         if (!releases.isUploadOrRelease(name, capsule)) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
+            throw ZoneFailure.conflict(
+                    ErrorCodes.NOT_APPLICABLE,
                     "This capsule was not uploaded for " + name.text() + "; publish it with --as " + name.text() + ".");
         }
         boolean isPrivate = releases.openCandidate(name, capsule);

@@ -13,7 +13,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary = "Ends a follow, stops its site and releases its versions. The status is 409 `conflict`"
-                + " if the settings declare this follow, or if a command runs it.")
+                + " if the settings declare this follow, and `in-use` if a command runs it.")
 record StopFollow(FollowTable follows, FollowList list, FollowMetrics metrics) {
 
     @DeleteMapping("/follows/{name}")

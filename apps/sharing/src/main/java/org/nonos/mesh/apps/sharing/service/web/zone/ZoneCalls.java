@@ -108,7 +108,7 @@ public final class ZoneCalls {
             case NOT_FOUND -> CallFailure.notFound(ErrorCodes.NOT_FOUND, detail);
             case MALFORMED -> new CallFailure(CallFailure.Kind.UNPROCESSABLE, ErrorCodes.BAD_ZONE, detail);
             case DENIED -> new CallFailure(CallFailure.Kind.FORBIDDEN, ErrorCodes.DENIED, detail);
-            case CONFLICT -> CallFailure.conflict(ErrorCodes.CONFLICT, detail);
+            case CONFLICT -> CallFailure.conflict(failure.conflictCode(), detail);
             case STALE_BASE -> CallFailure.conflict(ErrorCodes.STALE_BASE, detail);
             case NO_SUCH_CAPSULE -> CallFailure.notFound(ErrorCodes.NO_SUCH_CAPSULE, detail);
             case SHRUNK -> CallFailure.conflict(ErrorCodes.RELEASE_SHRUNK, detail);

@@ -32,7 +32,7 @@ record ClaimSiteName(SiteNameTable names) {
         return Blocking.run(() -> {
             if (!names.claim(name, hash, replace)) {
                 throw CallFailure.conflict(
-                        ErrorCodes.CONFLICT, "A site from another folder has that name; choose another.");
+                        ErrorCodes.NAME_TAKEN, "A site from another folder has that name; choose another.");
             }
         });
     }

@@ -62,7 +62,7 @@ final class RemoveRunning {
         boolean stopped = hosted.stop(id) || runs.stop(id);
         followed.nameOf(id).filter(_ -> !stopped).ifPresent(name -> {
             throw CallFailure.conflict(
-                    ErrorCodes.CONFLICT,
+                    ErrorCodes.IN_USE,
                     "This node serves the capsule because it follows " + name + "; mesh capsule stop " + name
                             + " ends that.");
         });

@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "Gives a link a local name (petname). The status is 409 `conflict` if the name already"
+        summary = "Gives a link a local name (petname). The status is 409 `name-taken` if the name already"
                 + " refers to another zone, unless `replace=true`.")
 record AddName(ReaderService reader) {
 

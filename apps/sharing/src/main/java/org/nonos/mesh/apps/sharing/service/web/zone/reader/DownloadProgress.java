@@ -26,7 +26,7 @@ final class DownloadProgress {
     /** Refuses after a cancellation, since browsers retry a broken download by themselves. */
     synchronized void start() {
         if (state == State.CANCELLED) {
-            throw CallFailure.conflict(ErrorCodes.CONFLICT, "This download was cancelled; open the link again.");
+            throw CallFailure.conflict(ErrorCodes.CANCELLED, "This download was cancelled; open the link again.");
         }
         state = State.RUNNING;
         sentBytes = 0;

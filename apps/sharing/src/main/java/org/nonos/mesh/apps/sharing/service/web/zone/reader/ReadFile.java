@@ -30,7 +30,7 @@ record ReadFile(ReaderService reader) {
             ZoneEntry file = read.selection()
                     .flatMap(Selection::file)
                     .orElseThrow(() -> CallFailure.conflict(
-                            ErrorCodes.CONFLICT,
+                            ErrorCodes.NOT_APPLICABLE,
                             "This read does not refer to a single file; request its archive instead."));
             ByteRange part = ByteRange.apply(range, file.bytes(), response);
             return Downloads.send(

@@ -24,7 +24,7 @@ import reactor.netty.http.server.HttpServerResponse;
 
 @ApiEndpoint(
         summary = "Returns the file, or the folder as a ZIP archive, as an attachment with the given name."
-                + " It first repeats the lookup, unless that is less than two seconds old. The status is 409 `conflict` if the owner has replaced the files since then."
+                + " It first repeats the lookup, unless that is less than two seconds old. The status is 409 `version-changed` if the owner has replaced the files since then."
                 + " It needs the admin token.",
         adminOnly = true)
 @Import(DownloadTable.class)
