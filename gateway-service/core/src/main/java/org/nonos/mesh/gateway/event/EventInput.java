@@ -16,8 +16,8 @@ public sealed interface EventInput {
     /** Brings events that the state layer keeps until they are stored here. The position is stored with them, and then answered. */
     record FromState(List<Activity> activities, byte[] position, Ask<byte[]> ask) implements EventInput {}
 
-    /** Sends one of this node's operator events. The answer is 0 once the event is stored, or else the milliseconds to wait. */
-    record Send(OperatorEvent event, Ask<Long> ask) implements EventInput {}
+    /** Sends one of this node's operator events. A stored event is answered once it is on the disk. */
+    record Send(OperatorEvent event, Ask<SendOutcome> ask) implements EventInput {}
 
     /** Signs the events that were sent since the last such input. */
     record Seal() implements EventInput {}

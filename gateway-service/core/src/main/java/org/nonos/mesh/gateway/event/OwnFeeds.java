@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.nonos.mesh.gateway.event.EventMessage.Span;
 import org.nonos.mesh.gateway.event.FeedId.Topic;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
@@ -59,9 +60,9 @@ final class OwnFeeds {
     }
 
     void send(EventInput.Send send, Step step) {
-        long waitMillis = waitMillis(step);
-        if (waitMillis > 0) {
-            step.answer(send.ask(), waitMillis);
+        Optional<SendOutcome> refusal = refusal(step);
+        if (refusal.isPresent()) {
+            step.answer(send.ask(), refusal.get());
             return;
         }
         if (unsigned.isEmpty()) {
@@ -83,11 +84,12 @@ final class OwnFeeds {
         }
     }
 
-    private long waitMillis(Step step) {
+    private Optional<SendOutcome> refusal(Step step) {
         if (table.undeliveredBytes() + unsignedBytes >= limits.undeliveredBytes()) {
-            return UNDELIVERED_WAIT_MILLIS;
+            return Optional.of(new SendOutcome(SendOutcome.Kind.UNDELIVERED, UNDELIVERED_WAIT_MILLIS));
         }
-        return rate.takeInDebt(0, step.steadyMillis());
+        long waitMillis = rate.takeInDebt(0, step.steadyMillis());
+        return waitMillis > 0 ? Optional.of(new SendOutcome(SendOutcome.Kind.TOO_FAST, waitMillis)) : Optional.empty();
     }
 
     void seal(Step step) {
@@ -111,6 +113,6 @@ final class OwnFeeds {
         if (gossiped.take(step.steadyMillis())) {
             step.effects().add(new EventEffect.Gossip(events.getFirst()));
         }
-        batch.sends.forEach(send -> step.answer(send.ask(), 0L));
+        batch.sends.forEach(send -> step.answer(send.ask(), SendOutcome.STORED));
     }
 }

@@ -164,6 +164,7 @@ class EventExchangeTest {
         assertThat(accepted).hasSizeBetween(45, 50);
         alice.restart();
         assertThat(alice.send("notice", "too many")).isPositive();
+        assertThat(alice.lastSent).isEqualTo(SendOutcome.Kind.UNDELIVERED);
 
         mesh.link(alice, bob);
 
@@ -198,6 +199,7 @@ class EventExchangeTest {
             long waitMillis = alice.send("notice", text);
             if (waitMillis > 0) {
                 refused++;
+                assertThat(alice.lastSent).isEqualTo(SendOutcome.Kind.TOO_FAST);
                 mesh.pass(waitMillis + 1);
                 assertThat(alice.send("notice", text)).isZero();
             }

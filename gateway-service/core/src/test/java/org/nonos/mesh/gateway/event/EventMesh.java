@@ -46,6 +46,7 @@ final class EventMesh {
         long clockAheadMillis;
         boolean savesTraffic;
         long receivedBytes;
+        SendOutcome.Kind lastSent;
         Journal journal;
         private EventCore core;
         private long visibleId;
@@ -111,7 +112,10 @@ final class EventMesh {
         /** Sends the texts at once, and returns for each how long it was told to wait. */
         List<Long> send(String type, List<String> texts) {
             List<Long> answers = new ArrayList<>();
-            texts.forEach(text -> step(new EventInput.Send(event(identity, wallMillis(), type, text), answers::add)));
+            texts.forEach(text -> step(new EventInput.Send(event(identity, wallMillis(), type, text), outcome -> {
+                lastSent = outcome.kind();
+                return answers.add(outcome.waitMillis());
+            })));
             settle();
             return answers;
         }

@@ -32,6 +32,8 @@ public final class EventBus {
     private static final Logger LOG = LoggerFactory.getLogger(EventBus.class);
     private static final int MAX_TEXT_CHARS = 1_024;
 
+    static final List<String> KEPT_IN_MEMORY = idsOf(type -> type.kept() == EventType.Kept.MEMORY);
+
     private final EventLoop loop;
     private final OperatorEventService operatorEvents;
     private final LongSupplier clock;
@@ -89,12 +91,15 @@ public final class EventBus {
         for (OperatorEvent event : stored.getEventsList()) {
             if (event.getType().equals(EventType.GAP.id())) {
                 loop.journal().missed(idsOf(type -> type.layer().equals(Layer.STATE.id())));
+            } else if (KEPT_IN_MEMORY.contains(event.getType())) {
+                // The state layer has stored this event before it had the list of such types.
+                publish(event.getType(), event.getAtMillis(), event.getAttributesMap());
             } else {
                 defined(event.getType(), event.getAtMillis(), event.getAttributesMap())
                         .ifPresent(activities::add);
             }
         }
-        loop.<byte[]>ask(ask -> new EventInput.FromState(
+        loop.<byte[]>askWithoutTimeout(ask -> new EventInput.FromState(
                         activities, stored.getPosition().toByteArray(), ask))
                 .get();
     }

@@ -56,7 +56,8 @@ public class EventConfiguration {
                         new GossipClient(channels),
                         channels.clock(),
                         gatewayRefusals,
-                        gatewayFindings),
+                        gatewayFindings,
+                        EventLoop.ANSWER_MILLIS),
                 gatewayRandom);
         gatewayLinkFanout.add(loop);
         return loop.start();

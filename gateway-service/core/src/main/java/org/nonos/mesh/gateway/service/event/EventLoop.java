@@ -19,11 +19,13 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.LinkListener;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.loop.CoreLoop;
 import org.nonos.mesh.kit.loop.EffectHandler;
+import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.protocol.core.Ask;
@@ -48,11 +50,17 @@ public final class EventLoop implements LinkListener, EffectHandler<EventEffect>
     private static final int MIN_FRAME_BYTES = 4_096;
 
     private static final long TICK_MILLIS = 1_000;
-    private static final long ANSWER_MILLIS = 10_000;
+    static final long ANSWER_MILLIS = 10_000;
+    private static final long FOR_EVER_MILLIS = Duration.ofDays(36_500).toMillis();
+
+    private static final Finding OVERLOADED = Finding.warning(
+            "GATEWAY-EVENTS-OVERLOADED",
+            "Events arrived faster than the gateway could store them, and some requests were refused.",
+            "If this continues, check the speed and the free space of the disk.");
 
     private final Parts parts;
     private final Journal journal;
-    private final CoreLoop<EventInput, EventEffect> loop;
+    private final LayerLoop<EventInput, EventEffect> loop;
     private final Semaphore frameRoom = new Semaphore(MAX_WAITING_FRAME_BYTES);
     private final Sinks.Many<Long> visibleIds = Sinks.many().replay().latest();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
@@ -69,7 +77,8 @@ public final class EventLoop implements LinkListener, EffectHandler<EventEffect>
             GossipClient gossip,
             LongSupplier clock,
             Refusals refusals,
-            Findings findings) {}
+            Findings findings,
+            long answerMillis) {}
 
     EventLoop(Parts parts, RandomGenerator random) {
         this.parts = parts;
@@ -89,8 +98,14 @@ public final class EventLoop implements LinkListener, EffectHandler<EventEffect>
             }
             core.step(input, clocks, out);
         };
-        loop = new CoreLoop<>(
-                Layer.GATEWAY.id(), counting, parts.clock(), this, parts.store(), parts.findings(), MAX_WAITING_INPUTS);
+        String name = Layer.GATEWAY.id();
+        loop = new LayerLoop<>(
+                name,
+                new CoreLoop<>(
+                        name, counting, parts.clock(), this, parts.store(), parts.findings(), MAX_WAITING_INPUTS),
+                parts.refusals(),
+                parts.findings(),
+                OVERLOADED);
     }
 
     EventLoop start() {
@@ -125,23 +140,17 @@ public final class EventLoop implements LinkListener, EffectHandler<EventEffect>
         return loop.offer(input);
     }
 
-    /** The answer comes once everything on which it rests is on the disk. */
-    <A> CompletableFuture<A> ask(Function<Ask<A>, EventInput> question) {
-        CompletableFuture<A> answer = new CompletableFuture<>();
-        if (!loop.offer(question.apply(answer::complete))) {
-            answer.completeExceptionally(CallFailure.busy("The node has too many events to store; try again."));
-        }
-        return answer;
+    /** Waits for as long as the disk needs. An input that has timed out stays queued, so a caller that tried again would store it twice. */
+    <A> CompletableFuture<A> askWithoutTimeout(Function<Ask<A>, EventInput> question) {
+        return loop.ask(question, FOR_EVER_MILLIS);
     }
 
-    /** Asks as {@link #ask} does, for a caller of the admin API. */
+    /** Asks for a caller of the admin API. The answer comes once everything on which it rests is on the disk. */
     <A> Mono<A> call(Function<Ask<A>, EventInput> question) {
-        return Mono.fromFuture(() -> ask(question))
-                .timeout(
-                        Duration.ofMillis(ANSWER_MILLIS),
-                        Mono.error(
-                                () -> CallFailure.busy(
-                                        "The node could not store its events in time. Run mesh status to see whether its disk is full.")))
+        // A cancelled future would never give back its place among the loop's open questions.
+        return Mono.fromFuture(() -> loop.ask(question, parts.answerMillis()), true)
+                .onErrorMap(CallFailure::of)
+                .subscribeOn(Schedulers.boundedElastic())
                 .publishOn(Schedulers.boundedElastic());
     }
 
@@ -156,9 +165,7 @@ public final class EventLoop implements LinkListener, EffectHandler<EventEffect>
     }
 
     void tellSurely(EventInput input) {
-        if (!loop.offer(input)) {
-            loop.schedule(input, 0);
-        }
+        loop.tellSurely(input);
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.nonos.mesh.gateway.event.BatchRows;
 import org.nonos.mesh.gateway.event.BatchTable;
 import org.nonos.mesh.gateway.event.EventInput;
 import org.nonos.mesh.gateway.event.JournalReader;
+import org.nonos.mesh.gateway.event.SendOutcome;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.bound.NewestMap;
@@ -58,16 +59,26 @@ public final class OperatorEventService {
 
     /** Completes once the event is on the disk, and fails with a {@link CallFailure} if the peers could not take it in time. */
     public Mono<OperatorEventJson> send(OperatorEvent event) {
-        return loop.<Long>call(ask -> new EventInput.Send(event, ask)).map(waitMillis -> {
-            if (waitMillis > 0) {
-                throw CallFailure.tooSoon(
-                        ErrorCodes.TOO_MANY_EVENTS,
-                        "The event was not sent, because this node has exceeded the rate of events that an open mesh allows, or has too many that no peer has fetched yet. Try again later.",
-                        Math.toIntExact(Math.ceilDiv(waitMillis, 1_000)));
-            }
-            return json(new JournalReader.Message(
-                    0, event.atMillis(), identity.postQuantum().publicKey().hash(), event));
+        return loop.<SendOutcome>call(ask -> new EventInput.Send(event, ask)).map(outcome -> switch (outcome.kind()) {
+            case STORED ->
+                json(new JournalReader.Message(
+                        0, event.atMillis(), identity.postQuantum().publicKey().hash(), event));
+            case TOO_FAST ->
+                throw notSent(
+                        "this node has exceeded the rate of events that an open mesh allows. Send more slowly.",
+                        outcome);
+            case UNDELIVERED ->
+                throw notSent(
+                        "this node keeps too many events that no peer has fetched. Check its connections with mesh peers.",
+                        outcome);
         });
+    }
+
+    private static CallFailure notSent(String cause, SendOutcome outcome) {
+        return CallFailure.tooSoon(
+                ErrorCodes.TOO_MANY_EVENTS,
+                "The event was not sent, because " + cause,
+                Math.toIntExact(Math.ceilDiv(outcome.waitMillis(), 1_000)));
     }
 
     /** Returns a page of the events before that journal id, newest first. The cursor is the id of its last event. */

@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -177,5 +180,21 @@ class IdempotencyTest {
     void aMalformedKeyIsRefused() {
         assertThat(Stream.of("", "two words", "k".repeat(256)).map(this::post)).containsOnly(ErrorCodes.BAD_REQUEST);
         assertThat(created).hasValue(0);
+    }
+
+    @Test
+    void aRequestThatHasTimedOutOrFailedElsewhereIsNotCarriedOutAgain() {
+        Map.of(
+                        "late",
+                        CallFailure.of(new CompletionException(new TimeoutException())),
+                        "elsewhere",
+                        new CallFailure(
+                                CallFailure.Kind.UPSTREAM_FAILED, ErrorCodes.LINK_UNREACHABLE, "Nobody answers."))
+                .forEach((key, failure) -> {
+                    endpoint = () -> Mono.error(failure);
+                    assertThat(post(key)).isEqualTo(failure.code());
+                    endpoint = this::create;
+                    assertThat(post(key)).isEqualTo(ErrorCodes.OUTCOME_UNKNOWN);
+                });
     }
 }
