@@ -50,7 +50,8 @@ class ProofSystemsTest {
         assertThat(ReceiptKind.ofWireNumber(4)).contains(ReceiptKind.SEEDED);
         assertThat(ReceiptKind.ofWireNumber(5)).contains(ReceiptKind.PROVED);
         assertThat(ReceiptKind.ofWireNumber(0)).isEmpty();
-        assertThat(ReceiptKind.ofWireNumber(6)).isEmpty();
+        assertThat(ReceiptKind.ofWireNumber(6)).contains(ReceiptKind.HOST_RUN);
+        assertThat(ReceiptKind.ofWireNumber(7)).isEmpty();
     }
 
     @Test

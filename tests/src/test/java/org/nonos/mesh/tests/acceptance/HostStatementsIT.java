@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -18,7 +19,9 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.admin.AdminClient;
 import org.nonos.mesh.admin.AdminException;
@@ -44,6 +47,8 @@ import org.nonos.mesh.proof.Attestation;
 import org.nonos.mesh.proof.ProverKey;
 import org.nonos.mesh.proof.Statement;
 import org.nonos.mesh.proof.attached.TrapdoorKey;
+import org.nonos.mesh.proof.attached.TrapdoorZkvm;
+import org.nonos.mesh.proof.attached.Zkvm;
 import org.nonos.mesh.proof.chaumpedersen.BoundKey;
 import org.nonos.mesh.proof.chaumpedersen.ChaumPedersen;
 import org.nonos.mesh.proof.chaumpedersen.CommitmentBinding;
@@ -225,6 +230,11 @@ class HostStatementsIT {
         assertRefused(host, ReceiptApi.importReceipt("00"), 409, ErrorCodes.RECEIPT_INVALID);
         assertRefused(publisher, CapsuleApi.fetch(id, FetchOptions.DEFAULT), 409, ErrorCodes.CONFLICT);
 
+        host.client().send(PeerApi.name(TestMesh.address(publisher), "taken"));
+        assertRefused(host, PeerApi.name(TestMesh.address(reader), "taken"), 409, ErrorCodes.NAME_TAKEN);
+        publisher.client().send(CapsuleApi.pin(id));
+        assertRefused(publisher, CapsuleApi.remove(id), 409, ErrorCodes.IN_USE);
+
         assertThatThrownBy(() -> host.client().send(named(id, "executed"))).hasMessageContaining("--receipt");
         try (AdminClient program = AdminClient.ofDataFolder(host.folder())) {
             assertThatThrownBy(() -> program.send(named(id, "executed")))
@@ -323,6 +333,56 @@ class HostStatementsIT {
         String replayed =
                 reader.client().send(ReceiptApi.importReceipt(replay(receipt))).receiptId();
         assertRefused(reader, ProofApi.evidence(replayed), 422, ErrorCodes.PROOF_REQUIRED);
+    }
+
+    /** A published proof has a fixed journal, which cannot name this test's node, so the seal is made under a test release. */
+    @ParameterizedTest
+    @EnumSource(Zkvm.class)
+    void aZkvmProofOfTheStatementIsEvidence(Zkvm zkvm, @TempDir Path work) throws IOException {
+        TrapdoorZkvm prover = new TrapdoorZkvm(zkvm);
+        Path releases = Files.writeString(work.resolve("releases.json"), prover.releaseFile());
+        try (TestMesh two = TestMesh.of(2)
+                .settings("--mesh.gateway.zkvm-releases=" + releases)
+                .start()) {
+            two.awaitLinked();
+            TestNode runner = two.node(1);
+            TestNode checker = two.node(2);
+            String id = TestMesh.publishCapsule(runner, new byte[1], "program")
+                    .capsule()
+                    .capsuleId();
+            runner.client().send(RunApi.report(id, new RunningReport(id, null)));
+            byte[] journal =
+                    runner.client().send(ReceiptApi.runStatement(id)).text().getBytes(UTF_8);
+            String evidence = runner.mesh(
+                            "capsule",
+                            "publish",
+                            Files.write(work.resolve("journal"), journal),
+                            "--proof",
+                            Files.write(work.resolve("seal"), prover.sealBytes(journal)),
+                            "--program",
+                            prover.name(),
+                            "--releases",
+                            releases)
+                    .id();
+            ReceiptJson receipt =
+                    runner.client().send(withEvidence(id, evidence)).receipt();
+            two.awaitEverywhere(evidence, receipt.receiptId());
+
+            Call<CapsuleJson> check = ProofApi.evidence(receipt.receiptId()).query("fetch", true);
+            assertThat(checker.client()
+                            .send(CapsuleApi.requiring(check, List.of(prover.name())))
+                            .capsuleId())
+                    .isEqualTo(evidence);
+            assertRefused(
+                    checker,
+                    CapsuleApi.requiring(check, List.of(zkvm.scheme() + ":" + "00".repeat(31) + "01")),
+                    422,
+                    ErrorCodes.PROOF_REQUIRED);
+            String replayed = checker.client()
+                    .send(ReceiptApi.importReceipt(replay(receipt)))
+                    .receiptId();
+            assertRefused(checker, ProofApi.evidence(replayed), 422, ErrorCodes.PROOF_REQUIRED);
+        }
     }
 
     /** Returns a valid receipt in which another node says the same, and names the same evidence. */

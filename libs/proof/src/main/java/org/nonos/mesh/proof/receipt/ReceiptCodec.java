@@ -91,6 +91,6 @@ final class ReceiptCodec {
         }
         return ReceiptKind.ofWireNumber(kindNumber)
                 .map(kind -> Decoded.ok(new Attestation(realm, kind, capsule, cycle, expiryCycle, anchor)))
-                .orElseGet(() -> Decoded.refused(UNKNOWN_KIND, "knows kinds 1 to 5, got " + kindNumber));
+                .orElseGet(() -> Decoded.refused(UNKNOWN_KIND, "knows kinds 1 to 6, got " + kindNumber));
     }
 }

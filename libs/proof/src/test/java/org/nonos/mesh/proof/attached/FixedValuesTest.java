@@ -18,7 +18,7 @@ class FixedValuesTest {
     private static final Bytes32 CONTENT = Hashes.sha256();
     private static final TrapdoorKey KEY = TrapdoorKey.fromSeed(1, 4);
     private static final AttachedProof PROOF = KEY.prove(CONTENT);
-    private static final TestZkvm ZKVM = new TestZkvm(Zkvm.RISC0);
+    private static final TrapdoorZkvm ZKVM = new TrapdoorZkvm(Zkvm.RISC0);
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -94,8 +94,8 @@ class FixedValuesTest {
     private static AttachedProof programProof() {
         byte[] journal = new ByteWriter().u16(0x01ab).bytes32(CONTENT).u8(0xff).toArray();
         return AttachedProof.ofProgram(
-                        new ProofName.OfProgram(Zkvm.RISC0, TestZkvm.PROGRAM, OptionalInt.of(2)),
-                        ZKVM.seal(journal, TestZkvm.ROOT),
+                        new ProofName.OfProgram(Zkvm.RISC0, TrapdoorZkvm.PROGRAM, OptionalInt.of(2)),
+                        ZKVM.seal(journal, TrapdoorZkvm.ROOT),
                         journal,
                         CONTENT)
                 .asOptional()

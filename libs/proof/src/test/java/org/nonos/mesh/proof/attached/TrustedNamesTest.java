@@ -27,41 +27,41 @@ class TrustedNamesTest {
     @ParameterizedTest
     @EnumSource(Zkvm.class)
     void aProgramsInputCannotPassAsItsOutput(Zkvm zkvm) {
-        TestZkvm prover = new TestZkvm(zkvm);
+        TrapdoorZkvm prover = new TrapdoorZkvm(zkvm);
 
-        assertThat(unmet(prover, prove(prover, TestZkvm.ROOT, 32, OUTPUT), prover.releases()))
+        assertThat(unmet(prover, prove(prover, TrapdoorZkvm.ROOT, 32, OUTPUT), prover.releases()))
                 .isEmpty();
-        assertThat(unmet(prover, prove(prover, TestZkvm.ROOT, 0, INPUT), prover.releases()))
+        assertThat(unmet(prover, prove(prover, TrapdoorZkvm.ROOT, 0, INPUT), prover.releases()))
                 .contains("@0, but ");
-        assertThat(prove(prover, TestZkvm.ROOT, 32, INPUT).refusalCode()).isEqualTo("other-content");
+        assertThat(prove(prover, TrapdoorZkvm.ROOT, 32, INPUT).refusalCode()).isEqualTo("other-content");
     }
 
     @ParameterizedTest
     @EnumSource(Zkvm.class)
     void aValidProofUnderAnotherKeyOrRootDoesNotEarnAProgramsName(Zkvm zkvm) {
-        TestZkvm prover = new TestZkvm(zkvm);
-        TestZkvm impostor = new TestZkvm(zkvm, TrapdoorKey.fromSeed(10, 5));
-        ZkvmReleases ofOtherZkvm = new TestZkvm(zkvm == Zkvm.SP1 ? Zkvm.RISC0 : Zkvm.SP1).releases();
+        TrapdoorZkvm prover = new TrapdoorZkvm(zkvm);
+        TrapdoorZkvm impostor = new TrapdoorZkvm(zkvm, TrapdoorKey.fromSeed(10, 5));
+        ZkvmReleases ofOtherZkvm = new TrapdoorZkvm(zkvm == Zkvm.SP1 ? Zkvm.RISC0 : Zkvm.SP1).releases();
 
-        assertThat(unmet(prover, prove(impostor, TestZkvm.ROOT, 32, OUTPUT), prover.releases()))
+        assertThat(unmet(prover, prove(impostor, TrapdoorZkvm.ROOT, 32, OUTPUT), prover.releases()))
                 .contains("shows nothing");
         assertThat(unmet(prover, prove(prover, Bytes32.ZERO, 32, OUTPUT), prover.releases()))
                 .contains("shows nothing");
-        assertThat(unmet(prover, prove(prover, TestZkvm.ROOT, 32, OUTPUT), ofOtherZkvm))
+        assertThat(unmet(prover, prove(prover, TrapdoorZkvm.ROOT, 32, OUTPUT), ofOtherZkvm))
                 .contains("shows nothing");
-        assertThat(unmet(prover, prove(prover, TestZkvm.ROOT, 32, OUTPUT), ZkvmReleases.builtIn()))
+        assertThat(unmet(prover, prove(prover, TrapdoorZkvm.ROOT, 32, OUTPUT), ZkvmReleases.builtIn()))
                 .contains("no known release");
     }
 
     @Test
     void anOperatorCanRevokeAReleaseButNotRestoreOne() {
-        TestZkvm prover = new TestZkvm(Zkvm.SP1);
+        TrapdoorZkvm prover = new TrapdoorZkvm(Zkvm.SP1);
         ZkvmReleases table = extend(prover.releases(), "'prefix': '01020304', 'revoked': 'it is broken'")
                 .then(revoked -> extend(revoked, "'prefix': '01020304', 'keyOf': 'a4594c59'"))
                 .asOptional()
                 .orElseThrow();
 
-        assertThat(unmet(prover, prove(prover, TestZkvm.ROOT, 32, OUTPUT), table))
+        assertThat(unmet(prover, prove(prover, TrapdoorZkvm.ROOT, 32, OUTPUT), table))
                 .contains("SP1 9, which is revoked: it is broken");
     }
 
@@ -117,14 +117,14 @@ class TrustedNamesTest {
     }
 
     /** The proof takes the way through its encoding and a relay's check. */
-    private static Decoded<AttachedProof> prove(TestZkvm prover, Bytes32 root, int offset, Bytes32 content) {
-        ProofName.OfProgram name = new ProofName.OfProgram(prover.zkvm(), TestZkvm.PROGRAM, OptionalInt.of(offset));
+    private static Decoded<AttachedProof> prove(TrapdoorZkvm prover, Bytes32 root, int offset, Bytes32 content) {
+        ProofName.OfProgram name = new ProofName.OfProgram(prover.zkvm(), TrapdoorZkvm.PROGRAM, OptionalInt.of(offset));
         return AttachedProof.ofProgram(name, prover.seal(JOURNAL, root), JOURNAL, content)
                 .then(proof -> AttachedProof.decode(proof.encode()))
                 .then(new AttachedProofVerifier()::verify);
     }
 
-    private static String unmet(TestZkvm prover, Decoded<AttachedProof> proof, ZkvmReleases table) {
+    private static String unmet(TrapdoorZkvm prover, Decoded<AttachedProof> proof, ZkvmReleases table) {
         return ProofRequirement.parse(List.of(prover.name() + "@32"))
                 .asOptional()
                 .orElseThrow()

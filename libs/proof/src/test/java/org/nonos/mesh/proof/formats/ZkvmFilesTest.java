@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.nonos.mesh.proof.attached.AttachedProof;
-import org.nonos.mesh.proof.attached.TestZkvm;
 import org.nonos.mesh.proof.attached.TrapdoorKey;
+import org.nonos.mesh.proof.attached.TrapdoorZkvm;
 import org.nonos.mesh.proof.attached.Zkvm;
 import org.nonos.mesh.proof.attached.ZkvmReleases;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -27,8 +27,8 @@ import org.nonos.mesh.protocol.wire.Hashes;
 class ZkvmFilesTest {
 
     private static final HexFormat HEX = HexFormat.of();
-    private static final TestZkvm RISC0 = new TestZkvm(Zkvm.RISC0);
-    private static final TestZkvm SP1 = new TestZkvm(Zkvm.SP1);
+    private static final TrapdoorZkvm RISC0 = new TrapdoorZkvm(Zkvm.RISC0);
+    private static final TrapdoorZkvm SP1 = new TrapdoorZkvm(Zkvm.SP1);
 
     /** This journal looks like hexadecimal text, but the text itself is what the program wrote. */
     private static final byte[] JOURNAL = utf8("cafe");
@@ -45,7 +45,7 @@ class ZkvmFilesTest {
                 journal == null ? null : new UserFile("j", journal));
     }
 
-    private static String attach(TestZkvm prover, byte[] proof, @Nullable String program) {
+    private static String attach(TrapdoorZkvm prover, byte[] proof, @Nullable String program) {
         return said(source(proof, program, null).attachTo(CONTENT, prover.releases()));
     }
 
@@ -56,7 +56,7 @@ class ZkvmFilesTest {
     @ParameterizedTest
     @EnumSource(Zkvm.class)
     void sealAndJournalAreReadAsBytesOrAsText(Zkvm zkvm) {
-        TestZkvm prover = new TestZkvm(zkvm);
+        TrapdoorZkvm prover = new TrapdoorZkvm(zkvm);
         for (UnaryOperator<byte[]> form : List.<UnaryOperator<byte[]>>of(
                 bytes -> bytes,
                 bytes -> utf8(HEX.formatHex(bytes)),
@@ -91,7 +91,7 @@ class ZkvmFilesTest {
     @Test
     void aSealMayLieInJsonWithItsImageIdAndJournal() {
         String json = "{\"seal\": \"0x%s\", \"image_id\": \"0x%s\", \"journal\": \"0x%s\"}"
-                .formatted(HEX.formatHex(RISC0.sealBytes(JOURNAL)), TestZkvm.PROGRAM.hex(), HEX.formatHex(JOURNAL));
+                .formatted(HEX.formatHex(RISC0.sealBytes(JOURNAL)), TrapdoorZkvm.PROGRAM.hex(), HEX.formatHex(JOURNAL));
 
         assertThat(attach(RISC0, utf8(json), null)).isEqualTo(RISC0.name());
     }
@@ -132,7 +132,7 @@ class ZkvmFilesTest {
 
     private static byte[] fixture(byte[] journal) {
         return utf8("{\"n\": 20, \"vkey\": \"0x%s\", \"publicValues\": \"0x%s\", \"proof\": \"0x%s\"}"
-                .formatted(TestZkvm.PROGRAM.hex(), HEX.formatHex(journal), HEX.formatHex(SP1.sealBytes(journal))));
+                .formatted(TrapdoorZkvm.PROGRAM.hex(), HEX.formatHex(journal), HEX.formatHex(SP1.sealBytes(journal))));
     }
 
     @Test

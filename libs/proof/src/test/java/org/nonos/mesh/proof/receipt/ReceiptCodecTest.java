@@ -90,7 +90,7 @@ class ReceiptCodecTest {
         assertThat(refusal(3, 'C')).isEqualTo("bad-system-name");
         assertThat(refusal(2, 49)).isEqualTo("field-too-long");
         assertThat(refusal(KIND_AT, 0)).isEqualTo("unknown-kind");
-        assertThat(refusal(KIND_AT, 6)).isEqualTo("unknown-kind");
+        assertThat(refusal(KIND_AT, 7)).isEqualTo("unknown-kind");
         assertThat(refusal(KIND_AT, 255)).isEqualTo("unknown-kind");
         assertThat(refusal(CYCLE_AT, 0x80)).isEqualTo("number-too-large");
         assertThat(refusal(CYCLE_AT, 0x7f)).isEqualTo("bad-expiry");

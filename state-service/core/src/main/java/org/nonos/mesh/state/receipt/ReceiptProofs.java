@@ -6,7 +6,6 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.nonos.mesh.proof.Attestation;
 import org.nonos.mesh.proof.PublicBytes;
-import org.nonos.mesh.proof.receipt.HostRun;
 import org.nonos.mesh.proof.receipt.InvalidReason;
 import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.proof.receipt.ReceiptVerifier;
@@ -105,7 +104,7 @@ public final class ReceiptProofs implements ReceiptChecker {
                 receipt.id(),
                 receipt.system().text(),
                 said.kind().wireNumber(),
-                HostRun.kindName(said),
+                said.kind().id(),
                 said.capsule(),
                 said.cycle(),
                 said.expiryCycle(),

@@ -19,8 +19,8 @@ import org.nonos.mesh.local.state.RunningCapsule;
 import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.proof.ProofSystemId;
 import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
-import org.nonos.mesh.proof.receipt.HostRun;
 import org.nonos.mesh.proof.receipt.Meaning;
 import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
@@ -105,7 +105,8 @@ public final class StateViews {
                 .setExpiresCycle(facts.expiresCycle())
                 .setAnchor(bytes(facts.anchor()))
                 .setEncoded(ByteString.copyFrom(facts.encoded()));
-        if (facts.kindName().equals(HostRun.KIND_NAME) && !facts.anchor().equals(Bytes32.ZERO)) {
+        if (facts.kindName().equals(ReceiptKind.HOST_RUN.id())
+                && !facts.anchor().equals(Bytes32.ZERO)) {
             view.setEvidenceId(bytes(facts.anchor())).setAnchor(bytes(Bytes32.ZERO));
         }
         facts.prover().ifPresent(prover -> view.setProver(bytes(prover)));
@@ -124,7 +125,7 @@ public final class StateViews {
                 .addAllProves(meaning.proves())
                 .addAllDoesNotProve(meaning.doesNotProve())
                 .addAllDoesNotProve(
-                        facts.kindName().equals(HostRun.KIND_NAME) ? List.of(Meaning.OF_HOST_RUN) : List.of())
+                        facts.kindName().equals(ReceiptKind.HOST_RUN.id()) ? List.of(Meaning.OF_HOST_RUN) : List.of())
                 .build();
     }
 

@@ -21,7 +21,7 @@ record OwnDeeds(NodeId self, CapsuleInfo capsule, long uploadedBytes) {
                 own
                         ? Optional.of("This node has published the capsule itself, so it has not relayed it.")
                         : unless(uploadedBytes > 0, "This node has passed on no part of the capsule since its start.");
-            case EXECUTED, PROVED -> Optional.empty();
+            case EXECUTED, HOST_RUN, PROVED -> Optional.empty();
         };
     }
 

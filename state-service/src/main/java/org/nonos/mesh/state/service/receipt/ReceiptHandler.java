@@ -2,7 +2,6 @@ package org.nonos.mesh.state.service.receipt;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -43,8 +42,8 @@ public final class ReceiptHandler {
 
     public MadeReceipt make(Bytes32 capsuleId, String kindName, Naming naming) {
         ReceiptKind kind = Stream.of(ReceiptKind.values())
-                .filter(known -> known != ReceiptKind.PROVED)
-                .filter(known -> known.name().toLowerCase(Locale.ROOT).equals(kindName))
+                .filter(known -> known != ReceiptKind.PROVED && known != ReceiptKind.HOST_RUN)
+                .filter(known -> known.id().equals(kindName))
                 .findFirst()
                 .orElseThrow(() -> Status.INVALID_ARGUMENT
                         .withDescription("A receipt's kind must be executed, host-run, published, relayed or seeded.")
@@ -176,10 +175,9 @@ public final class ReceiptHandler {
         ReceiptFacts receipt = core.request(ask -> new StateInput.AskReceipt(id, ask));
         return receipts.rings()
                 .export(receipt.encoded(), ringOf(receipt.encoded()))
-                .orElseThrow(() -> Status.FAILED_PRECONDITION
-                        .withDescription(
-                                "This node no longer has the receipt's ring or key; export it at another node.")
-                        .asRuntimeException());
+                .orElseThrow(() -> LayerRefusal.conflict(
+                        LayerRefusal.RING_MISSING,
+                        "This node no longer has the receipt's ring or key; export it at another node."));
     }
 
     private Optional<byte[]> ringOf(byte[] receipt) {

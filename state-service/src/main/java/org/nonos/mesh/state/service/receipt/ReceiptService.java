@@ -12,7 +12,6 @@ import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.proof.bls.Bls12381;
 import org.nonos.mesh.proof.chaumpedersen.ChaumPedersen;
 import org.nonos.mesh.proof.circuit.MembershipTree;
-import org.nonos.mesh.proof.receipt.HostRun;
 import org.nonos.mesh.proof.receipt.Issue;
 import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.proof.receipt.ReceiptIssuer;
@@ -63,7 +62,7 @@ public final class ReceiptService {
     public ReceiptService(
             MeshProperties mesh, long lifetimeCycles, RingTable rings, MemberProofs members, SlotStore slots) {
         this.realm = RealmTag.of(mesh.meshRealm());
-        this.lifetimeCycles = HostRun.ordinaryLifetime(lifetimeCycles);
+        this.lifetimeCycles = lifetimeCycles;
         this.rings = rings;
         this.members = members;
         this.slots = slots;

@@ -70,19 +70,19 @@ class ReceiptServiceTest {
     }
 
     @Test
-    void aHostRunCanBeAnonymousAndTravelsAsAKindThatEveryReleaseStores() {
+    void aHostRunCanBeAnonymousAndHasAKindOfItsOwn() {
         chooseRing();
         ReceiptService receipts = receipts((_, _, _, _) -> OptionalInt.of(2));
         ReceiptFacts receipt = receipts.issue(HostRun.wish(Bytes32.ZERO, CYCLE, Optional.empty()), Naming.ANONYMOUS)
                 .orElseThrow();
         assertThat(receipt.kindName()).isEqualTo("host-run");
-        assertThat(receipt.kindNumber()).isEqualTo(1);
+        assertThat(receipt.kindNumber()).isEqualTo(6);
         assertThat(receipt.prover()).isEmpty();
         assertThat(receipts.checker().check(receipt.encoded(), CYCLE)).isEqualTo(new Checked.Good(receipt));
     }
 
     @Test
-    void noSettingTurnsASandboxedRunIntoAHostRun() {
+    void noLifetimeTurnsASandboxedRunIntoAHostRun() {
         ReceiptService receipts = new ReceiptService(
                 MESH, HostRun.LIFETIME_CYCLES, rings, MemberProofs.off(), (_, _, from, _) -> OptionalInt.of(from));
         receipts.unlock(filled(2), KEY);

@@ -37,7 +37,7 @@ final class OfflineVerification {
             return ExitCode.FAILED;
         }
         Attestation said = export.receipt().attestation();
-        String kind = HostRun.kindName(said);
+        String kind = said.kind().id();
         List<String> provers = export.possibleProvers().stream()
                 .map(it -> it.onionAddress().text())
                 .toList();

@@ -6,7 +6,7 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.feature.ReceiptCheck;
 import org.nonos.mesh.local.shared.Empty;
-import org.nonos.mesh.proof.receipt.HostRun;
+import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -31,7 +31,7 @@ public final class HostRuns implements ReceiptCheck {
 
     @Override
     public void require(String kind, Bytes32 capsuleId) {
-        if (kind.equals(HostRun.KIND_NAME) && !reported.contains(capsuleId) && !isReportedNow(capsuleId)) {
+        if (kind.equals(ReceiptKind.HOST_RUN.id()) && !reported.contains(capsuleId) && !isReportedNow(capsuleId)) {
             throw CallFailure.conflict(
                     ErrorCodes.NOT_RUN,
                     "The host has not reported that it runs this capsule. Report it with PUT /runtime/capsules/{id} first.");

@@ -18,7 +18,7 @@ import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.MakeReceiptRequest;
 import org.nonos.mesh.local.state.RunEvidence;
 import org.nonos.mesh.local.state.StateGrpc;
-import org.nonos.mesh.proof.receipt.HostRun;
+import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -72,7 +72,7 @@ final class MakeReceipt {
         if (evidenceId == null) {
             return Mono.just(request.build());
         }
-        if (!request.getKind().equals(HostRun.KIND_NAME) || request.getAnonymous()) {
+        if (!request.getKind().equals(ReceiptKind.HOST_RUN.id()) || request.getAnonymous()) {
             throw CallFailure.badRequest(
                     ErrorCodes.BAD_REQUEST,
                     "Only a receipt of the kind host-run can have evidence. It cannot be anonymous, because the evidence names this node.");

@@ -10,26 +10,29 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 
 /** Stands in for a zkVM's prover: it adds a release with a trapdoor key to the table, and proves any run under it. */
-public record TestZkvm(Zkvm zkvm, TrapdoorKey key) {
+public record TrapdoorZkvm(Zkvm zkvm, TrapdoorKey key) {
 
     public static final Bytes32 PROGRAM = Bytes32.of(Bn254.bytes(BigInteger.valueOf(1234)));
     static final Bytes32 ROOT = Bytes32.of(Bn254.bytes(BigInteger.TEN));
     static final int PREFIX = 0x01020304;
 
-    public TestZkvm(Zkvm zkvm) {
+    public TrapdoorZkvm(Zkvm zkvm) {
         this(zkvm, TrapdoorKey.fromSeed(9, 5));
     }
 
     public ZkvmReleases releases() {
-        String entry =
-                """
+        return ZkvmReleases.builtIn()
+                .extendedWith(releaseFile().getBytes(StandardCharsets.UTF_8))
+                .asOptional()
+                .orElseThrow();
+    }
+
+    /** Returns the file with which an operator would add this release. */
+    public String releaseFile() {
+        return """
                 {"zkvm": "%s", "release": "9", "prefix": "0x01020304", "key": "%s",
                  "controlRoot": "%3$s", "controlId": "%3$s", "recursionRoot": "%3$s"}
                 """.formatted(zkvm.scheme(), HexFormat.of().formatHex(key.key().encode()), ROOT.hex());
-        return ZkvmReleases.builtIn()
-                .extendedWith(entry.getBytes(StandardCharsets.UTF_8))
-                .asOptional()
-                .orElseThrow();
     }
 
     public String name() {
