@@ -233,7 +233,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             } else if (effect instanceof Notify event && event.trace() == Notify.Trace.AS_THE_COPY) {
                 Bytes32 capsuleId = Bytes32.of(HexFormat.of()
                         .parseHex(Objects.requireNonNull(event.attributes().get("capsuleId"))));
-                effects.add(event.with(Notify.Trace.STORED).hiddenIf(catalogue.isHidden(capsuleId)));
+                effects.add(event.with(Notify.Trace.OPEN).hiddenIf(catalogue.isHidden(capsuleId)));
             } else {
                 bindings.besideContent(effect).ifPresent(effects::add);
                 effects.add(effect);

@@ -232,14 +232,12 @@ public sealed interface StateEffect {
     record Notify(String type, Map<String, String> attributes, Trace trace) implements StateEffect {
         /** Says what may remain of an event. */
         public enum Trace {
-            /** The event is stored. */
-            STORED,
-            /** The event is about this node's copy of a capsule. The core decides between {@link #STORED} and {@link #HIDDEN}. */
+            /** The event is stored if the gateway keeps its type on disk. */
+            OPEN,
+            /** The event is about this node's copy of a capsule. The core decides between {@link #OPEN} and {@link #HIDDEN}. */
             AS_THE_COPY,
             /** The event is about hidden activity, which no disk may record. */
-            HIDDEN,
-            /** The event is not worth a write. */
-            ROUTINE
+            HIDDEN
         }
 
         public Notify {

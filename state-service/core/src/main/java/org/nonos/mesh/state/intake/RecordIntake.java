@@ -98,7 +98,7 @@ public final class RecordIntake {
         decoded.asOptional()
                 .filter(it -> !it.isPrivate())
                 .ifPresent(it ->
-                        event("capsule-announced", it).ifPresent(event -> out.add(event.with(Notify.Trace.ROUTINE))));
+                        event("capsule-announced", it).ifPresent(event -> out.add(event.with(Notify.Trace.OPEN))));
         return result;
     }
 
@@ -130,7 +130,7 @@ public final class RecordIntake {
         out.add(new Condition(Trouble.MANIFESTS_FULL, catalogue.manifests().isFull()));
         if (outcome == Outcome.NEW) {
             out.add(new Persist(writes));
-            event("capsule-learned", manifest).ifPresent(event -> out.add(event.with(Notify.Trace.STORED)));
+            event("capsule-learned", manifest).ifPresent(event -> out.add(event.with(Notify.Trace.OPEN)));
         } else if (outcome == Outcome.GIVES_WAY) {
             if (catalogue.manifest(manifest.capsuleId()) != null) {
                 // Evicted at once, into the private table.
@@ -273,7 +273,7 @@ public final class RecordIntake {
                                 .map(owner ->
                                         Map.of("node", owner.onionAddress().text()))
                                 .orElse(Map.of()),
-                        Notify.Trace.STORED));
+                        Notify.Trace.OPEN));
             });
         }
         if (rival.id().compareTo(receipt.id()) < 0) {
@@ -292,7 +292,7 @@ public final class RecordIntake {
                         "receiptId", receipt.id().hex(),
                         "capsuleId", receipt.capsuleId().hex(),
                         "kind", receipt.kindName()),
-                Notify.Trace.STORED));
+                Notify.Trace.OPEN));
     }
 
     public Result holder(byte[] encoded, Effects<StateEffect> out) {

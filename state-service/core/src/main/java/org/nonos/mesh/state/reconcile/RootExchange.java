@@ -212,7 +212,7 @@ public final class RootExchange implements Reconciliation.Listener {
             out.add(new Notify(
                     peer.agreed ? "roots-agree" : "roots-differ",
                     Map.of("peer", from.onionAddress().text()),
-                    Notify.Trace.ROUTINE));
+                    Notify.Trace.OPEN));
         }
     }
 
@@ -332,7 +332,7 @@ public final class RootExchange implements Reconciliation.Listener {
             out.add(new Notify(
                     "reconciled",
                     Map.of("peer", from.onionAddress().text(), "records", Integer.toString(learned)),
-                    Notify.Trace.ROUTINE));
+                    Notify.Trace.OPEN));
         }
     }
 

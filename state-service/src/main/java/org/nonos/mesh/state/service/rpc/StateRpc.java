@@ -62,7 +62,7 @@ import org.nonos.mesh.local.state.TransferRequest;
 import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.local.state.TransfersResponse;
 import org.nonos.mesh.local.state.UploadedView;
-import org.nonos.mesh.proof.receipt.HostRun;
+import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.protocol.capsule.AccessKey;
 import org.nonos.mesh.protocol.capsule.Holder;
@@ -83,6 +83,7 @@ import org.nonos.mesh.state.service.call.CoreCalls;
 import org.nonos.mesh.state.service.call.StateViews;
 import org.nonos.mesh.state.service.receipt.Naming;
 import org.nonos.mesh.state.service.receipt.ReceiptHandler;
+import org.nonos.mesh.state.service.runtime.EventOutbox;
 import org.nonos.mesh.state.service.runtime.StateEngine;
 import org.nonos.mesh.state.service.runtime.StateRuntime;
 import org.nonos.mesh.state.service.storage.ContentRoom;
@@ -120,7 +121,9 @@ public final class StateRpc extends StateGrpc.StateImplBase {
         // Without a handler, answering a cancelled call would throw.
         ((ServerCallStreamObserver<StoredEvents>) answer).setOnCancelHandler(() -> {});
         try {
-            runtime.engine().events().take(request.getStoredPosition().toByteArray(), answer);
+            EventOutbox events = runtime.engine().events();
+            events.skip(request.getUnstoredTypesList());
+            events.take(request.getStoredPosition().toByteArray(), answer);
         } catch (StatusRuntimeException e) {
             answer.onError(e);
         } catch (StoreException e) {
@@ -454,7 +457,7 @@ public final class StateRpc extends StateGrpc.StateImplBase {
             Optional<ReceiptHandler.Evidence> evidence = Optional.of(request.getEvidence())
                     .filter(_ -> request.hasEvidence())
                     .map(it -> new ReceiptHandler.Evidence(id(it.getCapsuleId()), it.getCycle()));
-            return request.getKind().equals(HostRun.KIND_NAME)
+            return request.getKind().equals(ReceiptKind.HOST_RUN.id())
                     ? receipts.makeHostRun(capsuleId, evidence, naming)
                     : receipts.make(capsuleId, request.getKind(), naming);
         });

@@ -6,6 +6,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.store.Store;
@@ -30,6 +31,7 @@ public final class EventOutbox {
     private final Store store;
     private final int maxRows;
     private final long run;
+    private volatile Set<String> unstoredTypes = Set.of();
     private long lastNumber;
     private int rows;
     private boolean overflowed;
@@ -45,6 +47,15 @@ public final class EventOutbox {
         });
     }
 
+    /** Takes the gateway's list of the types that are not worth a write. Until then, all types are stored. */
+    public void skip(List<String> types) {
+        unstoredTypes = Set.copyOf(types);
+    }
+
+    boolean stores(String type) {
+        return !unstoredTypes.contains(type);
+    }
+
     /** Returns the write that keeps the event. A full outbox keeps one gap in the place of all further events. */
     synchronized List<Write> keep(OperatorEvent event) {
         boolean full = rows >= maxRows;
@@ -56,6 +67,10 @@ public final class EventOutbox {
         OperatorEvent kept = full ? GAP : event;
         return List.of(
                 Write.put(TABLE, new ByteWriter().i64(++lastNumber).i64(run).toArray(), kept.toByteArray()));
+    }
+
+    static boolean hasEvent(List<Write> writes) {
+        return writes.stream().anyMatch(write -> write.table().equals(TABLE));
     }
 
     /** Deletes the events up to that position, and answers with the next ones as soon as there are some. */

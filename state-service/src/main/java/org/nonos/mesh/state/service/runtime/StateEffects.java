@@ -132,19 +132,22 @@ final class StateEffects implements EffectHandler<StateEffect> {
         }
     }
 
+    /** Sends an event that the outbox has not stored. */
     private void report(Notify event) {
+        log(event);
         Map<String, String> attributes = new TreeMap<>(event.attributes());
-        if (event.type().equals("patch-failed")) {
-            LOG.warn(
-                    "transfer {} downloads the whole capsule, because a patch has failed: {}",
-                    attributes.get("transferId"),
-                    attributes.get("reason"));
-        }
         if (event.trace() == Notify.Trace.HIDDEN) {
             attributes.put("hidden", "true");
         }
-        if (event.trace() != Notify.Trace.STORED) {
-            gateway.event(event.type(), attributes, System.currentTimeMillis());
+        gateway.event(event.type(), attributes, System.currentTimeMillis());
+    }
+
+    static void log(Notify event) {
+        if (event.type().equals("patch-failed")) {
+            LOG.warn(
+                    "transfer {} downloads the whole capsule, because a patch has failed: {}",
+                    event.attributes().get("transferId"),
+                    event.attributes().get("reason"));
         }
     }
 

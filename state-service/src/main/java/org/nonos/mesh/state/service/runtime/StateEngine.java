@@ -197,13 +197,15 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     /** The loop commits the writes of an input together, so an event is stored exactly if its cause is. */
     private LayerCore<StateInput, StateEffect> storingEvents(StateCore core) {
         return (input, clocks, out) -> core.step(input, clocks, effect -> {
-            out.add(effect);
-            if (effect instanceof Notify event && event.trace() == Notify.Trace.STORED) {
+            if (effect instanceof Notify event && event.trace() == Notify.Trace.OPEN && outbox.stores(event.type())) {
+                StateEffects.log(event);
                 out.add(new StateEffect.Persist(outbox.keep(OperatorEvent.newBuilder()
                         .setType(event.type())
                         .putAllAttributes(event.attributes())
                         .setAtMillis(clocks.wallMillis())
                         .build())));
+            } else {
+                out.add(effect);
             }
         });
     }
@@ -220,7 +222,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     /** Runs once the loop has started, and with it everything that effects are carried out by. */
     @Override
     public void carryOut(StateEffect effect) {
-        hasNewEvents |= effect instanceof Notify;
+        hasNewEvents |= effect instanceof StateEffect.Persist persist && EventOutbox.hasEvent(persist.writes());
         effects.carryOut(effect);
     }
 

@@ -99,4 +99,12 @@ class EventOutboxTest {
         assertThat(full.types()).containsExactly("a", "b", "c", "gap");
         assertThat(next.types()).containsExactly("f");
     }
+
+    @Test
+    void allTypesAreStoredUntilTheGatewaySaysWhichItKeepsInMemory() {
+        assertThat(outbox.stores("roots-agree")).isTrue();
+        outbox.skip(List.of("roots-agree"));
+        assertThat(outbox.stores("roots-agree")).isFalse();
+        assertThat(outbox.stores("capsule-learned")).isTrue();
+    }
 }

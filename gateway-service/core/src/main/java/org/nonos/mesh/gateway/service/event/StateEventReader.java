@@ -54,6 +54,7 @@ final class StateEventReader implements SmartLifecycle {
     private boolean readOnce() throws InterruptedException {
         EventsRequest request = EventsRequest.newBuilder()
                 .setStoredPosition(ByteString.copyFrom(events.statePosition()))
+                .addAllUnstoredTypes(EventBus.KEPT_IN_MEMORY)
                 .build();
         try {
             events.storeFromState(
