@@ -149,7 +149,7 @@ public final class ErrorCodes {
     /** 409: obfs4proxy does not run. */
     public static final String NO_TRANSPORT = "no-transport";
 
-    /** 507: symbols cannot be written to disk. */
+    /** 500: the disk cannot be written, although it is not full. */
     public static final String DISK_REFUSES = "disk-refuses";
 
     /** 404: this node exposes no service with that id. */

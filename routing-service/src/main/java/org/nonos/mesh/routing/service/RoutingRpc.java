@@ -335,7 +335,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
             case RoutingClient.DESTINATION_SELF -> Status.INVALID_ARGUMENT;
             case "destination-unknown" -> Status.NOT_FOUND;
             case "destination-distrusted" -> Status.FAILED_PRECONDITION;
-            case "busy" -> Status.RESOURCE_EXHAUSTED;
+            case LayerRefusal.BUSY -> Status.RESOURCE_EXHAUSTED;
             default -> Status.UNAVAILABLE;
         };
         return new LayerRefusal(code, sentence).as(status);

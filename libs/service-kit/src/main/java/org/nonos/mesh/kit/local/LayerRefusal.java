@@ -25,7 +25,11 @@ public record LayerRefusal(String code, String sentence, int retryAfterSeconds) 
     /** All places for such calls are taken just now. */
     public static final String NO_FREE_PLACE = "no-free-place";
 
+    /** Routing has as many circuits or waiting requests as it allows. */
+    public static final String BUSY = "busy";
+
     // The REST API answers with the following codes as they are, and its reference explains them.
+    public static final String DISK_REFUSES = "disk-refuses";
     public static final String NOT_DONE = "not-done";
     public static final String CAPSULE_PRIVATE = "capsule-private";
     public static final String CAPSULE_NOT_HELD = "capsule-not-held";

@@ -122,9 +122,7 @@ public record CeremonyMesh(StateRuntime runtime, LocalChannels channels) {
                 publisher.end(publication);
             }
         } catch (IOException e) {
-            throw Status.RESOURCE_EXHAUSTED
-                    .withDescription(DiskTrouble.sentence(e))
-                    .asRuntimeException();
+            throw DiskTrouble.refusal(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Status.CANCELLED.withDescription("The node is stopping.").asRuntimeException();

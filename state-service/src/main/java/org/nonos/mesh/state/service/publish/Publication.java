@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
@@ -27,9 +28,12 @@ import org.nonos.mesh.state.service.storage.ContentStore;
  * Bytes on their way to becoming a capsule: cut into generations, which several threads code, hash and write at once.
  * Not safe for use by several threads; blocks its caller while too many generations wait.
  */
-public final class Publication implements AutoCloseable {
+public final class Publication implements PublishPlaces.Upload, AutoCloseable {
 
     private static final int GENERATIONS_AT_ONCE = 8;
+
+    /** A client that sends less than this counts as paused, so that a trickle of bytes cannot keep a place. */
+    private static final int PROGRESS_BYTES = 64 * 1024;
 
     private final ContentStore.Draft draft;
     private final StateMetrics metrics;
@@ -49,6 +53,12 @@ public final class Publication implements AutoCloseable {
     private Optional<AttachedProof> proof = Optional.empty();
     private boolean isPrivate;
     private final MessageDigest contentDigest = Hashes.newSha256();
+
+    private volatile boolean awaitsClient;
+    private volatile boolean slowed;
+    private volatile long progressAtMillis;
+    private volatile Runnable refuse = () -> {};
+    private long nextProgressBytes;
 
     Publication(ContentStore.Draft draft, StateMetrics metrics, ExecutorService threads, Coding coding, long maxBytes) {
         this.draft = draft;
@@ -82,8 +92,48 @@ public final class Publication implements AutoCloseable {
                 .isPresent();
     }
 
+    static long steadyMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    /**
+     * Notes that the next bytes must come from a client, which may pause.
+     *
+     * @param refusal ends the upload if it pauses for long while others need its place; it runs on a thread of its own
+     */
+    public void awaitClient(Runnable refusal) {
+        refuse = refusal;
+        if (length >= nextProgressBytes) {
+            nextProgressBytes = length + PROGRESS_BYTES;
+            progressAtMillis = steadyMillis();
+        }
+        awaitsClient = true;
+    }
+
+    @Override
+    public long pausedMillis(long nowMillis) {
+        return awaitsClient ? nowMillis - progressAtMillis : 0;
+    }
+
+    @Override
+    public void slowDown() {
+        slowed = true;
+        spare.clear();
+    }
+
+    @Override
+    public void dropReservation() {
+        draft.dropReservation();
+    }
+
+    @Override
+    public void end() {
+        Thread.startVirtualThread(refuse);
+    }
+
     /** One sentence when the capsule has become too long. */
     public Optional<String> add(ByteBuffer bytes) throws IOException, InterruptedException {
+        awaitsClient = false;
         length += bytes.remaining();
         if (length > maxBytes) {
             return Optional.of(tooLong(maxBytes));
@@ -147,6 +197,10 @@ public final class Publication implements AutoCloseable {
                 places.release();
             }
         }
+        if (slowed) {
+            hashesOf(generations.getLast());
+            spare.clear();
+        }
     }
 
     private List<Bytes32> store(ShardLayout layout, List<byte[]> content, long offset) throws IOException {
@@ -160,6 +214,7 @@ public final class Publication implements AutoCloseable {
 
     /** Everything that came is durable when this returns; the shard hashes of each generation, in order. */
     public List<List<Bytes32>> finish() throws IOException, InterruptedException {
+        awaitsClient = false;
         if (buffered > 0) {
             flush();
         }

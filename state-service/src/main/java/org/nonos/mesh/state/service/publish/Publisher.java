@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
@@ -17,6 +16,7 @@ import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.PatchName;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.capsule.ShardTree;
 import org.nonos.mesh.protocol.capsule.WithdrawalName;
 import org.nonos.mesh.protocol.identity.Signer;
@@ -55,7 +55,7 @@ public final class Publisher implements AutoCloseable {
     private final CoreCalls core;
     private final Timing timing;
     private final long maxBytes;
-    private final Semaphore places;
+    private final PublishPlaces places;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("mesh-state-publish-", 0).factory());
 
@@ -74,7 +74,7 @@ public final class Publisher implements AutoCloseable {
         this.core = core;
         this.timing = timing;
         this.maxBytes = limits.maxCapsuleBytes();
-        this.places = new Semaphore(limits.maxPublishes());
+        this.places = new PublishPlaces(limits.maxPublishes(), Publication::steadyMillis);
     }
 
     /** A published capsule with its receipt. */
@@ -119,12 +119,11 @@ public final class Publisher implements AutoCloseable {
     /** @throws StatusRuntimeException with one sentence when {@link #draft} would refuse this length now */
     public void makeRoom(long length) {
         refuseTooLong(length);
+        reclaimRoom(length);
         try {
             content.room().require(length);
         } catch (NoRoomException e) {
-            throw Status.RESOURCE_EXHAUSTED
-                    .withDescription(DiskTrouble.sentence(e))
-                    .asRuntimeException();
+            throw DiskTrouble.refusal(e);
         }
     }
 
@@ -139,19 +138,37 @@ public final class Publisher implements AutoCloseable {
     /** Takes content, this node's own or another's. */
     public Publication draft(Coding coding, long length) throws IOException {
         refuseTooLong(length);
-        if (!places.tryAcquire()) {
-            throw LayerRefusal.noFreePlace(
-                    "This node has reached its limit of simultaneous publications. Try again when one has finished.");
-        }
+        takePlace();
+        reclaimRoom(length);
         boolean begun = false;
         try {
             Publication publication = new Publication(content.draft(length), metrics, threads, coding, maxBytes);
+            places.occupy(publication);
             begun = true;
             return publication;
         } finally {
             if (!begun) {
-                places.release();
+                places.giveBack();
             }
+        }
+    }
+
+    private void takePlace() {
+        try {
+            if (!places.take()) {
+                throw LayerRefusal.noFreePlace(
+                        "This node has reached its limit of simultaneous publications. Try again when one has finished.");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Status.CANCELLED.withDescription("The node is stopping.").asRuntimeException();
+        }
+    }
+
+    /** Space that a paused upload has only announced must neither refuse another upload nor make it evict a capsule. */
+    private void reclaimRoom(long length) {
+        if (Math.max(length, ShardLayout.CHUNK_BYTES) > content.room().leftBytes()) {
+            places.dropPausedReservations();
         }
     }
 
@@ -163,7 +180,7 @@ public final class Publisher implements AutoCloseable {
     /** Must follow every {@link #begin} and {@link #draft}, however it ended. */
     public void end(Publication publication) {
         try (publication) {
-            places.release();
+            places.leave(publication);
         } catch (IOException e) {
             LOG.debug("a draft is left for the next start to remove", e);
         }
@@ -218,9 +235,7 @@ public final class Publisher implements AutoCloseable {
             publication.add(ByteBuffer.wrap(target.capsuleId().toArray()));
             finish(WithdrawalName.NAME, target.capsuleId().hex(), publication);
         } catch (IOException e) {
-            throw Status.RESOURCE_EXHAUSTED
-                    .withDescription(DiskTrouble.sentence(e))
-                    .asRuntimeException();
+            throw DiskTrouble.refusal(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Status.CANCELLED.withDescription("The node is stopping.").asRuntimeException();

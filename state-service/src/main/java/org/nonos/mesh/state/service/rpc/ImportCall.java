@@ -54,9 +54,7 @@ final class ImportCall implements StreamObserver<ImportPart> {
         } catch (StatusRuntimeException e) {
             answer.onError(e);
         } catch (IOException e) {
-            answer.onError(Status.RESOURCE_EXHAUSTED
-                    .withDescription(DiskTrouble.sentence(e))
-                    .asRuntimeException());
+            answer.onError(DiskTrouble.refusal(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             answer.onError(

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.local.state.PublishHeader;
 import org.nonos.mesh.local.state.PublishPart;
@@ -54,7 +55,7 @@ final class PublishCall implements StreamObserver<PublishPart> {
     }
 
     @Override
-    public void onNext(PublishPart part) {
+    public synchronized void onNext(PublishPart part) {
         if (over) {
             return;
         }
@@ -80,7 +81,15 @@ final class PublishCall implements StreamObserver<PublishPart> {
                 }
             }
             input.add(part.getData().asReadOnlyByteBuffer());
+            running.awaitClient(this::endPaused);
         });
+    }
+
+    private synchronized void endPaused() {
+        if (!over) {
+            fail(LayerRefusal.noFreePlace(
+                    "The upload paused while others were waiting, so nothing was published. Send it again."));
+        }
     }
 
     private void store(ByteBuffer bytes) throws IOException, InterruptedException {
@@ -90,7 +99,7 @@ final class PublishCall implements StreamObserver<PublishPart> {
     }
 
     @Override
-    public void onCompleted() {
+    public synchronized void onCompleted() {
         Publication running = publication;
         if (over) {
             return;
@@ -120,7 +129,7 @@ final class PublishCall implements StreamObserver<PublishPart> {
     }
 
     @Override
-    public void onError(Throwable error) {
+    public synchronized void onError(Throwable error) {
         leave();
     }
 
@@ -130,14 +139,9 @@ final class PublishCall implements StreamObserver<PublishPart> {
         } catch (StatusRuntimeException e) {
             fail(e);
         } catch (IOException e) {
-            fail(Status.RESOURCE_EXHAUSTED
-                    .withDescription(DiskTrouble.sentence(e))
-                    .asRuntimeException());
+            fail(DiskTrouble.refusal(e));
         } catch (StoreException e) {
-            fail(Status.RESOURCE_EXHAUSTED
-                    .withDescription("The state layer " + e.getMessage() + ". "
-                            + e.trouble().remedyForRequest())
-                    .asRuntimeException());
+            fail(DiskTrouble.refusal(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             fail(Status.CANCELLED.withDescription("The node is stopping.").asRuntimeException());

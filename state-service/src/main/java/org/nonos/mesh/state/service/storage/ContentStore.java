@@ -218,10 +218,15 @@ public final class ContentStore {
             entries.makeMoveDurable(place);
         }
 
+        /** Gives up the room for the bytes that are not written yet. Later writes claim their own room. */
+        public void dropReservation() {
+            room.release(promised.getAndSet(0));
+        }
+
         /** Removes what has not become a capsule. */
         @Override
         public void close() throws IOException {
-            room.release(promised.getAndSet(0));
+            dropReservation();
             room.dropDraft(written.getAndSet(0));
             Files.deleteIfExists(file);
         }

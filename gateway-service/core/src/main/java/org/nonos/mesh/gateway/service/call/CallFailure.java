@@ -11,6 +11,7 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.kit.store.StoreTrouble;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,6 +77,17 @@ public final class CallFailure extends RuntimeException {
         return new CallFailure(Kind.UNAVAILABLE, ErrorCodes.LAYER_UNAVAILABLE, detail);
     }
 
+    /** Reports a failed write. Only a full disk counts as a lack of room. */
+    public static CallFailure ofDisk(StoreTrouble trouble, String detail) {
+        return trouble == StoreTrouble.FULL
+                ? new CallFailure(Kind.NO_ROOM, ErrorCodes.RESOURCE_EXHAUSTED, detail)
+                : diskRefuses(detail);
+    }
+
+    private static CallFailure diskRefuses(String detail) {
+        return new CallFailure(Kind.INTERNAL, ErrorCodes.DISK_REFUSES, detail);
+    }
+
     /** The same request may succeed after that many seconds. */
     public static CallFailure tooSoon(String code, String detail, int retryAfterSeconds) {
         return new CallFailure(Kind.TOO_SOON, code, detail, retryAfterSeconds);
@@ -119,9 +131,8 @@ public final class CallFailure extends RuntimeException {
                                 + " Run mesh status to see whether its disk is full.")
                         .afterSending();
             case StoreException store ->
-                new CallFailure(
-                        Kind.NO_ROOM,
-                        ErrorCodes.RESOURCE_EXHAUSTED,
+                ofDisk(
+                        store.trouble(),
                         "The node " + store.getMessage() + ". "
                                 + store.trouble().remedyForRequest());
             default -> {
@@ -159,7 +170,8 @@ public final class CallFailure extends RuntimeException {
                             LayerRefusal.NEEDS_SETTING,
                             LayerRefusal.CANNOT_PROVE -> conflict(refusal.code(), sentence);
 
-                    case LayerRefusal.STARTING, LayerRefusal.NO_FREE_PLACE -> busy(sentence);
+                    case LayerRefusal.STARTING, LayerRefusal.NO_FREE_PLACE, LayerRefusal.BUSY -> busy(sentence);
+                    case LayerRefusal.DISK_REFUSES -> diskRefuses(sentence);
                     default -> null;
                 });
     }

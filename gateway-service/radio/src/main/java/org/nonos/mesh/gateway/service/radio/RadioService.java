@@ -43,6 +43,7 @@ import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.loop.PeriodicTask;
+import org.nonos.mesh.kit.store.StoreTrouble;
 import org.nonos.mesh.protocol.air.AirFrame;
 import org.nonos.mesh.protocol.air.Cargo;
 import org.nonos.mesh.protocol.air.FrameFile;
@@ -315,10 +316,8 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         try {
             store.sync(head);
         } catch (IOException e) {
-            throw new CallFailure(
-                    CallFailure.Kind.NO_ROOM,
-                    ErrorCodes.DISK_REFUSES,
-                    "The symbols cannot be kept in the data folder: " + e.getMessage());
+            throw CallFailure.ofDisk(
+                    StoreTrouble.of(e), "The symbols cannot be kept in the data folder: " + e.getMessage());
         }
     }
 

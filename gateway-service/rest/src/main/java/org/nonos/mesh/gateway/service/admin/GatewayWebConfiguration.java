@@ -22,6 +22,7 @@ import org.nonos.mesh.gateway.service.web.AdminUrlFile;
 import org.nonos.mesh.gateway.service.web.AnswerTable;
 import org.nonos.mesh.gateway.service.web.ApiDescription;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.BodyBudget;
 import org.nonos.mesh.gateway.service.web.EndMarkerFilter;
 import org.nonos.mesh.gateway.service.web.IdempotencyFilter;
 import org.nonos.mesh.gateway.service.web.LateDescription;
@@ -110,6 +111,11 @@ public class GatewayWebConfiguration {
     @Bean
     IdempotencyFilter gatewayIdempotencyFilter(AnswerTable answers) {
         return new IdempotencyFilter(answers);
+    }
+
+    @Bean
+    BodyBudget gatewayBodyBudget(IdentityCustody gatewayIdentity) {
+        return new BodyBudget(gatewayIdentity.folder().path());
     }
 
     @Bean

@@ -33,7 +33,7 @@ public final class FormBodies {
         List<String> known = Stream.of(form.getRecordComponents())
                 .map(RecordComponent::getName)
                 .toList();
-        return JsonBodies.bytes(request, maxBytes, tooLong)
+        return WholeBody.read(request, maxBytes, tooLong)
                 .flatMapMany(body -> parts(request, body))
                 .concatMap(part -> content(part).map(bytes -> Map.entry(part.name(), bytes)))
                 .<Map<String, byte[]>>collect(HashMap::new, (fields, field) -> add(fields, field, known))

@@ -1,7 +1,6 @@
 package org.nonos.mesh.gateway.service.web;
 
 import java.lang.reflect.RecordComponent;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,7 @@ import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.MediaType;
 import org.springframework.http.ReactiveHttpInputMessage;
 import org.springframework.http.codec.HttpMessageReader;
+import org.springframework.http.server.reactive.ServerHttpRequest;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.core.ErrorReportConfiguration;
@@ -37,7 +37,10 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class JsonBodies implements HttpMessageReader<Object> {
 
-    private static final int MAX_BYTES = 256 * 1024;
+    static final int MAX_BYTES = 256 * 1024;
+
+    /** Anybody who reaches the port may try to sign in, and must not be able to use up the {@link BodyBudget}. */
+    private static final int MAX_BYTES_WITHOUT_TOKEN = 4 * 1024;
 
     private static final List<MediaType> TYPES =
             List.of(MediaType.APPLICATION_JSON, new MediaType("application", "*+json"));
@@ -73,41 +76,20 @@ public final class JsonBodies implements HttpMessageReader<Object> {
     @Override
     public Mono<Object> readMono(ResolvableType type, ReactiveHttpInputMessage message, Map<String, Object> hints) {
         Class<?> asked = type.resolve(Object.class);
-        return bytes(message).map(JsonBodies::text).defaultIfEmpty("").map(text -> read(text, asked));
+        return bytes((ServerHttpRequest) message)
+                .map(JsonBodies::text)
+                .defaultIfEmpty("")
+                .map(text -> read(text, asked));
     }
 
-    /** Empty when there is no body. */
-    static Mono<byte[]> bytes(ReactiveHttpInputMessage message) {
-        return bytes(message, MAX_BYTES, "The JSON of a request may be at most 256 KiB.");
-    }
-
-    /** Likewise, of any body. */
-    public static Mono<byte[]> bytes(ReactiveHttpInputMessage message, int mostBytes, String tooLong) {
-        // Each buffer is copied at once, because DataBufferUtils.join releases buffers twice when a body is refused.
-        long announced = message.getHeaders().getContentLength();
-        int expected = announced > 0 && announced <= mostBytes ? (int) announced : 0;
-        return message.getBody()
-                .map(JsonBodies::drain)
-                .reduceWith(() -> ByteBuffer.allocate(expected), (body, piece) -> {
-                    if (piece.length > mostBytes - body.position()) {
-                        throw new CallFailure(CallFailure.Kind.TOO_LARGE, ErrorCodes.TOO_LARGE, tooLong);
-                    }
-                    return withRoom(body, piece.length, mostBytes).put(piece);
-                })
-                .filter(body -> body.position() > 0)
-                .map(JsonBodies::filledPart);
-    }
-
-    private static ByteBuffer withRoom(ByteBuffer body, int moreBytes, int maxBytes) {
-        return moreBytes <= body.remaining()
-                ? body
-                : ByteBuffer.allocate(Math.clamp(2L * body.capacity(), body.position() + moreBytes, maxBytes))
-                        .put(body.flip());
-    }
-
-    @SuppressWarnings("ByteBufferBackingArray") // This class has allocated the buffer, so its array has no offset.
-    private static byte[] filledPart(ByteBuffer body) {
-        return body.hasRemaining() ? Arrays.copyOf(body.array(), body.position()) : body.array();
+    /** Returns nothing if there is no body. */
+    static Mono<byte[]> bytes(ServerHttpRequest request) {
+        return Caller.of(request).isPresent()
+                ? WholeBody.read(request, MAX_BYTES, "The JSON of a request may be at most 256 KiB.")
+                : WholeBody.read(
+                        request,
+                        MAX_BYTES_WITHOUT_TOKEN,
+                        "The JSON of a request without a token may be at most 4 KiB.");
     }
 
     /** Returns the buffer's bytes, and releases it. */

@@ -6,7 +6,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.radio.RadioService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.JsonBodies;
+import org.nonos.mesh.gateway.service.web.WholeBody;
 import org.nonos.mesh.protocol.air.AirFrame;
 import org.nonos.mesh.protocol.air.FrameFile;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -22,7 +22,7 @@ record ReceiveFrames(RadioService radio) {
 
     @PostMapping(path = "/radio/frames", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     Mono<ReceivedJson> receive(ServerHttpRequest request) {
-        return JsonBodies.bytes(request, FrameFile.MAX_BYTES, "A file of frames may have 24 MiB at most.")
+        return WholeBody.read(request, FrameFile.MAX_BYTES, "A file of frames may have 24 MiB at most.")
                 .defaultIfEmpty(new byte[0])
                 .flatMap(file -> Blocking.call(() -> switch (FrameFile.read(file)) {
                     case Decoded.Ok<List<AirFrame>>(List<AirFrame> frames) -> new ReceivedJson(radio.receive(frames));

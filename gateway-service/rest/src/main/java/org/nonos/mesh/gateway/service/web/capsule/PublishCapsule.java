@@ -98,12 +98,14 @@ public final class PublishCapsule {
         SlowUploads.allow(request);
         Mono<ByteString> attached =
                 proof == null ? Mono.just(ByteString.EMPTY) : Blocking.call(() -> proofs.toPublish(proof));
-        return attached.flatMap(checked -> CapsuleUpload.publish(
-                        layers.channel(Layer.STATE),
-                        header.setProof(checked).build(),
-                        request.getBody(),
-                        guard.scanner(name)))
-                .as(upload -> room.admit(request, length, upload))
+        return room.admit(
+                        request,
+                        length,
+                        body -> attached.flatMap(checked -> CapsuleUpload.publish(
+                                layers.channel(Layer.STATE),
+                                header.setProof(checked).build(),
+                                body,
+                                guard.scanner(name))))
                 .onErrorMap(
                         it -> base.isPresent() && Status.fromThrowable(it).getCode() == Status.Code.ABORTED,
                         _ -> staleBase())

@@ -1,18 +1,23 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.web.PausingBody;
 import org.nonos.mesh.gateway.service.web.PublishScope;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.RoomRequest;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.state.StorageView;
+import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.server.reactive.ServerHttpRequest;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Finds room for uploads. The operator's upload evicts other copies if necessary, but a publish token gets only the room that is free. */
@@ -22,8 +27,8 @@ public final class UploadRoom {
 
     private final LayerCalls layers;
 
-    /** This is the total length of the running uploads of publish tokens, which must not count on the same room. */
-    private final AtomicLong pendingBytes = new AtomicLong();
+    /** These are the running uploads of publish tokens with their lengths. They must not count on the same room. */
+    private final Map<PausingBody, Long> pending = new ConcurrentHashMap<>();
 
     public UploadRoom(LayerCalls layers) {
         this.layers = layers;
@@ -32,8 +37,7 @@ public final class UploadRoom {
     /** Completes if the caller can upload this many bytes now. It reserves nothing. */
     public Mono<Void> check(ServerHttpRequest caller, long bytes) {
         return PublishScope.limits(caller)
-                ? freeBytes()
-                        .flatMap(free -> bytes > free - pendingBytes.get() ? Mono.error(noRoom(bytes)) : Mono.empty())
+                ? freeBytes().flatMap(free -> fits(bytes, free) ? Mono.empty() : Mono.error(shortage(bytes, free)))
                 : layers.state(
                                 StateGrpc.StateStub::makeRoom,
                                 RoomRequest.newBuilder().setLength(bytes).build(),
@@ -42,9 +46,9 @@ public final class UploadRoom {
     }
 
     /** Runs the upload, unless it comes with a publish token and would evict something. */
-    <T> Mono<T> admit(ServerHttpRequest request, long bytes, Mono<T> upload) {
+    <T> Mono<T> admit(ServerHttpRequest request, long bytes, Function<Flux<DataBuffer>, Mono<T>> upload) {
         if (!PublishScope.limits(request)) {
-            return upload;
+            return upload.apply(request.getBody());
         }
 
         if (bytes < 0) {
@@ -54,10 +58,11 @@ public final class UploadRoom {
                             ErrorCodes.BAD_REQUEST,
                             "An upload with a publish token needs a Content-Length. Publish a file or folder instead of a pipe."));
         }
+        PausingBody body = new PausingBody(request);
         return freeBytes()
-                .flatMap(free -> reserve(bytes, free)
-                        ? upload.doFinally(_ -> pendingBytes.addAndGet(-bytes))
-                        : refuse(request, noRoom(bytes)));
+                .flatMap(free -> reserve(body, bytes, free)
+                        ? Mono.defer(() -> upload.apply(body.bytes())).doFinally(_ -> pending.remove(body))
+                        : refuse(request, shortage(bytes, free)));
     }
 
     /** Most clients read the answer only after they have sent everything, so the body is read for a moment and dropped. */
@@ -68,12 +73,27 @@ public final class UploadRoom {
                 .then(Mono.error(refusal));
     }
 
-    private synchronized boolean reserve(long bytes, long freeBytes) {
-        if (bytes > freeBytes - pendingBytes.get()) {
+    private synchronized boolean reserve(PausingBody body, long bytes, long freeBytes) {
+        if (!fits(bytes, freeBytes)) {
             return false;
         }
-        pendingBytes.addAndGet(bytes);
+        pending.put(body, bytes);
         return true;
+    }
+
+    private boolean fits(long bytes, long freeBytes) {
+        return bytes
+                <= freeBytes
+                        - pending.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** If only other uploads are in the way, those that have paused for long are ended, so that a retry finds their room. */
+    private CallFailure shortage(long bytes, long freeBytes) {
+        if (bytes > freeBytes) {
+            return noRoom(bytes);
+        }
+        pending.keySet().forEach(PausingBody::endIfPaused);
+        return CallFailure.busy("Other uploads have reserved the node's free room. Try again when they have finished.");
     }
 
     private Mono<Long> freeBytes() {

@@ -18,7 +18,7 @@ import org.nonos.mesh.gateway.service.proof.RequirementGuard;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard.Lookup;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.JsonBodies;
+import org.nonos.mesh.gateway.service.web.WholeBody;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -75,7 +75,7 @@ final class StartRun {
         String allowed = require == null ? allow : Permissions.ofProved(allow);
         Invocation invocation =
                 Invocation.of(argv0, arguments, environment(request)).within(steps);
-        return JsonBodies.bytes(request, Invocation.MOST_INPUT_BYTES, "A run's input may be at most 16 MiB.")
+        return WholeBody.read(request, Invocation.MOST_INPUT_BYTES, "A run's input may be at most 16 MiB.")
                 .defaultIfEmpty(new byte[0])
                 .flatMap(body -> archive
                         ? Blocking.call(() -> InputArchive.read(body))

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
-import org.springframework.http.server.reactive.ServerHttpRequest;
+import reactor.core.publisher.Flux;
 
 /** A request's body for a thread that blocks. Spring's own stream copies one byte at a time. */
 final class RequestBodies {
@@ -21,9 +21,8 @@ final class RequestBodies {
     private RequestBodies() {}
 
     /** Reading fails with an {@code IOException} if the client goes away. */
-    static InputStream open(ServerHttpRequest request) {
-        Stream<byte[]> parts = request.getBody()
-                .map(RequestBodies::take)
+    static InputStream open(Flux<DataBuffer> body) {
+        Stream<byte[]> parts = body.map(RequestBodies::take)
                 .buffer(BATCH_BUFFERS)
                 .toStream(BATCHES_AHEAD)
                 .flatMap(List::stream);

@@ -36,7 +36,7 @@ record SelectFiles() {
 
     private static SelectionJson select(ServerHttpRequest request, boolean includeSecrets) {
         String title = Objects.requireNonNullElse(request.getHeaders().getFirst(ZoneApi.TITLE_HEADER), "");
-        try (InputStream body = RequestBodies.open(request)) {
+        try (InputStream body = RequestBodies.open(request.getBody())) {
             Map<String, String> reasons = new LinkedHashMap<>();
             TarSelection.leftOut(body, URLDecoder.decode(title, UTF_8), includeSecrets)
                     .forEach((path, why) -> reasons.put(path, why.code()));

@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
@@ -32,6 +31,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.PausingBody;
 import org.nonos.mesh.gateway.service.web.SlowUploads;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -61,9 +61,8 @@ import reactor.core.publisher.Mono;
 record ShareFiles(OwnerService owner, SecretGuard secrets, AttemptTable attempts) {
 
     /** An update of a large zone holds about 40 MiB. */
-    private static final Semaphore WRITERS = new Semaphore(2, true);
+    private static final WriterPlaces WRITERS = new WriterPlaces(2);
 
-    private static final int MAX_WAITING = 64;
     private static final Set<ZoneFailure.Reason> EARLY_REFUSALS =
             Set.of(ZoneFailure.Reason.STALE_BASE, ZoneFailure.Reason.CONFLICT, ZoneFailure.Reason.WITHDRAWN);
 
@@ -82,9 +81,7 @@ record ShareFiles(OwnerService owner, SecretGuard secrets, AttemptTable attempts
             @RequestParam(required = false) @Nullable Boolean direct,
             @RequestParam(required = false) @Nullable String mirrors,
             ServerHttpRequest request) {
-        if (WRITERS.getQueueLength() >= MAX_WAITING) {
-            throw CallFailure.busy(MAX_WAITING + " shares are waiting on this node; try again later.");
-        }
+        WRITERS.requireShortQueue();
         SlowUploads.allow(request);
         ShareAttempt attempt = Optional.ofNullable(request.getHeaders().getFirst(ZoneApi.SHARE_HEADER))
                 .map(attempts::of)
@@ -127,8 +124,9 @@ record ShareFiles(OwnerService owner, SecretGuard secrets, AttemptTable attempts
 
     private Written write(
             ShareRequest options, ShareAttempt attempt, @Nullable String base, ServerHttpRequest request) {
-        WRITERS.acquireUninterruptibly();
-        try (InputStream body = RequestBodies.open(request)) {
+        PausingBody arriving = new PausingBody(request);
+        WRITERS.take(arriving);
+        try (InputStream body = RequestBodies.open(arriving.bytes())) {
             return share(
                     options,
                     attempt,
@@ -146,7 +144,7 @@ record ShareFiles(OwnerService owner, SecretGuard secrets, AttemptTable attempts
                     ErrorCodes.BAD_REQUEST,
                     "The body is not a complete, uncompressed tar archive, so nothing was shared.");
         } finally {
-            WRITERS.release();
+            WRITERS.leave(arriving);
         }
     }
 

@@ -6,7 +6,7 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.apps.sharing.zone.node.ReaderService;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.JsonBodies;
+import org.nonos.mesh.gateway.service.web.WholeBody;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpResponse;
@@ -30,12 +30,15 @@ record ReadPart(ReaderService reader) {
             @RequestParam(defaultValue = "0") long offset,
             ServerHttpRequest request,
             ServerHttpResponse response) {
-        return JsonBodies.bytes(
+        return WholeBody.read(
                         request,
                         MAX_BYTES,
                         "The body must have one bit for each entry, and so at most " + MAX_BYTES + " bytes.")
                 .onErrorMap(
-                        CallFailure.class, tooLong -> CallFailure.badRequest(ErrorCodes.BAD_REQUEST, tooLong.detail()))
+                        CallFailure.class,
+                        failure -> failure.kind() == CallFailure.Kind.TOO_LARGE
+                                ? CallFailure.badRequest(ErrorCodes.BAD_REQUEST, failure.detail())
+                                : failure)
                 .map(BitSet::valueOf)
                 .defaultIfEmpty(new BitSet())
                 .flatMap(only -> ReadArchive.send(reader.reads(), id, Optional.of(only), from, offset, response));
