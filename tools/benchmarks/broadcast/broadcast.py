@@ -3,6 +3,9 @@
 
 One node sends through REST. An item has arrived once the event streams of all other nodes have shown it, so it is on their disks.
 It needs "./mesh build", npm, and Node.js 22 or newer.
+
+"--only=large" instead measures an open mesh of 100 nodes in three JVMs, before and after one of those JVMs is killed.
+It needs no npm, but a JDK 25 in JAVA_HOME and about 5 GB of memory.
 """
 
 import argparse
@@ -20,6 +23,7 @@ from pathlib import Path
 from statistics import median
 
 from mesh_nodes import Connection, Node, mesh
+from node_hosts import hosted_mesh
 
 HERE = Path(__file__).resolve().parent
 NODES = 5
@@ -28,6 +32,8 @@ ROUNDS = 3
 ROUND_SECONDS = 10
 ARRIVAL_SECONDS = 120
 HOLDER_SECONDS = 30
+LARGE_LINKS = 8
+LARGE_ITEMS = 10
 FILLING = {f"filling{number}": "x" * 250 for number in range(3)}
 
 # This sends the item with that number, and returns its id.
@@ -177,12 +183,93 @@ async def closed_mesh(folder: Path, theirs: list[float]) -> None:
             rate_row("closed mesh: named receipts", ours, theirs)
 
 
+async def seconds_until(condition: Callable[[], Awaitable[bool]]) -> str:
+    """Pauses longer after a costly poll, so that the nodes keep the processors."""
+    began = time.monotonic()
+    async with asyncio.timeout(ARRIVAL_SECONDS):
+        while True:
+            asked = time.monotonic()
+            if await condition():
+                return f"{time.monotonic() - began:.1f} s"
+            await asyncio.sleep(min(3, 0.05 + 4 * (time.monotonic() - asked)))
+
+
+async def large_round(nodes: list[Node], name: str) -> None:
+    """Fails unless every node gets its links and every item, and all end with one root."""
+    links: list[int] = []
+
+    async def all_linked() -> bool:
+        # A status could still count a link to a node that has just been killed.
+        pages = [await node.call("GET", "peers?limit=200") for node in nodes]
+        links[:] = [
+            sum(it["linked"] and it["onionAddress"] in alive for it in page["items"])
+            for page in pages
+        ]
+        return min(links) >= min(LARGE_LINKS, len(nodes) - 1)
+
+    async def one_root() -> bool:
+        return len({(await node.call("GET", "state"))["root"] for node in nodes}) == 1
+
+    async def spread(kind: str, event: str, id_name: str, send: Send) -> list[str]:
+        async with listening(nodes, event, id_name):
+            ids, delays = await paced(nodes, send, LARGE_ITEMS, 2)
+        if "inf" in delays:
+            raise OSError(f"{name}: not all {kind} have reached every node")
+        row(f"{name}: {kind} reach all", delays)
+        return ids
+
+    alive = {(await node.call("GET", "status"))["onionAddress"] for node in nodes}
+    row(f"{name}: until each has its links", await seconds_until(all_linked))
+    row(f"{name}: links", f"{median(links):.0f}, at most {max(links)}")
+    capsules = await spread("capsules", "capsule-learned", "capsuleId", send_capsule)
+    receipts = receipts_about(capsules)
+    await spread("named receipts", "receipt-verified", "receiptId", receipts)
+    await spread("operator events", "operator-event", "eventId", send_event)
+    row(f"{name}: until all have one root", await seconds_until(one_root))
+    row(f"{name}: a fetch of 5 MB", await fetch(nodes[0], nodes[-1]))
+
+
+async def fetch(publisher: Node, reader: Node) -> str:
+    published = await publisher.call(
+        "POST", "capsules?name=large&version=1", os.urandom(5_000_000)
+    )
+    path = f"capsules/{published['capsule']['capsuleId']}"
+
+    async def known() -> bool:
+        with contextlib.suppress(OSError):
+            return bool((await reader.call("GET", path))["holders"])
+        return False
+
+    async def held() -> bool:
+        return bool((await reader.call("GET", path))["held"])
+
+    await seconds_until(known)
+    await reader.call("POST", f"{path}/fetch")
+    return await seconds_until(held)
+
+
+async def large_mesh(folder: Path, size: int) -> None:
+    began = time.monotonic()
+    async with hosted_mesh(folder, size, 3) as hosts:
+        row(f"{size} nodes: until all run", f"{time.monotonic() - began:.0f} s")
+        await large_round([it for host in hosts for it in host.nodes], f"{size} nodes")
+        await hosts[-1].kill()
+        left = [node for host in hosts[:-1] for node in host.nodes]
+        await large_round(left, f"{len(left)} nodes after the kill")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--only", choices=["open", "closed"], help="run one mesh")
-    only = parser.parse_args().only
+    meshes = ["open", "closed", "large"]
+    parser.add_argument("--only", choices=meshes, help="run one mesh")
+    parser.add_argument("--nodes", type=int, default=100, help="of the large mesh")
+    arguments = parser.parse_args()
+    only = arguments.only
     row("work", "median", "beside the alternative's")
     with tempfile.TemporaryDirectory() as folder:
+        if only == "large":
+            asyncio.run(large_mesh(Path(folder), arguments.nodes))
+            return
         if only != "closed":
             asyncio.run(open_mesh(Path(folder)))
         if only != "open":
