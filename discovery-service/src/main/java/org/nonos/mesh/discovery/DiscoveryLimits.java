@@ -3,7 +3,7 @@ package org.nonos.mesh.discovery;
 /**
  * What discovery spends at most on others.
  *
- * @param maxRecords nodes remembered at a time (4,096: NØNOS Mesh v1's bound on peers; about 2 MiB)
+ * @param maxRecords nodes remembered at a time (4,096: NØNOS Mesh v1's bound on peers; about 29 MB)
  * @param maxRecordsPerIntroducer of these, by one peer or one source address (512: an eighth, so that no single
  *     introducer can fill the table)
  * @param maxRememberedPeers peers kept for the next run (256)

@@ -63,7 +63,16 @@ final class EvidenceSet {
      * @param evictable which subjects may go to make room for another of the same issuer
      */
     Merged merge(EvidenceSlot slot, ToDoubleFunction<NodeId> rank, Predicate<NodeId> evictable) {
-        EvidenceKey key = slot.key();
+return merge(slot, rank, evictable, size >= limits.maxStatements());
+}
+
+/** Takes a stored slot. No ranks are known at a start, so the limit of statements applies only to later evidence. */
+Merged restore(EvidenceSlot slot) {
+return merge(slot, _ -> 0, _ -> true, false);
+}
+
+private Merged merge(EvidenceSlot slot, ToDoubleFunction<NodeId> rank, Predicate<NodeId> evictable, boolean full) {
+EvidenceKey key = slot.key();
         EvidenceSlot held = get(key);
         if (held != null) {
             return replace(held, slot);
@@ -71,7 +80,7 @@ final class EvidenceSet {
         List<EvidenceKey> evicted = new ArrayList<>();
         IssuerEvidence issuer = issuers.get(key.issuer());
         if (issuer == null) {
-            if (!makeRoomForIssuer(key.issuer(), rank, evicted)) {
+            if ((full || issuers.size() >= limits.maxIssuers()) && !evictBelow(key.issuer(), rank, evicted)) {
                 return Merged.of(Outcome.ISSUERS_FULL);
             }
             issuer = new IssuerEvidence(key.issuer());
@@ -86,7 +95,9 @@ final class EvidenceSet {
                     .filter(old -> old.key().subject().equals(oldest.subject()))
                     .forEach(this::forgetCount);
             evicted.addAll(issuer.drop(oldest.subject()));
-        }
+} else if (full && issuers.size() > 1 && !evictBelow(key.issuer(), rank, evicted)) {
+return Merged.of(Outcome.ISSUERS_FULL);
+}
         put(issuer, slot);
         boolean proof = slot instanceof EvidenceSlot.Contradicted;
         return new Merged(proof ? Outcome.CONTRADICTION : Outcome.ADOPTED, evicted);
@@ -128,17 +139,15 @@ final class EvidenceSet {
 
     /** The issuers that have a place, or would get one. */
     Predicate<NodeId> room(ToDoubleFunction<NodeId> rank) {
-        if (issuers.size() < limits.maxIssuers()) {
-            return _ -> true;
+        if (issuers.size() < limits.maxIssuers() && size < limits.maxStatements()) {
+return _ -> true;
         }
         double lowest = rank.applyAsDouble(lowest(rank));
         return issuer -> issuers.containsKey(issuer) || rank.applyAsDouble(issuer) > lowest;
     }
 
-    private boolean makeRoomForIssuer(NodeId newcomer, ToDoubleFunction<NodeId> rank, List<EvidenceKey> evicted) {
-        if (issuers.size() < limits.maxIssuers()) {
-            return true;
-        }
+    /** Evicts the issuer with the lowest rank, and returns false instead if that rank is not below the newcomer's. */
+private boolean evictBelow(NodeId newcomer, ToDoubleFunction<NodeId> rank, List<EvidenceKey> evicted) {
         NodeId lowest = lowest(rank);
         if (rank.applyAsDouble(newcomer) <= rank.applyAsDouble(lowest)) {
             return false;

@@ -48,7 +48,7 @@ record StoredRows(
 
     private Decoded<Boolean> evidence(byte[] value, Step out) {
         return EvidenceSlot.decodeStored(value).then(slot -> {
-            EvidenceSet.Merged merged = evidence.merge(slot, issuer -> 0, subject -> true);
+            EvidenceSet.Merged merged = evidence.restore(slot);
             merged.evicted().forEach(key -> out.write(TrustTables.dropped(key)));
             if (!merged.changed()) {
                 out.write(TrustTables.dropped(slot.key()));

@@ -7,6 +7,7 @@ package org.nonos.mesh.trust;
  *     mesh of a few hundred, 2 MiB
  * @param maxIssuers nodes whose evidence is kept
  * @param maxSubjects about whom evidence of one issuer is kept, so that no issuer fills the store
+ * @param maxStatements of all issuers together, about 450 bytes each; the two limits above alone would allow four times as many
  * @param maxObservations in one call of Observe
  * @param maxLinks for which reconciliation keeps state
  * @param maxEvidencePerCycle of this node's own that is signed and gossiped in one proof cycle
@@ -19,6 +20,7 @@ public record TrustLimits(
         int maxObserved,
         int maxIssuers,
         int maxSubjects,
+int maxStatements,
         int maxObservations,
         int maxLinks,
         int maxEvidencePerCycle,
@@ -31,7 +33,8 @@ public record TrustLimits(
         range("max-observed", maxObserved, 16, 1_000_000);
         range("max-issuers", maxIssuers, 2, 65_536);
         range("max-subjects", maxSubjects, 1, 65_536);
-        range("max-observations", maxObservations, 1, 65_536);
+        range("max-statements", maxStatements, 2, 100_000_000);
+range("max-observations", maxObservations, 1, 65_536);
         range("max-links", maxLinks, 1, 65_536);
         range("max-evidence-per-cycle", maxEvidencePerCycle, 1, 10_000);
         range("max-summary-issuers", maxSummaryIssuers, 1, 1_024);
@@ -41,7 +44,7 @@ public record TrustLimits(
     }
 
     public static TrustLimits defaults() {
-        return new TrustLimits(4_096, 512, 256, 256, 256, 32, 512, 256, 4, 10);
+        return new TrustLimits(4_096, 512, 256, 131_072, 256, 256, 32, 512, 256, 4, 10);
     }
 
     private static void range(String key, int value, int least, int most) {

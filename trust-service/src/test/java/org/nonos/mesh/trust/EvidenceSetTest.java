@@ -1,5 +1,6 @@
 package org.nonos.mesh.trust;
 
+import java.util.function.ToDoubleFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -195,11 +196,40 @@ class EvidenceSetTest {
         return set.root();
     }
 
+    @Test
+    void atTheLimitOfStatementsOnlyABetterRankedIssuerGetsRoom() {
+        EvidenceSet set = new EvidenceSet(new TrustLimits(4_096, 512, 256, 3, 256, 256, 32, 512, 256, 4, 10));
+        ToDoubleFunction<NodeId> rank = issuer -> issuer.equals(Nodes.id(1)) ? 1 : 0;
+        offer(set, Nodes.slot(Nodes.key(1), Nodes.id(10), 1, 1));
+        offer(set, Nodes.slot(Nodes.key(2), Nodes.id(10), 1, 1));
+        offer(set, Nodes.slot(Nodes.key(2), Nodes.id(11), 1, 1));
+
+        assertThat(set.room(rank).test(Nodes.id(3))).isFalse();
+        for (int issuer : new int[] {2, 3}) {
+            assertThat(set.merge(Nodes.slot(Nodes.key(issuer), Nodes.id(12), 1, 1), rank, _ -> true).outcome()).isEqualTo(EvidenceSet.Outcome.ISSUERS_FULL);
+        }
+        assertThat(offer(set, Nodes.slot(Nodes.key(2), Nodes.id(11), 2, 2))).isEqualTo(EvidenceSet.Outcome.ADOPTED);
+
+        assertThat(set.merge(Nodes.slot(Nodes.key(1), Nodes.id(12), 1, 1), rank, _ -> true).evicted()).hasSize(2);
+        assertThat(set.of(Nodes.id(1))).hasSize(2);
+        assertThat(set.size()).isEqualTo(2);
+    }
+
+    @Test
+    void aStoreWithMoreStatementsThanTheLimitOpensWhole() {
+        EvidenceSet set = new EvidenceSet(new TrustLimits(4_096, 512, 256, 2, 256, 256, 32, 512, 256, 4, 10));
+        for (int issuer = 1; issuer <= 4; issuer++) {
+            set.restore(Nodes.slot(Nodes.key(issuer), Nodes.id(10), 1, 1));
+        }
+
+        assertThat(set.size()).isEqualTo(4);
+    }
+
     private static EvidenceSet.Outcome offer(EvidenceSet set, EvidenceSlot slot) {
         return set.merge(slot, issuer -> 0, subject -> true).outcome();
     }
 
     private static TrustLimits limits(int issuers, int subjects) {
-        return new TrustLimits(4_096, issuers, subjects, 256, 256, 32, 512, 256, 4, 10);
+        return new TrustLimits(4_096, issuers, subjects, 131_072, 256, 256, 32, 512, 256, 4, 10);
     }
 }

@@ -61,7 +61,7 @@ class ReconciliationTest {
 
     @Test
     void moreThanOneFrameHoldsIsFetchedInOneGo() {
-        TrustLimits small = new TrustLimits(4_096, 512, 256, 256, 256, 1_000, 4, 16, 50, 10);
+        TrustLimits small = new TrustLimits(4_096, 512, 256, 131_072, 256, 256, 1_000, 4, 16, 50, 10);
         SimulatedMesh mesh = new SimulatedMesh(6, 7, SETTINGS, small);
         Random random = new Random(7);
         for (int subject = 0; subject < 100; subject++) {

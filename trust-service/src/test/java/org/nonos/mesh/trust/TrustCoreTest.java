@@ -220,7 +220,7 @@ class TrustCoreTest {
 
     @Test
     void aFullTableForgetsTheLeastRecentButNeverTheDistrusted() {
-        TrustCore small = core(new TrustLimits(16, 512, 256, 256, 256, 32, 512, 256, 4, 10), List.of());
+        TrustCore small = core(new TrustLimits(16, 512, 256, 131_072, 256, 256, 32, 512, 256, 4, 10), List.of());
         observe(small, PEER, EvidenceClass.PROOF, 0, 1, START);
         for (int subject = 100; subject < 400; subject++) {
             observe(small, Nodes.id(subject), EvidenceClass.GOSSIP, 1, 0, START + subject);
@@ -234,7 +234,7 @@ class TrustCoreTest {
 
     @Test
     void aTableFullOfDistrustedNodesRefusesStrangers() {
-        TrustCore small = core(new TrustLimits(16, 512, 256, 256, 256, 32, 512, 256, 4, 10), List.of());
+        TrustCore small = core(new TrustLimits(16, 512, 256, 131_072, 256, 256, 32, 512, 256, 4, 10), List.of());
         for (int subject = 100; subject < 116; subject++) {
             observe(small, Nodes.id(subject), EvidenceClass.PROOF, 0, 1, START);
         }
