@@ -12,6 +12,7 @@ import java.util.function.Function;
 import org.nonos.mesh.discovery.DiscoveryInput;
 import org.nonos.mesh.discovery.DiscoveryStatus;
 import org.nonos.mesh.discovery.NodeView;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.local.discovery.BeaconsView;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.HeardAnswer;
@@ -119,12 +120,22 @@ final class DiscoveryRpc extends DiscoveryGrpc.DiscoveryImplBase {
     }
 
     @Override
-    public void records(RecordsRequest request, StreamObserver<RecordsResponse> response) {
+    public void records(RecordsRequest request, StreamObserver<RecordsResponse> call) {
+        StreamObserver<RecordsResponse> response = ListParts.sender(call);
         try {
             List<NodeRecordView> records = request.getNodeIdsCount() == 0
                     ? runtime.book().all()
                     : runtime.book().some(nodes(request));
-            reply(response, RecordsResponse.newBuilder().addAllRecords(records).build());
+            reply(
+                    response,
+                    RecordsResponse.newBuilder()
+                            .addAllRecords(
+                                    request.getBrief()
+                                            ? records.stream()
+                                                    .map(RecordViews::brief)
+                                                    .toList()
+                                            : records)
+                            .build());
         } catch (StatusRuntimeException e) {
             response.onError(e);
         }

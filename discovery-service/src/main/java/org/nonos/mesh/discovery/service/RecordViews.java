@@ -36,7 +36,9 @@ final class RecordViews {
                 .setStorageClass(facts.storageClass())
                 .setBandwidthClass(facts.bandwidthClass())
                 .setHeardAtMillis(view.heardAtMillis())
-                .setChannel(view.channel().id());
+                .setChannel(view.channel().id())
+                .setReachableByCircuit(view.onionKemKey() != null)
+                .setRelays(Capability.RELAY.in(facts.capabilities()));
         Bytes32 onionKey = facts.onionKey();
         if (onionKey != null) {
             out.setOnionKey(bytes(onionKey));
@@ -58,13 +60,26 @@ final class RecordViews {
         return out.build();
     }
 
+    /** Returns the view without the signed record and the keys. */
+    static NodeRecordView brief(NodeRecordView view) {
+        return view.toBuilder()
+                .clearSignedRecord()
+                .clearOnionKey()
+                .clearOnionKemKey()
+                .clearProofCommitment()
+                .clearProofLeaf()
+                .clearProofBinding()
+                .build();
+    }
+
     /** What this node itself says, as far as its own layers ask. */
     static NodeRecordView ofOwn(NodeRecord record, List<Endpoint> reachedAt) {
         NodeRecordView.Builder out = NodeRecordView.newBuilder()
                 .setNodeId(bytes(record.nodeId().key()))
                 .setSignedRecord(ByteString.copyFrom(record.encode()))
                 .addAllEndpoints(reachedAt.stream().map(Endpoint::text).toList())
-                .setSequence(record.stamp().sequence());
+                .setSequence(record.stamp().sequence())
+                .setRelays(Capability.RELAY.in(record.facts().capabilities()));
         CycleAnchor anchor = record.facts().anchor();
         setAnchor(out, anchor, anchor == null ? null : anchor.previous());
         setProofKey(out, record.proofKey());

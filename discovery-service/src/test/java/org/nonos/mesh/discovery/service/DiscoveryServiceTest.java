@@ -8,33 +8,53 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.discovery.DiscoveryLimits;
 import org.nonos.mesh.kit.FakeGateway;
 import org.nonos.mesh.kit.boot.KitAutoConfiguration;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalService;
+import org.nonos.mesh.kit.local.LocalToken;
+import org.nonos.mesh.kit.local.LocalTransport;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
+import org.nonos.mesh.local.discovery.HeardRecords;
 import org.nonos.mesh.local.discovery.Invitation;
 import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.local.discovery.RecordChange;
 import org.nonos.mesh.local.discovery.RecordsRequest;
+import org.nonos.mesh.local.discovery.RecordsResponse;
 import org.nonos.mesh.local.discovery.SelfFacts;
 import org.nonos.mesh.local.gateway.DatagramIn;
 import org.nonos.mesh.local.gateway.LayerDown;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.HealthFinding;
+import org.nonos.mesh.protocol.discovery.Capability;
+import org.nonos.mesh.protocol.discovery.Endpoint;
+import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
+import org.nonos.mesh.protocol.discovery.OnionKemKey;
+import org.nonos.mesh.protocol.discovery.ProofKey;
+import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.sample.SampleRecords;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -98,6 +118,74 @@ class DiscoveryServiceTest {
     }
 
     @Test
+    void aFullTableIsListedOverTheNetworkAlthoughItExceedsOneMessage() throws Exception {
+        int port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        int limit = DiscoveryLimits.DEFAULTS.maxRecords();
+        Path token = folder.resolve("local-token");
+        LocalToken.fromFile(token, true);
+        FakeGateway gateway = new FakeGateway(new FakeGateway.Network(), key(1), 41001);
+        try (var node = node(
+                gateway,
+                "a",
+                "mesh.local.mode=network",
+                "mesh.local.port=" + port,
+                "mesh.local.token-file=" + token,
+                "mesh.local.targets.gateway=127.0.0.1:" + port,
+                "mesh.local.targets.discovery=127.0.0.1:" + port,
+                "mesh.local.targets.trust=127.0.0.1:" + port,
+                "mesh.local.targets.routing=127.0.0.1:" + port,
+                "mesh.local.targets.gossip=127.0.0.1:" + port,
+                "mesh.local.targets.state=127.0.0.1:" + port,
+                "mesh.discovery.limits.max-records-per-introducer=" + limit)) {
+            await(
+                    "the service has its own record",
+                    () -> stub(node).watchSelf(Empty.getDefaultInstance()).hasNext());
+            Random random = new Random(1);
+            for (int sent = 0; sent < limit; sent += 128) {
+                HeardRecords.Builder heard = HeardRecords.newBuilder().setByHand(true);
+                IntStream.range(0, 128).forEach(_ -> heard.addSignedRecords(wholeRecord(random)));
+                assertThat(stub(node).hear(heard.build()).getUsable()).isEqualTo(128);
+            }
+            await("the table is full", () -> records(node, true).getRecordsCount() == limit);
+
+            RecordsResponse whole = records(node, false);
+            assertThat(whole.getRecordsCount()).isEqualTo(limit);
+            assertThat(whole.getSerializedSize()).isGreaterThan(LocalTransport.MAX_MESSAGE_BYTES);
+            RecordsResponse brief = records(node, true);
+            assertThat(brief.getSerializedSize()).isLessThan(whole.getSerializedSize() / 10);
+            assertThat(brief.getRecordsList()).allMatch(record -> record.getReachableByCircuit() && record.getRelays());
+        }
+    }
+
+    private static RecordsResponse records(ConfigurableApplicationContext node, boolean brief) {
+        return ListParts.join(
+                stub(node).records(RecordsRequest.newBuilder().setBrief(brief).build()));
+    }
+
+    private static ByteString wholeRecord(Random random) {
+        byte[] seed = new byte[32];
+        random.nextBytes(seed);
+        IdentityKey key = new IdentityKey(seed);
+        NodeFacts facts = SampleRecords.nodeFacts(key.nodeId())
+                .realmTag(NodeFacts.tagOf(new Realm("service-test")))
+                .capabilities(Capability.bits(Set.of(Capability.RELAY)))
+                .endpoints(
+                        List.of(Endpoint.parse("127.0.0.1:41002").asOptional().orElseThrow()))
+                .onionKey(Bytes32.ZERO)
+                .build();
+        return ByteString.copyFrom(NodeRecord.sign(
+                        facts,
+                        new Stamp(1, System.currentTimeMillis(), 7_200),
+                        new ProofKey(new byte[48], new byte[32], new byte[64]),
+                        new OnionKemKey(new byte[OnionKemKey.BYTES]),
+                        key)
+                .encode());
+    }
+
+    @Test
     void twoServicesFindEachOtherLinkAndExchangeTheirRecords() throws InterruptedException {
         FakeGateway.Network network = new FakeGateway.Network();
         FakeGateway gatewayA = new FakeGateway(network, key(1), 41001);
@@ -123,11 +211,11 @@ class DiscoveryServiceTest {
             });
             await(
                     "b holds a's full record",
-                    () -> stub(b).records(RecordsRequest.getDefaultInstance()).getRecordsList().stream()
+                    () -> ListParts.join(stub(b).records(RecordsRequest.getDefaultInstance())).getRecordsList().stream()
                             .anyMatch(r -> !r.getProofCommitment().isEmpty()));
-            NodeRecordView view = stub(b).records(RecordsRequest.newBuilder()
+            NodeRecordView view = ListParts.join(stub(b).records(RecordsRequest.newBuilder()
                             .addNodeIds(ByteString.copyFrom(key(1).nodeId().toArray()))
-                            .build())
+                            .build()))
                     .getRecords(0);
             assertThat(view.getCycle()).isEqualTo(7);
             assertThat(view.getProofCommitment().size()).isEqualTo(48);
@@ -195,7 +283,9 @@ class DiscoveryServiceTest {
                 var b = node(gatewayB, "b")) {
             await(
                     "b knows a",
-                    () -> stub(b).records(RecordsRequest.getDefaultInstance()).getRecordsCount() == 1);
+                    () -> ListParts.join(stub(b).records(RecordsRequest.getDefaultInstance()))
+                                    .getRecordsCount()
+                            == 1);
             await(
                     "a remembers b",
                     () -> stub(a).status(Empty.getDefaultInstance())
@@ -224,9 +314,9 @@ class DiscoveryServiceTest {
                             .setOnionKemKey(ByteString.copyFrom(new byte[1_184]))
                             .build()))
                     .hasMessageContaining("onion_key has 32 bytes, got 31");
-            assertThatThrownBy(() -> stub(a).records(RecordsRequest.newBuilder()
+            assertThatThrownBy(() -> ListParts.join(stub(a).records(RecordsRequest.newBuilder()
                             .addNodeIds(ByteString.EMPTY)
-                            .build()))
+                            .build())))
                     .hasMessageContaining("node_id has 32 bytes");
             await("attached", () -> gateway.heard.stream().anyMatch(up -> up.hasDatagram()));
             gateway.tell(LayerDown.newBuilder()

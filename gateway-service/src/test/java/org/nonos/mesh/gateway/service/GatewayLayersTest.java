@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ServerCalls;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,10 +18,15 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.gateway.service.TestGateway.Line;
+import org.nonos.mesh.kit.local.ListParts;
+import org.nonos.mesh.kit.local.LocalService;
+import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.gateway.DeriveSecretRequest;
 import org.nonos.mesh.local.gateway.LayerDown;
 import org.nonos.mesh.local.gateway.LayerUp;
@@ -26,7 +34,12 @@ import org.nonos.mesh.local.gateway.LinksResponse;
 import org.nonos.mesh.local.gateway.PenalisePeer;
 import org.nonos.mesh.local.gateway.SendFrame;
 import org.nonos.mesh.local.gateway.SignRequest;
+import org.nonos.mesh.local.gossip.GossipGrpc;
+import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.local.shared.LayerStatus;
+import org.nonos.mesh.local.state.StateGrpc;
+import org.nonos.mesh.local.trust.TrustGrpc;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signatures;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -68,7 +81,7 @@ class GatewayLayersTest {
             Line late = b.attach(Layer.TRUST);
             assertThat(late.next(LayerDown.MessageCase.LINK_UP).getLinkUp().getNodeId())
                     .isEqualTo(TestGateway.bytes(a.id));
-            LinksResponse links = b.blocking().links(Empty.getDefaultInstance());
+            LinksResponse links = ListParts.join(b.blocking().links(Empty.getDefaultInstance()));
             assertThat(links.getLinksCount()).isEqualTo(1);
             assertThat(links.getLinks(0).getLink().getInbound()).isTrue();
 
@@ -152,8 +165,16 @@ class GatewayLayersTest {
     }
 
     @Test
-    void readyOnceEveryLayerHasAttachedAndStillSoWhenOneGoes() throws Exception {
-        try (TestGateway gateway = new TestGateway(temp.resolve("a"), Map.of());
+    void readyOnceEveryLayerHasAttachedAndAnswersAndStillSoWhenOneGoes() throws Exception {
+        AtomicReference<String> stateStart = new AtomicReference<>("It has read 7 records.");
+        try (TestGateway gateway = new TestGateway(
+                        temp.resolve("a"),
+                        Map.of("management.endpoint.health.group.readiness.show-details", "always"),
+                        answering(Layer.DISCOVERY, DiscoveryGrpc.getStatusMethod(), () -> ""),
+                        answering(Layer.TRUST, TrustGrpc.getStatusMethod(), () -> ""),
+                        answering(Layer.ROUTING, RoutingGrpc.getStatusMethod(), () -> ""),
+                        answering(Layer.GOSSIP, GossipGrpc.getStatusMethod(), () -> ""),
+                        answering(Layer.STATE, StateGrpc.getStatusMethod(), stateStart::get));
                 HttpClient http = HttpClient.newHttpClient()) {
             for (Layer layer : List.of(Layer.DISCOVERY, Layer.TRUST, Layer.ROUTING, Layer.GOSSIP)) {
                 gateway.attach(layer).next(LayerDown.MessageCase.WELCOME);
@@ -163,6 +184,11 @@ class GatewayLayersTest {
             assertThat(readiness(http, gateway)).isEqualTo(503);
 
             new FakeRouting().attach(gateway);
+            await().untilAsserted(() -> assertThat(probe(http, gateway).body())
+                    .contains("\"missing\":[\"state\"]", "It has read 7 records."));
+            assertThat(readiness(http, gateway)).isEqualTo(503);
+
+            stateStart.set("");
             await().untilAsserted(() -> assertThat(readiness(http, gateway)).isEqualTo(200));
 
             state.close();
@@ -170,11 +196,29 @@ class GatewayLayersTest {
         }
     }
 
+    private static LocalService answering(
+            Layer layer, MethodDescriptor<Empty, LayerStatus> status, Supplier<String> starting) {
+        return new LocalService(
+                layer,
+                () -> ServerServiceDefinition.builder(status.getServiceName())
+                        .addMethod(status, ServerCalls.asyncUnaryCall((_, answer) -> {
+                            answer.onNext(LayerStatus.newBuilder()
+                                    .setStarting(starting.get())
+                                    .build());
+                            answer.onCompleted();
+                        }))
+                        .build());
+    }
+
     private static int readiness(HttpClient http, TestGateway gateway) throws IOException, InterruptedException {
+        return probe(http, gateway).statusCode();
+    }
+
+    private static HttpResponse<String> probe(HttpClient http, TestGateway gateway)
+            throws IOException, InterruptedException {
         return http.send(
-                        HttpRequest.newBuilder(URI.create(gateway.adminUrl() + "/readyz"))
-                                .build(),
-                        HttpResponse.BodyHandlers.discarding())
-                .statusCode();
+                HttpRequest.newBuilder(URI.create(gateway.adminUrl() + "/readyz"))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
     }
 }

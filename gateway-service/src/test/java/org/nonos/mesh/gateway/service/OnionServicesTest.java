@@ -38,7 +38,6 @@ import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.MeshStream;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
-import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.local.LocalService;
@@ -52,17 +51,12 @@ import org.nonos.mesh.local.routing.SetAnchorRequest;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
-import org.nonos.mesh.protocol.discovery.Capability;
-import org.nonos.mesh.protocol.discovery.NodeFacts;
-import org.nonos.mesh.protocol.discovery.NodeRecord;
-import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.rendezvous.ServiceRequest;
-import org.nonos.mesh.simulation.sample.SampleRecords;
 
 /** Five gateways, each linked to each: a service of one is reached from another without either knowing where. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -91,24 +85,19 @@ class OnionServicesTest {
         }
 
         /** Only nodes 1 and 4 offer to relay. */
-        private ByteString signedRecord(TestGateway of) {
-            long capabilities = of == node[1] || of == node[4] ? Capability.bits(Set.of(Capability.RELAY)) : 0;
-            NodeFacts facts =
-                    SampleRecords.nodeFacts(of.id).capabilities(capabilities).build();
-            return ByteString.copyFrom(NodeRecord.sign(
-                            facts,
-                            new Stamp(1, 1, 7_200),
-                            null,
-                            of.context.getBean(IdentityCustody.class).key())
-                    .encode());
+        private NodeRecordView view(TestGateway of) {
+            return NodeRecordView.newBuilder()
+                    .setNodeId(TestGateway.bytes(of.id))
+                    .setReachableByCircuit(true)
+                    .setRelays(of == node[1] || of == node[4])
+                    .build();
         }
 
         @Override
         public void watchSelf(Empty request, StreamObserver<RecordChange> changes) {
             if (node[own] != null) {
-                changes.onNext(RecordChange.newBuilder()
-                        .setRecord(NodeRecordView.newBuilder().setSignedRecord(signedRecord(node[own])))
-                        .build());
+                changes.onNext(
+                        RecordChange.newBuilder().setRecord(view(node[own])).build());
             }
         }
 
@@ -117,10 +106,7 @@ class OnionServicesTest {
             RecordsResponse.Builder all = RecordsResponse.newBuilder();
             for (TestGateway gateway : node) {
                 if (gateway != null) {
-                    all.addRecords(NodeRecordView.newBuilder()
-                            .setNodeId(TestGateway.bytes(gateway.id))
-                            .setSignedRecord(signedRecord(gateway))
-                            .setOnionKemKey(ByteString.copyFromUtf8("k")));
+                    all.addRecords(view(gateway));
                 }
             }
             answer.onNext(all.build());

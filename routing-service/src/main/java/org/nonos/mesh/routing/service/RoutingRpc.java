@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.nonos.mesh.kit.gateway.FeeViews;
 import org.nonos.mesh.kit.local.LayerRefusal;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.kit.local.RoutingClient;
 import org.nonos.mesh.local.routing.AcquireRequest;
 import org.nonos.mesh.local.routing.AcquireResponse;
@@ -146,7 +147,8 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
     }
 
     @Override
-    public void slowRelays(Empty request, StreamObserver<SlowRelaysView> observer) {
+    public void slowRelays(Empty request, StreamObserver<SlowRelaysView> call) {
+        StreamObserver<SlowRelaysView> observer = ListParts.sender(call);
         runtime.slowRelays()
                 .thenAccept(answer -> reply(observer, answer, slow -> {
                     SlowRelaysView.Builder view = SlowRelaysView.newBuilder();
@@ -176,7 +178,8 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
     }
 
     @Override
-    public void zoneNodes(Empty request, StreamObserver<ZoneNodesView> observer) {
+    public void zoneNodes(Empty request, StreamObserver<ZoneNodesView> call) {
+        StreamObserver<ZoneNodesView> observer = ListParts.sender(call);
         runtime.zoneNodes()
                 .thenAccept(answer -> reply(
                         observer,
@@ -228,7 +231,8 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
     }
 
     @Override
-    public void circuits(Empty request, StreamObserver<CircuitsResponse> observer) {
+    public void circuits(Empty request, StreamObserver<CircuitsResponse> call) {
+        StreamObserver<CircuitsResponse> observer = ListParts.sender(call);
         runtime.describe()
                 .thenAccept(answer -> reply(
                         observer,

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.kit.local.LayerRefusal;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.kit.store.SqliteStore;
@@ -109,7 +110,7 @@ class RoutingShellTest {
                 .setHandle(response.getHandle())
                 .build());
 
-        assertThat(stub().circuits(Empty.getDefaultInstance()).getCircuitsList())
+        assertThat(ListParts.join(stub().circuits(Empty.getDefaultInstance())).getCircuitsList())
                 .anySatisfy(view -> {
                     assertThat(view.getState()).isEqualTo("ready");
                     assertThat(view.getProven()).isTrue();

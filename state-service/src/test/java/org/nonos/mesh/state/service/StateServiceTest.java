@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.kit.local.Calls;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.kit.local.LocalTransport;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleRequest;
@@ -442,7 +443,8 @@ public class StateServiceTest {
         first.stop();
         first.start();
         await(() -> first.runtime.isUp());
-        assertThat(first.state().running(Empty.getDefaultInstance()).getCapsulesCount())
+        assertThat(ListParts.join(first.state().running(Empty.getDefaultInstance()))
+                        .getCapsulesCount())
                 .isEqualTo(1);
         assertThat(first.state().roots(Empty.getDefaultInstance()).getRunningRoot())
                 .isNotEqualTo(before);
@@ -501,7 +503,8 @@ public class StateServiceTest {
     }
 
     private static TransferView transfer(TwoNodes.Node node) {
-        return node.state().transfers(Empty.getDefaultInstance()).getTransfers(0);
+        return ListParts.join(node.state().transfers(Empty.getDefaultInstance()))
+                .getTransfers(0);
     }
 
     static byte[] content(TwoNodes.Node node, ByteString id) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsulesRequest;
 import org.nonos.mesh.local.state.FetchProfile;
@@ -76,7 +77,8 @@ final class TransferRate {
     }
 
     private static TransferView transfer(TwoNodes.Node node) {
-        return node.state().transfers(Empty.getDefaultInstance()).getTransfers(0);
+        return ListParts.join(node.state().transfers(Empty.getDefaultInstance()))
+                .getTransfers(0);
     }
 
     private static ByteString publish(TwoNodes.Node node, int megabytes, int round) throws Exception {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.nonos.mesh.kit.local.LayerRefusal;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.local.fees.AccountView;
 import org.nonos.mesh.local.fees.BillRequest;
 import org.nonos.mesh.local.fees.BillView;
@@ -39,7 +40,8 @@ final class FeesRpc extends FeesGrpc.FeesImplBase {
     }
 
     @Override
-    public void statement(Empty request, StreamObserver<StatementView> answer) {
+    public void statement(Empty request, StreamObserver<StatementView> call) {
+        StreamObserver<StatementView> answer = ListParts.sender(call);
         runtime.ask(TrustLayerInput.AskFees::new, answer, statement -> TrustRpc.complete(answer, view(statement)));
     }
 

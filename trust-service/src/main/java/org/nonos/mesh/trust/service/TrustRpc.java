@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.kit.loop.LayerLoop.BusyException;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
@@ -84,7 +85,8 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
     }
 
     @Override
-    public void scores(Empty request, StreamObserver<ScoresResponse> answer) {
+    public void scores(Empty request, StreamObserver<ScoresResponse> call) {
+        StreamObserver<ScoresResponse> answer = ListParts.sender(call);
         ask(answer, TrustInput.AskScores::new, scores -> {
             ScoresResponse.Builder response = ScoresResponse.newBuilder();
             scores.forEach(score -> response.addScores(TrustProtos.toProto(score)));
@@ -113,7 +115,8 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
     }
 
     @Override
-    public void rings(Empty request, StreamObserver<RingsView> answer) {
+    public void rings(Empty request, StreamObserver<RingsView> call) {
+        StreamObserver<RingsView> answer = ListParts.sender(call);
         ask(answer, TrustInput.AskRings::new, rings -> complete(answer, TrustProtos.toProto(rings)));
     }
 

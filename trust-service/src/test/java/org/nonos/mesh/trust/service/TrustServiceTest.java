@@ -30,6 +30,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.nonos.mesh.kit.gateway.GatewayAttachment;
 import org.nonos.mesh.kit.gateway.RemoteSigner;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalServer;
 import org.nonos.mesh.kit.local.LocalService;
@@ -108,7 +109,8 @@ class TrustServiceTest {
         run(context().withPropertyValues("mesh.cycle-seconds=1"), () -> {
             observe(EvidenceClass.RELAY, 180, 0);
 
-            TrustScore score = trust.scores(Empty.getDefaultInstance()).getScores(0);
+            TrustScore score =
+                    ListParts.join(trust.scores(Empty.getDefaultInstance())).getScores(0);
             assertThat(score.getVerdict()).isEqualTo(TrustVerdict.TRUSTED);
             assertThat(score.getScore()).isBetween(0.3, 0.4);
             byte[] item =
@@ -155,7 +157,8 @@ class TrustServiceTest {
                         peer, org.nonos.mesh.protocol.trust.EvidenceClass.PROOF, 0, 1, "shard-mismatch", () -> {});
 
                 assertThat(heard.take()).isEqualTo(new PrivateScore(peer, 0, false, true));
-                assertThat(trust.scores(Empty.getDefaultInstance()).getScoresList())
+                assertThat(ListParts.join(trust.scores(Empty.getDefaultInstance()))
+                                .getScoresList())
                         .isEmpty();
             } finally {
                 watch.stop();
@@ -228,7 +231,7 @@ class TrustServiceTest {
         IdentityKey culprit = new Neighbours(2).identity;
         neighbours.knows(culprit);
         run(() -> {
-            await(() -> trust.rings(Empty.getDefaultInstance()).getRingsCount() == 1);
+            await(() -> ListParts.join(trust.rings(Empty.getDefaultInstance())).getRingsCount() == 1);
             neighbours.gossip(ItemKind.SLASHING, new byte[] {1, 0, 0, 0, 0});
             // The table of rings follows a moment after the answer; until then the ring is unknown to the verifier.
             await(() -> {

@@ -20,6 +20,7 @@ import org.nonos.mesh.gateway.service.attach.IdentityView;
 import org.nonos.mesh.gateway.service.attach.KeyService;
 import org.nonos.mesh.gateway.service.beacon.BeaconSockets;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.LayerStatuses;
 import org.nonos.mesh.gateway.service.event.EventBus;
 import org.nonos.mesh.gateway.service.event.EventConfiguration;
 import org.nonos.mesh.gateway.service.feature.FeatureSettings;
@@ -333,11 +334,11 @@ public class GatewayAutoConfiguration {
 
     /** Its name is that of the contributor in the readiness group. */
     @Bean
-    LayersHealth layers(Attachments gatewayAttachments, RoutingHandler gatewayRoutingLines, LocalChannels channels) {
+    LayersHealth layers(Attachments gatewayAttachments, RoutingHandler gatewayRoutingLines, LayerCalls calls) {
         return new LayersHealth(
                 layer -> gatewayAttachments.isAttached(layer)
                         && (layer != Layer.ROUTING || gatewayRoutingLines.isAttached()),
-                channels::isConnected);
+                layer -> LayerStatuses.ask(calls, layer, LayerCalls.QUICK));
     }
 
     @Bean

@@ -6,9 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.kit.gateway.RemoteSigner;
+import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.ServiceResources;
 import org.nonos.mesh.kit.http.AllowedHosts;
 import org.nonos.mesh.kit.http.HostFilter;
@@ -84,10 +88,16 @@ public class KitAutoConfiguration {
             ServiceResources resources,
             Environment environment,
             Tracing tracing) {
-        List<LocalService> served = new ArrayList<>(services.orderedStream()
-                .map(it -> new LocalService(it.layer(), () -> resources.addTo(it.layer(), it.service()), it.prompt()))
-                .toList());
         List<Layer> here = layersHere(environment);
+        // The layers of a process share its channels, so only the first of them reports the failed calls.
+        Function<Layer, Supplier<Optional<Finding>>> failedCalls =
+                layer -> here.indexOf(layer) == 0 ? channels.failedCalls()::finding : Optional::empty;
+        List<LocalService> served = new ArrayList<>(services.orderedStream()
+                .map(it -> new LocalService(
+                        it.layer(),
+                        () -> resources.addTo(it.layer(), it.service(), failedCalls.apply(it.layer())),
+                        it.prompt()))
+                .toList());
         if (!here.isEmpty()) {
             served.add(new LocalService(here.getFirst(), new LogLevelService(here)));
         }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.nonos.mesh.local.shared.DiskUsage;
 import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.platform.file.Volumes;
@@ -77,24 +78,25 @@ public final class ServiceResources implements MeterBinder {
                 .build();
     }
 
-    /** Returns the same service, with the measurements added to the answers of its method {@code Status}. */
-    public ServerServiceDefinition addTo(Layer layer, BindableService service) {
+    /** Returns the same service, with the measurements and the process's finding added to the answers of its method {@code Status}. */
+    public ServerServiceDefinition addTo(Layer layer, BindableService service, Supplier<Optional<Finding>> ofProcess) {
         return ServerInterceptors.intercept(service, new ServerInterceptor() {
             @Override
             public <A, B> ServerCall.Listener<A> interceptCall(
                     ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
                 boolean isStatus =
                         call.getMethodDescriptor().getFullMethodName().endsWith("/Status");
-                return next.startCall(isStatus ? measuring(layer, call) : call, headers);
+                return next.startCall(isStatus ? measuring(layer, ofProcess.get(), call) : call, headers);
             }
         });
     }
 
-    private <A, B> ServerCall<A, B> measuring(Layer layer, ServerCall<A, B> call) {
+    private <A, B> ServerCall<A, B> measuring(Layer layer, Optional<Finding> ofProcess, ServerCall<A, B> call) {
         // The measurement is taken here, because the answer may be sent by a core's thread, which must not wait for a
         // disk.
         LayerStatus.Builder measured = LayerStatus.newBuilder().setProcess(process.usage());
         Optional.ofNullable(folders.get(layer)).map(ServiceResources::measure).ifPresent(measured::setDisk);
+        ofProcess.map(Finding::toProto).ifPresent(measured::addFindings);
         return new SimpleForwardingServerCall<>(call) {
             @Override
             @SuppressWarnings("unchecked") // B is LayerStatus where the message is one.

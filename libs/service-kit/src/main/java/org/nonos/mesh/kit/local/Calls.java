@@ -1,5 +1,6 @@
 package org.nonos.mesh.kit.local;
 
+import com.google.protobuf.Message;
 import io.grpc.stub.StreamObserver;
 import java.util.function.BiConsumer;
 import reactor.core.publisher.Flux;
@@ -28,6 +29,14 @@ public final class Calls {
                 sink.success();
             }
         }));
+    }
+
+    /** A call with one answer, which may come in {@link ListParts parts}. */
+    public static <A, B extends Message> Mono<B> whole(BiConsumer<A, StreamObserver<B>> method, A request) {
+        return many(method, request)
+                .collectList()
+                .filter(parts -> !parts.isEmpty())
+                .map(parts -> ListParts.join(parts.iterator()));
     }
 
     /** A call with many answers, buffered by Reactor: for bounded streams only. */

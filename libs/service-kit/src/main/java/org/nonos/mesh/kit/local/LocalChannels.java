@@ -24,6 +24,7 @@ public final class LocalChannels implements AutoCloseable {
     private final Map<Layer, ManagedChannel> channels = new EnumMap<>(Layer.class);
 
     private final NodeClock clock = new NodeClock();
+    private final FailedCalls failedCalls = new FailedCalls(System::nanoTime);
 
     public LocalChannels(LocalTransport transport) {
         this(transport, List.of(), new Tracing());
@@ -43,7 +44,7 @@ public final class LocalChannels implements AutoCloseable {
     private ManagedChannel open(Layer layer) {
         ManagedChannel channel = transport
                 .channel(layer)
-                .intercept(transport.token().client(), tracing.client(layer))
+                .intercept(transport.token().client(), tracing.client(layer), failedCalls.interceptor(layer))
                 .build();
         if (isRemote(layer)) {
             Executor afterPause =
@@ -61,6 +62,10 @@ public final class LocalChannels implements AutoCloseable {
     public synchronized boolean isConnected(Layer layer) {
         return !isRemote(layer)
                 || channels.computeIfAbsent(layer, this::open).getState(true) == ConnectivityState.READY;
+    }
+
+    public FailedCalls failedCalls() {
+        return failedCalls;
     }
 
     /** Of the node that these channels lead to. */

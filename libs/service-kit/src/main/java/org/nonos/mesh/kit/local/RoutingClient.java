@@ -19,7 +19,7 @@ public record RoutingClient(LocalChannels channels) {
     public Watch<StorersView> storers(Consumer<Storers> listener) {
         return new Watch<>(
                 observer -> RoutingGrpc.newStub(channels.to(Layer.ROUTING))
-                        .watchStorers(Empty.getDefaultInstance(), observer),
+                        .watchStorers(Empty.getDefaultInstance(), ListParts.joiner(observer, StorersView::getMore)),
                 view -> listener.accept(storersOf(view)));
     }
 

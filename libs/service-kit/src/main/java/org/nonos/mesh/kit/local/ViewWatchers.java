@@ -1,5 +1,6 @@
 package org.nonos.mesh.kit.local;
 
+import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Those who follow a view. For each the newest waits until it reads; a slow reader misses older ones. */
-public final class ViewWatchers<T> {
+public final class ViewWatchers<T extends Message> {
 
     public static final int MAX_WATCHERS = 64;
 
@@ -48,7 +49,7 @@ public final class ViewWatchers<T> {
     }
 
     /** One follower and the view that waits for it. */
-    private static final class Watcher<T> {
+    private static final class Watcher<T extends Message> {
         private final ServerCallStreamObserver<T> observer;
         private @Nullable T waiting;
 
@@ -65,7 +66,7 @@ public final class ViewWatchers<T> {
             T next = waiting;
             if (next != null && observer.isReady() && !observer.isCancelled()) {
                 waiting = null;
-                observer.onNext(next);
+                ListParts.splitView(next).forEach(observer::onNext);
             }
         }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.kit.groth16.MemberProofs;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.local.shared.Empty;
@@ -55,8 +56,8 @@ public final class RingSubscription {
             LocalChannels channels, RingTable table, MemberProofs members, Runnable changed) {
         RingSubscription line = new RingSubscription(table, members);
         return new Watch<>(
-                observer ->
-                        TrustGrpc.newStub(channels.to(Layer.TRUST)).watchRings(Empty.getDefaultInstance(), observer),
+                observer -> TrustGrpc.newStub(channels.to(Layer.TRUST))
+                        .watchRings(Empty.getDefaultInstance(), ListParts.joiner(observer, RingsView::getMore)),
                 view -> {
                     line.accept(view);
                     changed.run();

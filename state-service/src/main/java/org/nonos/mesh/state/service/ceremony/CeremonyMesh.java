@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.trust.TrustGrpc;
@@ -131,9 +132,9 @@ public record CeremonyMesh(StateRuntime runtime, LocalChannels channels) {
 
     /** The peers whose trust score says that they are trusted. */
     Set<NodeId> trusted() {
-        return TrustGrpc.newBlockingStub(channels.to(Layer.TRUST))
-                .withDeadlineAfter(TRUST_DEADLINE_MILLIS, TimeUnit.MILLISECONDS)
-                .scores(Empty.getDefaultInstance())
+        return ListParts.join(TrustGrpc.newBlockingStub(channels.to(Layer.TRUST))
+                        .withDeadlineAfter(TRUST_DEADLINE_MILLIS, TimeUnit.MILLISECONDS)
+                        .scores(Empty.getDefaultInstance()))
                 .getScoresList()
                 .stream()
                 .filter(score -> score.getVerdict() == TrustVerdict.TRUSTED && !score.getGranted())

@@ -44,6 +44,14 @@ public final class StateFindings {
         room = contentRoom;
     }
 
+    /** Returns the finding that stands while the layer reads its store. */
+    public static Finding starting(String progress) {
+        return Finding.critical(
+                "STATE-STARTING",
+                progress,
+                "Wait until the start is complete. Until then, the node cannot publish, fetch or list capsules.");
+    }
+
     public void waitingForGateway(boolean waits) {
         findings.when(waits, NO_GATEWAY);
     }

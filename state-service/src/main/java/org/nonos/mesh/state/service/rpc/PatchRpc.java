@@ -1,5 +1,6 @@
 package org.nonos.mesh.state.service.rpc;
 
+import org.nonos.mesh.kit.local.ListParts;
 import static org.nonos.mesh.state.service.rpc.StateRpc.reply;
 
 import com.google.protobuf.ByteString;
@@ -64,7 +65,8 @@ public final class PatchRpc extends PatchesGrpc.PatchesImplBase {
     }
 
     @Override
-    public void held(Empty request, StreamObserver<HeldPatchesView> answer) {
+    public void held(Empty request, StreamObserver<HeldPatchesView> call) {
+StreamObserver<HeldPatchesView> answer = ListParts.sender(call);
         reply(answer, () -> {
             HeldPatchesView.Builder all = HeldPatchesView.newBuilder();
             runtime.engine().ownPatches().held().forEach((name, patch) -> all.addPatches(view(name, patch)));
@@ -73,7 +75,8 @@ public final class PatchRpc extends PatchesGrpc.PatchesImplBase {
     }
 
     @Override
-    public void known(PageRequest request, StreamObserver<CapsulesResponse> answer) {
+    public void known(PageRequest request, StreamObserver<CapsulesResponse> call) {
+StreamObserver<CapsulesResponse> answer = ListParts.sender(call);
         CapsulesRequest page = CapsulesRequest.newBuilder()
                 .setLimit(request.getLimit())
                 .setCursor(request.getCursor())

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.nonos.mesh.kit.gateway.FeeViews;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
@@ -69,7 +70,6 @@ import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.CapsuleQuery;
@@ -313,7 +313,8 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     }
 
     @Override
-    public void owners(Empty request, StreamObserver<OwnersResponse> answer) {
+    public void owners(Empty request, StreamObserver<OwnersResponse> call) {
+        StreamObserver<OwnersResponse> answer = ListParts.sender(call);
         reply(
                 answer,
                 () -> OwnersResponse.newBuilder()
@@ -414,7 +415,8 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     }
 
     @Override
-    public void transfers(Empty request, StreamObserver<TransfersResponse> answer) {
+    public void transfers(Empty request, StreamObserver<TransfersResponse> call) {
+        StreamObserver<TransfersResponse> answer = ListParts.sender(call);
         reply(answer, () -> {
             TransfersResponse.Builder response = TransfersResponse.newBuilder();
             core().ask(StateInput.AskTransfers::new)
@@ -522,7 +524,8 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     }
 
     @Override
-    public void running(Empty request, StreamObserver<RunningResponse> answer) {
+    public void running(Empty request, StreamObserver<RunningResponse> call) {
+        StreamObserver<RunningResponse> answer = ListParts.sender(call);
         reply(answer, () -> {
             RunningResponse.Builder response = RunningResponse.newBuilder();
             core().ask(StateInput.AskRunning::new)
@@ -543,13 +546,7 @@ public final class StateRpc extends StateGrpc.StateImplBase {
 
     @Override
     public void status(Empty request, StreamObserver<LayerStatus> answer) {
-        reply(
-                answer,
-                () -> LayerStatus.newBuilder()
-                        .setLayer(Layer.STATE.id())
-                        .addAllFindings(runtime.findings().all().toProto())
-                        .putAllFacts(runtime.gauges().facts())
-                        .build());
+        reply(answer, runtime::status);
     }
 
     private CoreCalls core() {

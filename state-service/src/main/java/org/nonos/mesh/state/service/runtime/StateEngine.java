@@ -97,7 +97,8 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
             StateFindings findings,
             LongSupplier clock) {}
 
-    StateEngine(Parts parts) {
+    /** @param progress runs after each stored record that has been read */
+StateEngine(Parts parts, Runnable progress) {
         Limits limits =
                 parts.properties().limits().toLimits(Runtime.getRuntime().maxMemory());
         int damagedRecords = parts.storage().repair();
@@ -112,7 +113,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 new SecureRandom(),
                 parts.clock().getAsLong());
         core.keyRunningTree(parts.runningSecret());
-        parts.findings().recordsDamaged(damagedRecords + parts.storage().restore(core));
+        parts.findings().recordsDamaged(damagedRecords + parts.storage().restore(core, progress));
         outbox = new EventOutbox(parts.storage().records(), MAX_UNTAKEN_EVENTS, new SecureRandom().nextLong());
         String name = Layer.STATE.id();
         loop = new LayerLoop<>(

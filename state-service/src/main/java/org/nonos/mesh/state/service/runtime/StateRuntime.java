@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.gateway.GatewayAttachment;
@@ -27,6 +28,7 @@ import org.nonos.mesh.local.gateway.IdentityResponse;
 import org.nonos.mesh.local.gateway.LinkUp;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.proof.triptych.RingTable;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
@@ -67,6 +69,8 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
     private final Watch<GossipItem> gossip;
     private final Set<NodeId> links = ConcurrentHashMap.newKeySet();
     private final StateGauges gauges;
+    private final StartProgress progress =
+            new StartProgress(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), LOG::info);
     private volatile @Nullable StateEngine engine;
     private boolean starting;
     private Set<NodeId> banned = Set.of();
@@ -156,19 +160,23 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
         receipts.unlock(secret, signer);
         Bytes32 runningSecret = Hashes.domain("running-root", secret);
         Arrays.fill(secret, (byte) 0);
-        StateEngine fresh = new StateEngine(new StateEngine.Parts(
-                mesh,
-                properties,
-                storage,
-                signer,
-                runningSecret,
-                receipts,
-                channels,
-                gateway,
-                metrics,
-                refusals,
-                findings,
-                channels.clock()));
+        progress.begin();
+        findings.waitingForGateway(false);
+        StateEngine fresh = new StateEngine(
+                new StateEngine.Parts(
+                        mesh,
+                        properties,
+                        storage,
+                        signer,
+                        runningSecret,
+                        receipts,
+                        channels,
+                        gateway,
+                        metrics,
+                        refusals,
+                        findings,
+                        channels.clock()),
+                progress::recordRead);
         synchronized (this) {
             if (closed) {
                 fresh.close();
@@ -178,7 +186,6 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
             fresh.tell(new StateInput.BansChanged(banned));
             links.forEach(peer -> fresh.tell(new StateInput.LinkUp(peer)));
         }
-        findings.waitingForGateway(false);
         LOG.info("state layer of {} is up", self.shortName());
     }
 
@@ -238,13 +245,11 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
         }
     }
 
-    /** @throws StatusRuntimeException UNAVAILABLE while the gateway has not told who this node is */
+    /** @throws StatusRuntimeException UNAVAILABLE until the layer has started */
     public StateEngine engine() {
         StateEngine running = engine;
         if (running == null) {
-            throw new LayerRefusal(
-                            LayerRefusal.STARTING,
-                            "The state layer is waiting for this node's gateway; try again shortly.")
+            throw new LayerRefusal(LayerRefusal.STARTING, progress.sentence() + " Try again shortly.")
                     .as(Status.UNAVAILABLE);
         }
         return running;
@@ -266,6 +271,21 @@ public final class StateRuntime implements GatewayListener, AutoCloseable {
 
     public long cacheLimitBytes() {
         return properties.storage().cacheLimitBytes(storage.content().room().diskBytes());
+    }
+
+    /** Returns the layer's status, which shows the progress of its start until it answers all calls. */
+    public LayerStatus status() {
+        LayerStatus.Builder status = LayerStatus.newBuilder().setLayer(Layer.STATE.id());
+        if (!isUp()) {
+            String sentence = progress.sentence();
+            status.setStarting(sentence);
+            if (progress.isReading()) {
+                status.addFindings(StateFindings.starting(sentence).toProto());
+            }
+        }
+        return status.addAllFindings(findings.all().toProto())
+                .putAllFacts(gauges.facts())
+                .build();
     }
 
     public boolean isUp() {

@@ -77,6 +77,11 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
 
     /** Gives the core everything back; answers with how many entries were damaged and left out. */
     public int restore(StateCore core) {
+return restore(core, () -> {});
+}
+
+/** As {@link #restore(StateCore)}, and runs {@code progress} after each entry. */
+public int restore(StateCore core, Runnable progress) {
         int refused = 0;
         long indexed = 0;
         for (String table : Tables.RESTORED) {
@@ -85,6 +90,7 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
             for (; !page.isEmpty(); page = records.page(table, page.getLast().key(), BATCH_ROWS)) {
                 for (Store.Entry row : page) {
                     refused += core.restore(table, row.key(), row.value()).isEmpty() ? 0 : 1;
+progress.run();
                 }
                 if (indexes) {
                     records.commit(core.takeRestored());

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.ctl.demo.DemoMesh;
 import org.nonos.mesh.ctl.demo.DemoNode;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.local.routing.AcquireRequest;
 import org.nonos.mesh.local.routing.AcquireResponse;
 import org.nonos.mesh.local.routing.ReleaseRequest;
@@ -80,7 +81,7 @@ public final class LocalRouting implements AutoCloseable {
     }
 
     private double buildMillis(long handle) {
-        return routing.circuits(Empty.getDefaultInstance()).getCircuitsList().stream()
+        return ListParts.join(routing.circuits(Empty.getDefaultInstance())).getCircuitsList().stream()
                 .filter(circuit -> circuit.getHandle() == handle)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("routing forgot a circuit that it has just given"))

@@ -12,6 +12,7 @@ import org.nonos.mesh.gateway.service.attach.AttachmentHandler.GatewayParts;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
 import org.nonos.mesh.gateway.service.link.Link;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.local.gateway.CheckAddressRequest;
 import org.nonos.mesh.local.gateway.CheckAddressResponse;
 import org.nonos.mesh.local.gateway.CircuitDown;
@@ -107,7 +108,8 @@ public final class GatewayGrpcService extends GatewayGrpc.GatewayImplBase {
     }
 
     @Override
-    public void links(Empty request, StreamObserver<LinksResponse> response) {
+    public void links(Empty request, StreamObserver<LinksResponse> call) {
+        StreamObserver<LinksResponse> response = ListParts.sender(call);
         answer(response, () -> {
             LinksResponse.Builder links = LinksResponse.newBuilder();
             parts.links().all().forEach(link -> links.addLinks(info(link)));

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.kit.local.FailedCalls;
 import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.kit.store.StoreException;
@@ -179,6 +180,12 @@ public final class CallFailure extends RuntimeException {
     private static CallFailure ofStatus(Status status) {
         if (status.getCause() instanceof CallFailure known) {
             return known;
+        }
+        if (FailedCalls.isTooLarge(status)) {
+            return new CallFailure(
+                    Kind.UPSTREAM_FAILED,
+                    ErrorCodes.LAYER_FAILED,
+                    "A message between this node's layers was too large.");
         }
         String text = status.getDescription();
         String detail = text == null || text.isBlank() ? status.getCode().name() : text;

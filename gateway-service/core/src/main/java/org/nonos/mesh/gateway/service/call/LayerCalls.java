@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.call;
 
+import com.google.protobuf.Message;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.stub.AbstractStub;
@@ -75,52 +76,57 @@ public final class LayerCalls {
     }
 
     /** Asks the state layer. */
-    public <A, B> Mono<B> state(Method<StateGrpc.StateStub, A, B> method, A request, Duration deadline) {
+    public <A, B extends Message> Mono<B> state(
+            Method<StateGrpc.StateStub, A, B> method, A request, Duration deadline) {
         return call(StateGrpc.newStub(channel(Layer.STATE)), method, request, deadline);
     }
 
     /** Asks the state layer about ceremonies. */
-    public <A, B> Mono<B> ceremony(Method<CeremonyGrpc.CeremonyStub, A, B> method, A request, Duration deadline) {
+    public <A, B extends Message> Mono<B> ceremony(
+            Method<CeremonyGrpc.CeremonyStub, A, B> method, A request, Duration deadline) {
         return call(CeremonyGrpc.newStub(channel(Layer.STATE)), method, request, deadline);
     }
 
     /** Asks the state layer about patches. */
-    public <A, B> Mono<B> patches(Method<PatchesGrpc.PatchesStub, A, B> method, A request, Duration deadline) {
+    public <A, B extends Message> Mono<B> patches(
+            Method<PatchesGrpc.PatchesStub, A, B> method, A request, Duration deadline) {
         return call(PatchesGrpc.newStub(channel(Layer.STATE)), method, request, deadline);
     }
 
     /** Asks the trust layer. */
-    public <A, B> Mono<B> trust(Method<TrustGrpc.TrustStub, A, B> method, A request) {
+    public <A, B extends Message> Mono<B> trust(Method<TrustGrpc.TrustStub, A, B> method, A request) {
         return call(TrustGrpc.newStub(channel(Layer.TRUST)), method, request, QUICK);
     }
 
     /** Asks the trust layer about fees. */
-    public <A, B> Mono<B> fees(Method<FeesGrpc.FeesStub, A, B> method, A request, Duration deadline) {
+    public <A, B extends Message> Mono<B> fees(Method<FeesGrpc.FeesStub, A, B> method, A request, Duration deadline) {
         return call(FeesGrpc.newStub(channel(Layer.TRUST)), method, request, deadline);
     }
 
     /** Asks the routing layer. */
-    public <A, B> Mono<B> routing(Method<RoutingGrpc.RoutingStub, A, B> method, A request) {
+    public <A, B extends Message> Mono<B> routing(Method<RoutingGrpc.RoutingStub, A, B> method, A request) {
         return call(RoutingGrpc.newStub(channel(Layer.ROUTING)), method, request, QUICK);
     }
 
     /** Asks the gateway layer. */
-    public <A, B> Mono<B> gateway(Method<GatewayGrpc.GatewayStub, A, B> method, A request) {
+    public <A, B extends Message> Mono<B> gateway(Method<GatewayGrpc.GatewayStub, A, B> method, A request) {
         return call(GatewayGrpc.newStub(channel(Layer.GATEWAY)), method, request, QUICK);
     }
 
     /** Asks the gossip layer. */
-    public <A, B> Mono<B> gossip(Method<GossipGrpc.GossipStub, A, B> method, A request) {
+    public <A, B extends Message> Mono<B> gossip(Method<GossipGrpc.GossipStub, A, B> method, A request) {
         return gossip(method, request, QUICK);
     }
 
     /** Asks the gossip layer for something that may take its time. */
-    public <A, B> Mono<B> gossip(Method<GossipGrpc.GossipStub, A, B> method, A request, Duration deadline) {
+    public <A, B extends Message> Mono<B> gossip(
+            Method<GossipGrpc.GossipStub, A, B> method, A request, Duration deadline) {
         return call(GossipGrpc.newStub(channel(Layer.GOSSIP)), method, request, deadline);
     }
 
     /** Asks the discovery layer. */
-    public <A, B> Mono<B> discovery(Method<DiscoveryGrpc.DiscoveryStub, A, B> method, A request, Duration deadline) {
+    public <A, B extends Message> Mono<B> discovery(
+            Method<DiscoveryGrpc.DiscoveryStub, A, B> method, A request, Duration deadline) {
         return call(DiscoveryGrpc.newStub(channel(Layer.DISCOVERY)), method, request, deadline);
     }
 
@@ -131,13 +137,13 @@ public final class LayerCalls {
     }
 
     /** The deadline counts from the subscription. */
-    private static <S extends AbstractStub<S>, A, B> Mono<B> call(
+    private static <S extends AbstractStub<S>, A, B extends Message> Mono<B> call(
             S stub, Method<S, A, B> method, A request, Duration deadline) {
         return Mono.defer(() -> {
             S connecting =
                     deadline.compareTo(QUICK) <= 0 ? stub.withOption(LayerReach.CONNECT_TIMEOUT, QUICK_CONNECT) : stub;
             S timed = connecting.withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS);
-            return Calls.one((A asked, StreamObserver<B> answer) -> method.call(timed, asked, answer), request);
+            return Calls.whole((A asked, StreamObserver<B> answer) -> method.call(timed, asked, answer), request);
         });
     }
 }

@@ -15,6 +15,7 @@ import org.nonos.mesh.gateway.service.call.DeniedCapsule;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.feature.InvitationFilter;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.HeardRecords;
@@ -98,12 +99,20 @@ public final class CargoClient {
 
     /** Its own, and those of whom it has heard last. */
     private Cargo records() {
-        Stream<byte[]> others = discovery().records(RecordsRequest.getDefaultInstance()).getRecordsList().stream()
-                .filter(it -> !it.getSignedRecord().isEmpty())
+        List<ByteString> newest = records(RecordsRequest.newBuilder().setBrief(true))
                 .sorted(Comparator.comparingLong(NodeRecordView::getHeardAtMillis)
                         .reversed())
+                .limit(Cargo.MAX_RECORDS)
+                .map(NodeRecordView::getNodeId)
+                .toList();
+        Stream<byte[]> others = records(RecordsRequest.newBuilder().addAllNodeIds(newest))
+                .filter(it -> !it.getSignedRecord().isEmpty())
                 .map(it -> it.getSignedRecord().toByteArray());
         return Cargo.ofRecords(ownRecord(), others);
+    }
+
+    private Stream<NodeRecordView> records(RecordsRequest.Builder request) {
+        return ListParts.join(discovery().records(request.build())).getRecordsList().stream();
     }
 
     byte[] ownRecord() {

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.NodeRecordView;
@@ -19,9 +20,6 @@ import org.nonos.mesh.local.discovery.RecordsRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.routing.SlowRelayView;
 import org.nonos.mesh.local.shared.Empty;
-import org.nonos.mesh.protocol.discovery.Capability;
-import org.nonos.mesh.protocol.discovery.NodeFacts;
-import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.rendezvous.ClientInput;
@@ -57,21 +55,21 @@ final class MeshNodes {
                 DiscoveryGrpc.DiscoveryBlockingStub discovery = DiscoveryGrpc.newBlockingStub(
                                 channels.to(Layer.DISCOVERY))
                         .withDeadlineAfter(ASK_SECONDS, TimeUnit.SECONDS);
-                List<NodeRecordView> records =
-                        discovery.records(RecordsRequest.getDefaultInstance()).getRecordsList();
+                List<NodeRecordView> records = ListParts.join(discovery.records(
+                                RecordsRequest.newBuilder().setBrief(true).build()))
+                        .getRecordsList();
                 updateFactors();
                 List<NodeId> others = records.stream()
-                        .filter(record -> !record.getOnionKemKey().isEmpty())
+                        .filter(NodeRecordView::getReachableByCircuit)
                         .map(NodeRecordView::getNodeId)
                         .flatMap(id -> NodeId.decode(id.toByteArray()).asOptional().stream())
                         .filter(id -> !id.equals(self) && factors.getOrDefault(id, 1.0) > 0)
                         .toList();
                 told.accept(others);
-                client.accept(new ClientInput.NonRelays(
-                        nonRelaysAmong(Stream.concat(records.stream(), ownRecord(discovery).stream()))));
+                client.accept(new ClientInput.NonRelays(nonRelays(records, ownRecord(discovery))));
                 client.accept(new ClientInput.SlowRelays(factors));
             } catch (StatusRuntimeException e) {
-                // Discovery is away: its last word stands.
+                // The last answer stands. The node's status shows the failed call, or that discovery is down.
             }
             freshUntilNanos = System.nanoTime() + FRESH_NANOS;
         }
@@ -79,9 +77,9 @@ final class MeshNodes {
 
     private void updateFactors() {
         try {
-            factors = RoutingGrpc.newBlockingStub(channels.to(Layer.ROUTING))
-                    .withDeadlineAfter(ASK_SECONDS, TimeUnit.SECONDS)
-                    .slowRelays(Empty.getDefaultInstance())
+            factors = ListParts.join(RoutingGrpc.newBlockingStub(channels.to(Layer.ROUTING))
+                            .withDeadlineAfter(ASK_SECONDS, TimeUnit.SECONDS)
+                            .slowRelays(Empty.getDefaultInstance()))
                     .getRelaysList()
                     .stream()
                     .collect(Collectors.toMap(it -> NodeId.of(it.getNodeId().toByteArray()), SlowRelayView::getFactor));
@@ -90,11 +88,10 @@ final class MeshNodes {
         }
     }
 
-    private static Set<NodeId> nonRelaysAmong(Stream<NodeRecordView> records) {
-        return records.flatMap(view -> NodeRecord.peek(view.getSignedRecord().toByteArray()).asOptional().stream())
-                .map(record -> record.claim().facts())
-                .filter(facts -> !Capability.RELAY.in(facts.capabilities()))
-                .map(NodeFacts::nodeId)
+    private static Set<NodeId> nonRelays(List<NodeRecordView> others, Optional<NodeRecordView> own) {
+        return Stream.concat(others.stream(), own.stream())
+                .filter(record -> !record.getRelays())
+                .flatMap(record -> NodeId.decode(record.getNodeId().toByteArray()).asOptional().stream())
                 .collect(Collectors.toSet());
     }
 

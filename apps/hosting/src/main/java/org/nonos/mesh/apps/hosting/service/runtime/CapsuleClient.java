@@ -21,6 +21,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.DeniedCapsule;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.SmallCapsules;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleRequest;
@@ -169,7 +170,8 @@ public final class CapsuleClient {
 
     /** Returns the follows and labels that have claims. */
     public Set<String> owners() {
-        return Set.copyOf(state().owners(Empty.getDefaultInstance()).getOwnersList());
+        return Set.copyOf(
+                ListParts.join(state().owners(Empty.getDefaultInstance())).getOwnersList());
     }
 
     /** The capsule, held or still to be fetched, is not evicted during the work. */

@@ -5,6 +5,7 @@ import java.util.Set;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.feature.ReceiptCheck;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.protocol.bound.NewestMap;
@@ -40,7 +41,7 @@ public final class HostRuns implements ReceiptCheck {
 
     /** Returns whether the state layer has a report of the host, which outlasts a restart. The call blocks. */
     public boolean isReportedNow(Bytes32 capsuleId) {
-        return capsules.state().running(Empty.getDefaultInstance()).getCapsulesList().stream()
+        return ListParts.join(capsules.state().running(Empty.getDefaultInstance())).getCapsulesList().stream()
                 .anyMatch(entry -> CapsuleClient.id(entry.getCapsuleId()).equals(capsuleId) && !tree.isOwn(entry));
     }
 }

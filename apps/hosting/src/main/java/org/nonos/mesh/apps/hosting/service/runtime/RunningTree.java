@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.capsule.CapsuleKind;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.RunningCapsule;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -75,8 +76,8 @@ public final class RunningTree {
         told = null;
         try {
             Map<Bytes32, Activity> untold = new HashMap<>(now);
-            for (RunningCapsule entry :
-                    capsules.state().running(Empty.getDefaultInstance()).getCapsulesList()) {
+            for (RunningCapsule entry : ListParts.join(capsules.state().running(Empty.getDefaultInstance()))
+                    .getCapsulesList()) {
                 Bytes32 id = CapsuleClient.id(entry.getCapsuleId());
                 if (!isOwn(entry)) {
                     untold.remove(id);

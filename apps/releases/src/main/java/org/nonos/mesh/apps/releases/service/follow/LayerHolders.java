@@ -8,6 +8,7 @@ import org.nonos.mesh.apps.hosting.service.runtime.CapsuleClient;
 import org.nonos.mesh.apps.releases.signal.HolderClient;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.gossip.ItemKind;
@@ -74,9 +75,9 @@ record LayerHolders(CapsuleClient capsules, LayerCalls layers) implements Holder
     public long uploadedBytes(Bytes32 capsule) {
         // A seed that fetches a patch asks for no byte of the capsule itself.
         return servedBytes(capsule)
-                + PatchesGrpc.newBlockingStub(layers.channel(Layer.STATE))
-                        .withDeadlineAfter(LayerCalls.PATIENT)
-                        .held(Empty.getDefaultInstance())
+                + ListParts.join(PatchesGrpc.newBlockingStub(layers.channel(Layer.STATE))
+                                .withDeadlineAfter(LayerCalls.PATIENT)
+                                .held(Empty.getDefaultInstance()))
                         .getPatchesList()
                         .stream()
                         .filter(it -> it.getTarget().equals(ByteString.copyFrom(capsule.toArray())))

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.apps.sharing.zone.remote.ZoneNode;
 import org.nonos.mesh.apps.sharing.zone.remote.ZoneRing;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.routing.ZoneNodesView;
@@ -34,9 +35,9 @@ final class RingSource {
     synchronized ZoneRing get() {
         if (System.nanoTime() - freshUntilNanos >= 0) {
             try {
-                update(RoutingGrpc.newBlockingStub(channels.to(Layer.ROUTING))
+                update(ListParts.join(RoutingGrpc.newBlockingStub(channels.to(Layer.ROUTING))
                         .withDeadlineAfter(TIMEOUT)
-                        .zoneNodes(Empty.getDefaultInstance()));
+                        .zoneNodes(Empty.getDefaultInstance())));
             } catch (StatusRuntimeException e) {
                 // While routing is down, its last answer stands.
             }

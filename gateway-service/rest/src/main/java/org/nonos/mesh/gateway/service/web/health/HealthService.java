@@ -1,6 +1,5 @@
 package org.nonos.mesh.gateway.service.web.health;
 
-import io.grpc.stub.AbstractStub;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,19 +15,13 @@ import org.nonos.mesh.admin.node.ProcessJson;
 import org.nonos.mesh.gateway.service.LayersHealth;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.LayerStatuses;
 import org.nonos.mesh.gateway.service.health.RuntimeCheck;
 import org.nonos.mesh.kit.health.Finding;
-import org.nonos.mesh.local.discovery.DiscoveryGrpc;
-import org.nonos.mesh.local.gateway.GatewayGrpc;
-import org.nonos.mesh.local.gossip.GossipGrpc;
-import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.shared.DiskUsage;
-import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.HealthFinding;
 import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.local.shared.ProcessUsage;
-import org.nonos.mesh.local.state.StateGrpc;
-import org.nonos.mesh.local.trust.TrustGrpc;
 import org.nonos.mesh.protocol.layer.Layer;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -70,7 +63,7 @@ public final class HealthService {
     }
 
     private Mono<Reply> ask(Layer layer, Duration timeout) {
-        return status(layer, timeout)
+        return LayerStatuses.ask(calls, layer, timeout)
                 .map(status -> new Reply(
                         layer,
                         true,
@@ -86,23 +79,6 @@ public final class HealthService {
                             LayerStatus.getDefaultInstance(),
                             Optional.of(reached ? LayerFindings.busy(layer) : LayerFindings.down(layer))));
                 });
-    }
-
-    private Mono<LayerStatus> status(Layer layer, Duration timeout) {
-        Empty empty = Empty.getDefaultInstance();
-        return switch (layer) {
-            case GATEWAY -> calls.gateway(within(timeout, GatewayGrpc.GatewayStub::status), empty);
-            case DISCOVERY -> calls.discovery(DiscoveryGrpc.DiscoveryStub::status, empty, timeout);
-            case TRUST -> calls.trust(within(timeout, TrustGrpc.TrustStub::status), empty);
-            case ROUTING -> calls.routing(within(timeout, RoutingGrpc.RoutingStub::status), empty);
-            case GOSSIP -> calls.gossip(GossipGrpc.GossipStub::status, empty, timeout);
-            case STATE -> calls.state(StateGrpc.StateStub::status, empty, timeout);
-        };
-    }
-
-    private static <S extends AbstractStub<S>> LayerCalls.Method<S, Empty, LayerStatus> within(
-            Duration timeout, LayerCalls.Method<S, Empty, LayerStatus> method) {
-        return (stub, request, answer) -> method.call(stub.withDeadlineAfter(timeout), request, answer);
     }
 
     private static HealthReport combine(List<Reply> replies, Optional<Boolean> runtimeAnswers) {

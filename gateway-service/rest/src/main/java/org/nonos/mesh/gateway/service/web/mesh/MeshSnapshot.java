@@ -6,11 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.admin.trust.TrustJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.web.SharedAnswer;
 import org.nonos.mesh.gateway.service.web.ThisNode;
 import org.nonos.mesh.gateway.service.web.trust.TrustMapper;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
@@ -23,20 +25,30 @@ import org.nonos.mesh.local.trust.TrustGrpc;
 import org.nonos.mesh.local.trust.TrustScore;
 import reactor.core.publisher.Mono;
 
-/** The nodes that this one knows, from links, discovery and trust together. A layer that is away leaves its part out. */
+/** The nodes that this one knows, from links, discovery and trust together. The part of a layer that does not answer is left out, and a finding says so. */
 final class MeshSnapshot {
 
     private MeshSnapshot() {}
 
-    /** Linked or recorded nodes in the order of their onion addresses, this one left out. */
-    static Mono<List<PeerJson>> peers(LayerCalls layers, ThisNode self) {
+    /**
+     * Returns the linked or recorded nodes in the order of their onion addresses, without this one.
+     *
+     * @param tolerated says after which failures of discovery the list may go without its records
+     */
+    static SharedAnswer<List<PeerJson>> peers(LayerCalls layers, ThisNode self, Predicate<Throwable> tolerated) {
+        return new SharedAnswer<>(Mono.defer(() -> ask(layers, self, tolerated)));
+    }
+
+    private static Mono<List<PeerJson>> ask(LayerCalls layers, ThisNode self, Predicate<Throwable> tolerated) {
         Mono<List<LinkInfo>> links = layers.gateway(GatewayGrpc.GatewayStub::links, Empty.getDefaultInstance())
                 .map(answer -> answer.getLinksList())
                 .onErrorReturn(List.of());
         Mono<List<NodeRecordView>> records = layers.discovery(
-                        DiscoveryGrpc.DiscoveryStub::records, RecordsRequest.getDefaultInstance(), LayerCalls.QUICK)
+                        DiscoveryGrpc.DiscoveryStub::records,
+                        RecordsRequest.newBuilder().setBrief(true).build(),
+                        LayerCalls.QUICK)
                 .map(answer -> answer.getRecordsList())
-                .onErrorReturn(List.of());
+                .onErrorReturn(tolerated, List.of());
         return Mono.zip(links, records, scores(layers))
                 .map(parts -> merge(parts.getT1(), parts.getT2(), parts.getT3(), self));
     }

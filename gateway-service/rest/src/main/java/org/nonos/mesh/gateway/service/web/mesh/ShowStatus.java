@@ -10,6 +10,7 @@ import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.SharedAnswer;
 import org.nonos.mesh.gateway.service.web.ThisNode;
 import org.nonos.mesh.gateway.service.web.health.HealthReport;
 import org.nonos.mesh.gateway.service.web.health.HealthService;
@@ -29,6 +30,7 @@ final class ShowStatus {
 
     private final LayerCalls layers;
     private final ThisNode self;
+    private final SharedAnswer<List<PeerJson>> knownPeers;
     private final HealthService health;
     private final RealmService realm;
 
@@ -37,6 +39,7 @@ final class ShowStatus {
         this.health = health;
         this.layers = layers;
         this.self = self;
+        this.knownPeers = MeshSnapshot.peers(layers, self, _ -> true);
     }
 
     @GetMapping("/status")
@@ -45,7 +48,7 @@ final class ShowStatus {
         Mono<Optional<RootsJson>> roots = layers.state(StateGrpc.StateStub::roots, EMPTY, LayerCalls.QUICK)
                 .map(answer -> Optional.of(RootsMapper.of(answer)))
                 .onErrorReturn(Optional.empty());
-        return Mono.zip(all, roots, MeshSnapshot.peers(layers, self)).map(parts -> {
+        return Mono.zip(all, roots, knownPeers.get()).map(parts -> {
             int linked = (int) parts.getT3().stream().filter(PeerJson::linked).count();
             return new StatusJson(
                     self.nodeId().key().hex(),

@@ -12,6 +12,7 @@ import org.nonos.mesh.admin.peer.TopologyJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.SharedAnswer;
 import org.nonos.mesh.gateway.service.web.ThisNode;
 import org.nonos.mesh.gateway.service.web.capsule.TransferMapper;
 import org.nonos.mesh.gateway.service.web.trust.TrustMapper;
@@ -34,10 +35,12 @@ final class ShowTopology {
 
     private final LayerCalls layers;
     private final ThisNode self;
+    private final SharedAnswer<List<PeerJson>> knownPeers;
 
     ShowTopology(LayerCalls layers, ThisNode self) {
         this.layers = layers;
         this.self = self;
+        this.knownPeers = MeshSnapshot.peers(layers, self, _ -> true);
     }
 
     static EdgeJson toEdge(EdgeView edge) {
@@ -65,7 +68,7 @@ final class ShowTopology {
                         .limit(Params.MAX_LIMIT)
                         .toList())
                 .onErrorReturn(List.of());
-        return Mono.zip(MeshSnapshot.peers(layers, self), edges, circuits, transfers)
+        return Mono.zip(knownPeers.get(), edges, circuits, transfers)
                 .map(parts -> new TopologyJson(
                         self.onionAddress(),
                         nodes(parts.getT1()),
