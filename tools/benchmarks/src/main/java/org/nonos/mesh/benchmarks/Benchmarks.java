@@ -1,5 +1,6 @@
 package org.nonos.mesh.benchmarks;
 
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.benchmarks.air.Fountains;
@@ -17,7 +18,7 @@ import org.nonos.mesh.benchmarks.node.Transfer;
 import org.nonos.mesh.benchmarks.onion.FareCost;
 import org.nonos.mesh.benchmarks.onion.HeldCircuits;
 import org.nonos.mesh.benchmarks.onion.Rotation;
-import org.nonos.mesh.benchmarks.state.OpenRecords;
+import org.nonos.mesh.benchmarks.state.Growth;
 import org.nonos.mesh.benchmarks.state.Reconcile;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -44,7 +45,7 @@ public final class Benchmarks implements Callable<Integer> {
             "flood",
             "rotation",
             "reconcile",
-            "records",
+            "growth",
             "runs",
             "programs",
             "fountain",
@@ -52,14 +53,14 @@ public final class Benchmarks implements Callable<Integer> {
 
     /** They start no nodes. */
     private static final Set<String> IN_THIS_PROCESS =
-            Set.of("micro", "groth16", "bn254", "reconcile", "records", "fountain", "fares");
+            Set.of("micro", "groth16", "bn254", "reconcile", "fountain", "fares");
 
     @Parameters(
             arity = "1..*",
             paramLabel = "NAME",
             description =
                     "transfer, legs, circuits, held, startup, flood, groth16, bn254, micro, or all of these; rotation,"
-                            + " reconcile, records, runs, programs, fountain, fares, large-shares")
+                            + " reconcile, growth, runs, programs, fountain, fares, large-shares")
     Set<String> names = Set.of();
 
     @Option(
@@ -77,8 +78,20 @@ public final class Benchmarks implements Callable<Integer> {
     @Option(
             names = "--records",
             defaultValue = "1000000",
-            description = "receipts of a node in reconcile and records (default: 1000000)")
+            description = "receipts in reconcile, and capsules in growth (default: 1000000)")
     int records = 1_000_000;
+
+    @Option(
+            names = "--sources",
+            defaultValue = "1",
+            description = "in growth: nodes from which a newcomer catches up, 0 to 2 (default: 1)")
+    int sources = 1;
+
+    @Option(
+            names = "--stores",
+            description =
+                    "in growth: the folder for the filled stores, which can be used again for fourteen hours (default: target/growth)")
+    Path stores = Path.of("target", "growth");
 
     @Option(names = "--minutes", defaultValue = "11", description = "how long rotation runs (default: 11)")
     int minutes = 11;
@@ -151,8 +164,8 @@ public final class Benchmarks implements Callable<Integer> {
         if (names.contains("programs")) {
             tables.append(BesideNode.run());
         }
-        if (names.contains("records")) {
-            tables.append(OpenRecords.run(records).markdown());
+        if (names.contains("growth")) {
+            tables.append(Growth.run(records, sources, stores).markdown());
         }
         if (all || names.contains("bn254")) {
             tables.append(Bn254BesideSnarkjs.run().markdown());

@@ -55,6 +55,9 @@ public final class Catalogue {
     /** One step expires or evicts at most this many records of each kind, which takes some tens of milliseconds. */
     private static final int MAX_EXPIRING = 512;
 
+    /** Trust and routing have this many cycles after a start to report the established nodes again. */
+    private static final int CONFIRMING_CYCLES = 10;
+
     private final NodeId self;
     private final long manifestCycles;
     private final ManifestTable manifests;
@@ -84,6 +87,7 @@ public final class Catalogue {
 
     private final KeyTable ownOffers;
     private boolean hasMoreToExpire;
+    private long firstCycle = Long.MAX_VALUE;
 
     /** No offer of this node's ends before this cycle. */
     private long firstOfferEndCycle = Long.MAX_VALUE;
@@ -280,6 +284,10 @@ public final class Catalogue {
 
     /** Ends what is over in this cycle or beyond a limit, or a part of that if {@link #hasMoreToExpire} says so afterwards. */
     public void expire(long currentCycle, List<Write> writes) {
+        firstCycle = Math.min(firstCycle, currentCycle);
+        if (currentCycle - firstCycle >= CONFIRMING_CYCLES) {
+            manifests.forgetUnconfirmedPublishers();
+        }
         hasMoreToExpire = expireManifests(currentCycle, writes);
         hasMoreToExpire |= receipts.expire(currentCycle, MAX_EXPIRING);
         hasMoreToExpire |= holders.expire(currentCycle, MAX_EXPIRING);

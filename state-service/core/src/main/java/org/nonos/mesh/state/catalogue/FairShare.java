@@ -15,7 +15,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * alone, in whatever order they came. It is what lies foremost when each group's records are counted from its last one, so a further record
  * never brings back one that was evicted.
  *
- * <p>Half of the room is reserved for established groups: of the two classes, the one with more records loses one. Keys are free, so the
+ * <p>An established group loses a record only when no stranger has one left. Keys are free, so the
  * groups lie in the store like their records. Only the established ones are in memory.
  */
 final class FairShare {
@@ -30,9 +30,10 @@ final class FairShare {
     private final Set<Bytes32> established = new HashSet<>();
     private final TreeSet<Group> establishedBySize =
             new TreeSet<>(Comparator.comparingInt(Group::size).thenComparing(Group::name));
-    private int establishedSize;
 
-    /** Begins with no established group, because trust and verified addresses are reported anew after each start. */
+    /** These groups were established before the last start, and have not been reported since. */
+    private final Set<Bytes32> unconfirmed = new HashSet<>();
+
     FairShare(RowTables rows, String table) {
         List<String> tables = tables(table);
         this.rows = rows;
@@ -42,8 +43,9 @@ final class FairShare {
         this.reserved = tables.get(3);
         for (Write row : rows.all(reserved).toList()) {
             Bytes32 group = RecordKey.lastId(row.key());
-            rows.delete(reserved, row.key());
-            rank(group, sizeOf(group));
+            established.add(group);
+            unconfirmed.add(group);
+            establishedBySize.add(new Group(group, sizeOf(group)));
         }
     }
 
@@ -77,7 +79,10 @@ final class FairShare {
     }
 
     void setEstablished(Bytes32 group, boolean isEstablished) {
-        if (isEstablished != established.contains(group)) {
+        if (isEstablished) {
+            unconfirmed.remove(group);
+        }
+        if (isEstablished != established.contains(group) && !unconfirmed.contains(group)) {
             int size = sizeOf(group);
             unrank(group, size);
             if (isEstablished) {
@@ -89,10 +94,16 @@ final class FairShare {
         }
     }
 
+    /** Ends the protection that groups have kept over a restart, while trust and verified addresses were not known yet. */
+    void forgetUnconfirmed() {
+        List<Bytes32> groups = List.copyOf(unconfirmed);
+        unconfirmed.clear();
+        groups.forEach(group -> setEstablished(group, false));
+    }
+
     private void rank(Bytes32 group, int size) {
         if (size > 0 && established.contains(group)) {
             establishedBySize.add(new Group(group, size));
-            establishedSize += size;
             rows.put(reserved, group.toArray());
         } else if (size > 0) {
             rows.put(bySize, RecordKey.largestFirst(size, group));
@@ -102,7 +113,6 @@ final class FairShare {
     private void unrank(Bytes32 group, int size) {
         if (size > 0 && established.contains(group)) {
             establishedBySize.remove(new Group(group, size));
-            establishedSize -= size;
             rows.delete(reserved, group.toArray());
         } else if (size > 0) {
             rows.delete(bySize, RecordKey.largestFirst(size, group));
@@ -120,9 +130,9 @@ final class FairShare {
 
     /** Returns the record that is evicted next. */
     Optional<RecordKey> next() {
-        Stream<Bytes32> largest = 2L * establishedSize > size()
-                ? Stream.of(establishedBySize.last().name())
-                : rows.all(bySize).map(row -> RecordKey.groupOfLargestFirst(row.key()));
+        Stream<Bytes32> largest = Stream.concat(
+                rows.all(bySize).map(row -> RecordKey.groupOfLargestFirst(row.key())),
+                establishedBySize.descendingSet().stream().map(Group::name));
         return largest.flatMap(group -> of(group).findFirst().stream()).findFirst();
     }
 

@@ -188,9 +188,13 @@ public final class ManifestTable {
         return tree.remove(key.id());
     }
 
-    /** Half of the table is reserved for established publishers. */
+    /** No stranger's manifest evicts one of an established publisher. */
     void setEstablished(NodeId publisher, boolean established) {
         shared.setEstablished(publisher.key(), established);
+    }
+
+    void forgetUnconfirmedPublishers() {
+        shared.forgetUnconfirmed();
     }
 
     boolean isShared(Bytes32 capsuleId) {

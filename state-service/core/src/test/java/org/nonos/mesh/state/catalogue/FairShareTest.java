@@ -93,19 +93,23 @@ class FairShareTest {
     }
 
     @Test
-    void aGroupThatWasEstablishedBeforeARestartIsRankedAgain() {
+    void noStrangerPushesOutAnEstablishedGroupNotEvenJustAfterARestart() {
         RowTables rows = new MemoryTables();
         FairShare share = new FairShare(rows, "t");
         share.setEstablished(id(1), true);
-        Stream.of(new Item(1, 1), new Item(1, 2), new Item(2, 1), new Item(3, 1))
+        Stream.of(new Item(1, 1), new Item(1, 2), new Item(1, 3), new Item(2, 1))
                 .map(Item::key)
                 .forEach(share::add);
-        assertThat(share.next()).contains(new Item(3, 1).key());
+        assertThat(share.next()).contains(new Item(2, 1).key());
 
         FairShare restarted = new FairShare(rows, "t");
+        restarted.setEstablished(id(1), false);
+        assertThat(restarted.next()).contains(new Item(2, 1).key());
 
+        restarted.forgetUnconfirmed();
         assertThat(restarted.next()).contains(new Item(1, 1).key());
         restarted.setEstablished(id(1), true);
-        assertThat(restarted.next()).contains(new Item(3, 1).key());
+        restarted.remove(new Item(2, 1).key());
+        assertThat(restarted.next()).contains(new Item(1, 1).key());
     }
 }

@@ -8,9 +8,9 @@ import java.net.http.HttpResponse.BodyHandlers;
 import org.nonos.mesh.ctl.demo.DemoNode;
 
 /** What a node told of itself in its metrics, once. */
-record Scrape(String text) {
+public record Scrape(String text) {
 
-    static Scrape of(DemoNode node) throws IOException, InterruptedException {
+    public static Scrape of(DemoNode node) throws IOException, InterruptedException {
         URI uri = URI.create(node.client().url() + "actuator/prometheus");
         try (HttpClient http = HttpClient.newHttpClient()) {
             return new Scrape(http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
@@ -19,7 +19,7 @@ record Scrape(String text) {
     }
 
     /** Over all series of that name with that label. */
-    double sum(String name, String label) {
+    public double sum(String name, String label) {
         return text.lines()
                 .filter(line -> line.startsWith(name + "{") && line.contains(label))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
