@@ -130,6 +130,12 @@ class ClientContractTest {
             }
         }
         calls.addAll(callsWithProofs());
+        calls.add(CapsuleApi.list()
+                .where("publisher", "x")
+                .where("name", "x")
+                .where("held", "true")
+                .where("order", "newest")
+                .page(1, "x"));
         return calls;
     }
 

@@ -54,6 +54,8 @@ class EveryDecoderTest {
             Map.entry("ExposeHandler.add", OF_THIS_NODE),
             Map.entry("ExposeHandler.clients", OF_THIS_NODE),
             Map.entry("SettingValue.read", OF_THIS_NODE),
+            Map.entry("Manifest.reread", THROUGH),
+            Map.entry("Holder.reread", THROUGH),
             Map.entry("ReceiptChecker.reread", THROUGH),
             Map.entry("NothingVerifies.reread", THROUGH),
             Map.entry("ReceiptProofs.reread", THROUGH),

@@ -1,5 +1,7 @@
 package org.nonos.mesh.protocol.time;
 
+import java.time.Duration;
+
 /**
  * Numbers proof cycles from the UTC clock: cycle {@code n} spans {@code [n·length, (n+1)·length)} milliseconds since
  * 1970. All nodes of a realm use one length.
@@ -17,6 +19,10 @@ public record ProofCycles(long lengthMillis) {
 
     public static ProofCycles ofSeconds(long seconds) {
         return new ProofCycles(seconds * 1000);
+    }
+
+    public long perDay() {
+        return Duration.ofDays(1).toMillis() / lengthMillis;
     }
 
     public long cycleAt(long nowMillis) {

@@ -34,7 +34,6 @@ import org.nonos.mesh.state.message.RootsFrame;
 import org.nonos.mesh.state.message.StreamMessage.Tree;
 import org.nonos.mesh.state.receipt.ReceiptChecker;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
-import org.nonos.mesh.state.time.AnchorChain;
 import org.nonos.mesh.state.tree.PrefixTree;
 
 /**
@@ -97,7 +96,7 @@ public final class Catalogue {
 
     /** Reads the trees from the store. */
     public Catalogue(NodeId self, Limits limits, ProofCycles cycles, WriteBuffer rows, ReceiptChecker checker) {
-        long cyclesPerDay = AnchorChain.perDay(cycles);
+        long cyclesPerDay = cycles.perDay();
         this.self = self;
         this.maxCapsuleBytes = limits.maxCapsuleBytes();
         this.manifestCycles = MANIFEST_DAYS * cyclesPerDay;

@@ -1,6 +1,5 @@
 package org.nonos.mesh.state.time;
 
-import java.time.Duration;
 import java.util.Optional;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -33,11 +32,6 @@ public final class AnchorChain {
         if (closed.cycle() - current < SLIGHT_CYCLES) {
             current = Math.max(current, closed.cycle() + 1);
         }
-    }
-
-    /** At least one, however long a cycle is. */
-    public static long perDay(ProofCycles cycles) {
-        return Duration.ofDays(1).toMillis() / cycles.lengthMillis();
     }
 
     public long current() {
