@@ -48,13 +48,17 @@ public final class ChaumPedersen implements ProofSystem<BoundKey> {
     private static final DomainTag CHALLENGE = new DomainTag("NONOS-MESH-V1-PROOF-CHALLENGE-BLS12381FR_XMD:SHA-256");
     private static final String NONCE_PURPOSE = "nonos-mesh-v1/proof-nonce";
 
-    /** Each may have 96 KiB of tables. */
-    private static final int MAX_KNOWN_PROVERS = 32;
+    /** So many commitments are remembered, and as many tags. Each may have a table of 48 KiB. */
+    private static final int MAX_KNOWN_PAIRS = 128;
 
-    /** Holds every byte on which the checks of the binding and of the points depend. */
-    private record Shared(RealmTag realm, long cycle, NamedProver inputs, PublicBytes binding) {}
+    /** Holds every byte on which the checks of the binding and of the commitment depend. They serve all of a prover's cycles. */
+    private record BoundCommitment(RealmTag realm, NodeId prover, PublicBytes commitment, PublicBytes binding) {}
 
-    private final Map<Shared, KnownProver> provers = Collections.synchronizedMap(new BoundedMap<>(MAX_KNOWN_PROVERS));
+    private record CycleTag(RealmTag realm, long cycle, PublicBytes tag) {}
+
+    private final Map<BoundCommitment, KnownPair> commitments =
+            Collections.synchronizedMap(new BoundedMap<>(MAX_KNOWN_PAIRS));
+    private final Map<CycleTag, KnownPair> tags = Collections.synchronizedMap(new BoundedMap<>(MAX_KNOWN_PAIRS));
     private final TagBases tagBases = new TagBases();
     private final G1Point generator = G1Point.generator();
 
@@ -106,52 +110,50 @@ public final class ChaumPedersen implements ProofSystem<BoundKey> {
         if (parsed.isEmpty()) {
             return ProofVerdict.refuted(Flaw.PROOF_MALFORMED);
         }
-        Attestation attestation = statement.attestation();
-        Shared shared = new Shared(
-                attestation.realm(),
-                attestation.cycle(),
-                inputs.get(),
-                parsed.get().binding());
-        KnownProver known = provers.get(shared);
-        return known == null
-                ? verifyFirst(statement, shared, parsed.get())
-                : verify(statement, shared, known, parsed.get());
+        return verify(statement, inputs.get(), parsed.get());
     }
 
-    private ProofVerdict verifyFirst(Statement statement, Shared shared, ChaumPedersenProof proof) {
-        if (!isBound(statement.attestation(), shared.inputs(), shared.binding())) {
+    /** Only a valid proof makes its points known, so false ones evict nobody. */
+    private ProofVerdict verify(Statement statement, NamedProver inputs, ChaumPedersenProof proof) {
+        Attestation attestation = statement.attestation();
+        var bound = new BoundCommitment(attestation.realm(), inputs.prover(), inputs.commitment(), proof.binding());
+        Optional<KnownPair> known = Optional.ofNullable(commitments.get(bound));
+        if (known.isEmpty() && !isBound(attestation, inputs, proof.binding())) {
             return ProofVerdict.refuted(Flaw.BINDING_FALSE);
         }
-        Optional<G1Point> commitment =
-                G1Point.decode(shared.inputs().commitment().toArray()).asOptional();
+        Optional<KnownPair> commitment =
+                known.or(() -> point(inputs.commitment()).map(it -> new KnownPair(generator, it)));
         if (commitment.isEmpty()) {
             return ProofVerdict.refuted(Flaw.COMMITMENT_INVALID);
         }
-        Optional<G1Point> tag = G1Point.decode(shared.inputs().tag().toArray()).asOptional();
+        var cycleTag = new CycleTag(attestation.realm(), attestation.cycle(), inputs.tag());
+        Optional<KnownPair> tag = Optional.ofNullable(tags.get(cycleTag))
+                .or(() -> point(inputs.tag())
+                        .map(it -> new KnownPair(tagBases.of(cycleTag.realm(), cycleTag.cycle()), it)));
         if (tag.isEmpty()) {
             return ProofVerdict.refuted(Flaw.TAG_INVALID);
         }
-        G1Point base = tagBases.of(shared.realm(), shared.cycle());
-        return verify(statement, shared, new KnownProver(commitment.get(), base, tag.get()), proof);
-    }
-
-    /** Only a valid proof makes its prover known, so false ones evict nobody. */
-    private ProofVerdict verify(Statement statement, Shared shared, KnownProver prover, ChaumPedersenProof proof) {
         Scalar minusChallenge = proof.challenge().negate();
-        G1Point first = prover.first(proof.response(), minusChallenge);
-        G1Point second = prover.second(proof.response(), minusChallenge);
-        if (!challenge(statementDigest(statement), prover.base(), shared.inputs(), first, second)
+        G1Point first = commitment.get().sum(proof.response(), minusChallenge);
+        G1Point second = tag.get().sum(proof.response(), minusChallenge);
+        if (!challenge(statementDigest(statement), tag.get().base(), inputs, first, second)
                 .equals(proof.challenge())) {
             return ProofVerdict.refuted(Flaw.PROOF_FALSE);
         }
-        provers.putIfAbsent(shared, prover);
-        prover.countValidProof();
+        commitments.putIfAbsent(bound, commitment.get());
+        tags.putIfAbsent(cycleTag, tag.get());
+        commitment.get().countValidProof();
+        tag.get().countValidProof();
         return ProofVerdict.proven();
+    }
+
+    private static Optional<G1Point> point(PublicBytes encoded) {
+        return G1Point.decode(encoded.toArray()).asOptional();
     }
 
     /**
      * Each on its own. A proof of challenge and response must be hashed again one by one, so there is no linear
-     * combination to gain from; claims of one prover and cycle share a {@link KnownProver}.
+     * combination to gain from; claims of one prover share their {@link KnownPair}s.
      */
     @Override
     public List<ProofVerdict> verifyBatch(List<Claim> claims) {

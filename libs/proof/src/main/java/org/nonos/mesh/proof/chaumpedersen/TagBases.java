@@ -12,7 +12,8 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
  */
 final class TagBases {
 
-    static final int MAX_REMEMBERED = 64;
+    /** A newcomer gets the receipts of a day's 1,440 cycles in random order. */
+    static final int MAX_REMEMBERED = 2_048;
 
     private final HashedPoints points = new HashedPoints(
             new DomainTag("NONOS-MESH-V1-PROOF-TAG-BASE-BLS12381G1_XMD:SHA-256_SSWU_RO_"), MAX_REMEMBERED);

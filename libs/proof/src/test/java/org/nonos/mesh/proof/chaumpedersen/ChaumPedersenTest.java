@@ -123,7 +123,7 @@ class ChaumPedersenTest {
 
     @Test
     void aProverThatIsKnownFromManyProofsIsCheckedAsStrictly() {
-        for (int i = 0; i < KnownProver.PROOFS_BEFORE_TABLES + 20; i++) {
+        for (int i = 0; i < KnownPair.PROOFS_BEFORE_TABLE + 20; i++) {
             Attestation next =
                     new Attestation(REALM, ReceiptKind.RELAYED, Bytes32.of(filled(i)), 100, 900, Bytes32.ZERO);
             Statement said = system.state(next, PROVER, KEY);

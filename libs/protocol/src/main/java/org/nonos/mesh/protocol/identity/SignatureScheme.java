@@ -16,6 +16,7 @@ interface SignatureScheme {
 
     SignatureScheme ED25519 = new SignatureScheme() {
         private final KnownSignatures known = new KnownSignatures();
+        private final DecodedKeys keys = new DecodedKeys();
 
         @Override
         public byte[] sign(byte[] seed, byte[] publicKey, byte[] signedBytes) {
@@ -30,8 +31,8 @@ interface SignatureScheme {
             if (known.contains(name)) {
                 return true;
             }
-            boolean good = Ed25519.validatePublicKeyPartial(publicKey, 0)
-                    && Ed25519.verify(signature, 0, publicKey, 0, signedBytes, 0, signedBytes.length);
+            Ed25519.PublicPoint point = keys.decode(publicKey);
+            boolean good = point != null && Ed25519.verify(signature, 0, point, signedBytes, 0, signedBytes.length);
             if (good) {
                 known.add(name);
             }
