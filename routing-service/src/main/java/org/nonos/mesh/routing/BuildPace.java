@@ -83,11 +83,19 @@ final class BuildPace {
 
     /** Returns how long a handshake may wait in this relay's queue. Other nodes can observe the limit, so it depends only on this node's own delay. */
     long maxQueuedMillis(long nowMillis) {
-        return isRecent(ownDelay, nowMillis)
-                ? Math.min(limits.hopMillis() * MAX_STRETCH, MARGIN * ownDelay.millis())
-                        * CreateResponder.MOST_QUEUED_MILLIS
-                        / limits.hopMillis()
-                : CreateResponder.MOST_QUEUED_MILLIS;
+        return stretchByOwnDelay(CreateResponder.MOST_QUEUED_MILLIS, nowMillis);
+    }
+
+    /** Lengthens a time that other nodes can observe. */
+    long stretchByOwnDelay(long millis, long nowMillis) {
+        return isSlowItself(nowMillis)
+                ? Math.min(limits.hopMillis() * MAX_STRETCH, MARGIN * ownDelay.millis()) * millis / limits.hopMillis()
+                : millis;
+    }
+
+    /** Returns whether this node has been short of processor time within the last minute. */
+    boolean isSlowItself(long nowMillis) {
+        return isRecent(ownDelay, nowMillis);
     }
 
     /** Returns whether the node should build fewer circuits. Slow answers alone are no overload, because a line through Tor or a satellite is always slow. */

@@ -217,7 +217,9 @@ final class CircuitBuilder {
         if (timedOut) {
             pace.timedOut(ownDelay, clocks.steadyMillis());
         }
-        boolean ownDoing = failure.ownDoing() || ownDelay;
+        // One dead relay must not count twice against the guard.
+        boolean counted = timedOut && circuit.request.filter(it -> it.repeated).isPresent();
+        boolean ownDoing = failure.ownDoing() || ownDelay || counted;
         boolean withAnchor = circuit.asked != null && circuit.asked.proven() && hop == circuit.hopsDone;
         if (withAnchor && failure.refusal()) {
             // It may be the anchor that was too old: nobody's fault.

@@ -1,10 +1,12 @@
 package org.nonos.mesh.routing;
 
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathRequest;
 
 /** A request for a circuit that waits, and what was tried for it. Belongs to {@link CircuitRequests}. */
@@ -27,6 +29,12 @@ final class CircuitRequest {
 
     /** Whether it waits up to {@link RoutingLimits#longestAcquireMillis}, for dead links to time out. */
     boolean prolonged;
+
+    /** The next attempt takes this path again, whose links stand by now. */
+    Optional<Path> toRepeat = Optional.empty();
+
+    /** Whether the latest attempt was the second on its path. */
+    boolean repeated;
 
     long nextAttemptMillis = Long.MIN_VALUE;
 

@@ -133,6 +133,9 @@ final class CircuitRequests {
             pool.makeRoom(out);
         }
         CircuitFare fare = market.fareFor(request.fare, clocks.wallMillis());
+        if (repeat(request, fare, clocks, out)) {
+            return;
+        }
         Optional<Path> path =
                 paths.choose(request.path, request.purpose, fare.order().fare(), request.failedAt, present(), clocks);
         boolean patient = clocks.steadyMillis() < request.patientUntilMillis;
@@ -175,6 +178,20 @@ final class CircuitRequests {
                 ? paths.spread(path.get(), request.path, request.failedAt, announcedLegs(), clocks)
                 : path.get();
         settle(start(request, chosen, fare, clocks, out), clocks, out);
+    }
+
+    /** Returns whether the request's last path is being built once more. A short path is judged anew, and so is one with a banned or distrusted hop. */
+    private boolean repeat(CircuitRequest request, CircuitFare fare, Clocks clocks, Effects<RoutingEffect> out) {
+        Optional<Path> again = request.toRepeat.filter(
+                path -> !path.isShort() && !isFull() && !paths.isBanned(path) && !paths.isDistrusted(path));
+        request.toRepeat = Optional.empty();
+        request.repeated = again.isPresent();
+        again.ifPresent(path -> {
+            request.attempts++;
+            request.building = true;
+            settle(builder.start(path, fare, Optional.of(request), clocks, out), clocks, out);
+        });
+        return again.isPresent();
     }
 
     /** A host that meets a visitor at its own node without a circuit answers so soon that the visitor can tell. */
@@ -312,6 +329,13 @@ final class CircuitRequests {
     private void tryAgain(
             CircuitRequest request, BuildOutcome.Failed failed, Clocks clocks, Effects<RoutingEffect> out) {
         request.failed(failed.reason());
+        // In an overloaded mesh a timeout says little about the relays, and other relays would have to dial further
+        // links.
+        if (!request.repeated
+                && failed.reason().equals(CircuitEnd.TIMEOUT.code())
+                && pace.isOverloaded(clocks.steadyMillis())) {
+            request.toRepeat = Optional.of(failed.path());
+        }
         List<NodeId> relays = failed.path().relays();
         // There is no other way, and word that its link has ended may still be coming: attempts must not all go at
         // once.

@@ -20,7 +20,7 @@ final class RelayDialler {
 
     /** Half of what the gateway dials at once by default: the rest is left to discovery and guards. */
     static final int MOST_AT_ONCE = 16;
-    /** The origin gives a hop three seconds, its handshake included. */
+    /** The origin gives a hop three seconds, its handshake included. A slow node waits longer, as the origins of a slow mesh do. */
     static final long DIAL_MILLIS = 2_000;
 
     static final long FIRST_REST_MILLIS = 30_000;
@@ -28,17 +28,19 @@ final class RelayDialler {
     private static final int MOST_RESTING = 4_096;
 
     private final Nodes nodes;
-    private final Map<NodeId, Long> deadlines = new LinkedHashMap<>();
+    private final BuildPace pace;
+    private final Map<NodeId, Long> beganAtMillis = new LinkedHashMap<>();
     private final Map<NodeId, Rest> resting = new BoundedMap<>(MOST_RESTING);
 
     private record Rest(long sinceMillis, long lengthMillis) {}
 
-    RelayDialler(Nodes nodes) {
+    RelayDialler(Nodes nodes, BuildPace pace) {
+        this.pace = pace;
         this.nodes = nodes;
     }
 
     void wanted(NodeId peer, long steadyMillis, Effects<RoutingEffect> out) {
-        if (deadlines.containsKey(peer)) {
+        if (beganAtMillis.containsKey(peer)) {
             return;
         }
         Optional<String> endpoint = nodes.find(peer)
@@ -49,21 +51,21 @@ final class RelayDialler {
             refuse(peer, "dial-unlisted", out);
         } else if (rest != null && steadyMillis - rest.sinceMillis < rest.lengthMillis) {
             refuse(peer, "dial-resting", out);
-        } else if (deadlines.size() >= MOST_AT_ONCE) {
+        } else if (beganAtMillis.size() >= MOST_AT_ONCE) {
             refuse(peer, "dial-busy", out);
         } else {
-            deadlines.put(peer, steadyMillis + DIAL_MILLIS);
+            beganAtMillis.put(peer, steadyMillis);
             out.add(new RoutingEffect.Dial(peer, List.of(endpoint.get())));
         }
     }
 
     void linked(NodeId peer) {
-        deadlines.remove(peer);
+        beganAtMillis.remove(peer);
         resting.remove(peer);
     }
 
     void failed(NodeId peer, long steadyMillis, Effects<RoutingEffect> out) {
-        if (deadlines.remove(peer) != null) {
+        if (beganAtMillis.remove(peer) != null) {
             Rest last = resting.get(peer);
             long lengthMillis = RESTS.after(last == null ? 0 : last.lengthMillis);
             resting.put(peer, new Rest(steadyMillis, lengthMillis));
@@ -77,14 +79,16 @@ final class RelayDialler {
     }
 
     void tick(long steadyMillis, Effects<RoutingEffect> out) {
-        while (dueAtMillis() <= steadyMillis) {
-            failed(deadlines.keySet().iterator().next(), steadyMillis, out);
+        // A dial that is given up too early still makes its link, and the origin's next path makes another.
+        long graceMillis = pace.stretchByOwnDelay(DIAL_MILLIS, steadyMillis) - DIAL_MILLIS;
+        while (dueAtMillis() <= steadyMillis - graceMillis) {
+            failed(beganAtMillis.keySet().iterator().next(), steadyMillis, out);
         }
     }
 
     long dueAtMillis() {
-        return deadlines.isEmpty()
+        return beganAtMillis.isEmpty()
                 ? Long.MAX_VALUE
-                : deadlines.values().iterator().next();
+                : beganAtMillis.values().iterator().next() + DIAL_MILLIS;
     }
 }

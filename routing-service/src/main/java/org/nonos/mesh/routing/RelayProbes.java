@@ -11,14 +11,18 @@ import org.nonos.mesh.routing.topology.Relay;
 
 /**
  * After a relay of a short roll has failed to answer, dials two others. Where most have gone, that goes on until all are tried, so
- * that a node with links enough also notices that its mesh has shrunk.
+ * that a node with links enough also notices that its mesh has shrunk. A node that is slow itself probes nothing, because each
+ * probe that failed for that reason would cause two more.
  */
-record RelayProbes(Nodes nodes, RelayDialler dialler, RandomGenerator random) {
+record RelayProbes(Nodes nodes, RelayDialler dialler, BuildPace pace, RandomGenerator random) {
     private static final int MAX_RELAYS = 64;
     private static final int DIALS_PER_FAILURE = 2;
 
     void dialFailed(NodeId peer, long steadyMillis, Effects<RoutingEffect> out) {
-        if (!nodes.dialFailed(peer) || nodes.listedRelays() > MAX_RELAYS || nodes.hasFewRelays()) {
+        if (!nodes.dialFailed(peer)
+                || nodes.listedRelays() > MAX_RELAYS
+                || nodes.hasFewRelays()
+                || pace.isSlowItself(steadyMillis)) {
             return;
         }
         List<Relay> untried = new ArrayList<>(nodes.all());

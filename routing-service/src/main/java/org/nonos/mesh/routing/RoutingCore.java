@@ -125,9 +125,10 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         this.seniority = new Seniority(nodes, seen, limits.maxNodes() / 2);
         Roll roll = new Roll(realm, nodes, limits.maxNodes());
         this.storers = new StorerNews(roll, radiusRule);
-        this.dialler = new RelayDialler(nodes);
+        this.pace = new BuildPace(limits);
+        this.dialler = new RelayDialler(nodes, pace);
         this.presence = new Presence(nodes, roll, topology, policy.smallMeshNodes());
-        this.probes = new RelayProbes(nodes, dialler, random);
+        this.probes = new RelayProbes(nodes, dialler, pace, random);
         this.records = new PeerRecords(nodes, dialler, limits);
         this.linkStates = new LinkStateExchange(nodes, topology, publisher);
         this.rollSide = new RollSide(self, roll, nodes, records, linkStates, dialler, random);
@@ -151,7 +152,6 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         RelayEvidence evidence = new RelayEvidence(nodes, guards, blocking, suspects);
         PathSelection paths = new PathSelection(nodes, topology, chooser, blocking, suspects, vanguards);
         this.market = new FareMarket(chooser);
-        this.pace = new BuildPace(limits);
         this.pool = new CircuitPool(limits, paths, fullPaths, spares, evidence, pace);
         CircuitBuilder builder =
                 new CircuitBuilder(nodes, evidence, vanguards, handshake, anchors, keyBytes, pace, firstHandle);

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.nonos.mesh.routing.MiniMesh.asker;
 import static org.nonos.mesh.routing.MiniMesh.id;
 
+import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
+import org.nonos.mesh.protocol.identity.NodeId;
 
 /** Four nodes ask each other for circuits, while handshakes take the processor time that they do on a starved machine. */
 @Tag("slow")
@@ -53,6 +55,26 @@ class OverloadTest {
 
         assertThat(mesh.effects(0, RoutingEffect.BuildFailed.class)).isNotEmpty();
         assertThat(mesh.effects(0, RoutingEffect.Observe.class)).isEmpty();
+    }
+
+    @Test
+    void anOverloadedNodeTriesEachPathTwiceBeforeItInvolvesOtherRelays() {
+        MiniMesh larger = new MiniMesh(12, 1);
+        larger.kill(1);
+        larger.chargeHandshakes(0, 1_000);
+        larger.give(0, new RoutingInput.Acquire(asker(1), id(1), Set.of()));
+        larger.pass(30_000);
+
+        List<NodeId> middles = larger.effects(0, RoutingEffect.ExtendOrigin.class).stream()
+                .map(RoutingEffect.ExtendOrigin::nextHop)
+                .filter(hop -> !hop.equals(id(1)))
+                .toList();
+        assertThat(middles).hasSizeGreaterThan(2);
+        assertThat(middles.get(1)).isEqualTo(middles.get(0));
+        assertThat(middles.get(2)).isNotEqualTo(middles.get(0));
+        assertThat(larger.effects(0, RoutingEffect.Observe.class))
+                .hasSize(Math.ceilDiv(
+                        larger.effects(0, RoutingEffect.BuildFailed.class).size(), 2));
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.nonos.mesh.routing.MiniMesh.id;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.layer.Realm;
@@ -39,9 +41,37 @@ class RelayDiallerTest {
         assertThat(isDialled()).isTrue();
     }
 
+    @Test
+    void aSlowNodeWaitsLongerForADialAndProbesNoFurtherRelays() {
+        RollLine.Claim claim = SampleRecords.rollClaim(PRIVATE)
+                .issuedMinute(30_000_000)
+                .onionKeys(RollLine.hashOf(new byte[1]))
+                .build();
+        nodes.linkUp(id(1), "192.168.77.2:40511");
+        Roll roll = new Roll(new Realm("test"), nodes, 100);
+        IntStream.range(9, 49).forEach(node -> roll.add(RollLine.signed(MiniMesh.key(node), claim)));
+        BuildPace pace = new BuildPace(RoutingLimits.DEFAULT);
+        RelayDialler dialler = new RelayDialler(nodes, pace);
+        RelayProbes probes = new RelayProbes(nodes, dialler, pace, new Random(1));
+        List<RoutingEffect> effects = new ArrayList<>();
+        pace.delayed(3_000, 0);
+
+        dialler.wanted(id(9), 0, effects::add);
+        dialler.tick(7_999, effects::add);
+        assertThat(effects).doesNotContain(new RoutingEffect.RefuseLink(id(9)));
+        dialler.tick(8_000, effects::add);
+        assertThat(effects).contains(new RoutingEffect.RefuseLink(id(9)));
+
+        effects.clear();
+        probes.dialFailed(id(9), 8_000, effects::add);
+        assertThat(effects).isEmpty();
+        probes.dialFailed(id(10), 60_000, effects::add);
+        assertThat(effects).filteredOn(RoutingEffect.Dial.class::isInstance).hasSize(2);
+    }
+
     private boolean isDialled() {
         List<RoutingEffect> effects = new ArrayList<>();
-        new RelayDialler(nodes).wanted(id(9), 0, effects::add);
+        new RelayDialler(nodes, new BuildPace(RoutingLimits.DEFAULT)).wanted(id(9), 0, effects::add);
         return effects.contains(new RoutingEffect.Dial(id(9), List.of(PRIVATE.text())));
     }
 }

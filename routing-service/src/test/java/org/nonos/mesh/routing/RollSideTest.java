@@ -49,12 +49,15 @@ class RollSideTest {
                     key.nodeId(),
                     roll,
                     nodes,
-                    new PeerRecords(nodes, new RelayDialler(nodes), RoutingLimits.DEFAULT),
+                    new PeerRecords(
+                            nodes,
+                            new RelayDialler(nodes, new BuildPace(RoutingLimits.DEFAULT)),
+                            RoutingLimits.DEFAULT),
                     new LinkStateExchange(
                             nodes,
                             topology,
                             new LinkStatePublisher(RoutingLimits.DEFAULT, MiniMesh.CYCLES, nodes, topology)),
-                    new RelayDialler(nodes),
+                    new RelayDialler(nodes, new BuildPace(RoutingLimits.DEFAULT)),
                     new Random(number));
         }
 
