@@ -86,6 +86,9 @@ public final class SimulatedMesh {
     /** A way over a wire or to the disk takes 5 ms, and less than this besides. */
     public int jitterMillis = 40;
 
+    /** A way over a wire takes this much longer. */
+    public int latencyMillis;
+
     public final List<Node> nodes = new ArrayList<>();
     public boolean gossip = true;
     public final VirtualTime time = new VirtualTime();
@@ -474,6 +477,8 @@ public final class SimulatedMesh {
                                 FakeReceipts.published(id(), capsule, cycle, cycle + lifetimeCycles))));
                     }
                 }
+                case StateEffect.Verify it ->
+                    process.after(0, () -> step(it.work().get()));
                 case StateEffect.KeepManifest(Manifest manifest) -> beside.put(manifest.capsuleId(), manifest.encode());
                 case StateEffect.KeepProof proof ->
                     proofsBeside.put(proof.capsuleId(), proof.receipt().encode());
@@ -879,7 +884,7 @@ public final class SimulatedMesh {
     }
 
     private SimulatedWire wire() {
-        return new SimulatedWire(time, this::delayMicros);
+        return new SimulatedWire(time, () -> 1_000L * latencyMillis + delayMicros());
     }
 
     /** GET_HAVE and HAVE draw no jitter, so a lone fetch meets the same delays as one of release 0.3.0 with the same seed. */

@@ -202,6 +202,9 @@ final class LayerTargets {
                                 new StreamMessage.GetAbout(4, StreamMessage.Records.HOLDERS, keys.getFirst())),
                         StreamCodec.encode(new StreamMessage.RecordsReply(
                                 5, StreamMessage.Records.RECEIPTS, List.of(Samples.bytes(20, 100), new byte[0]))),
+                        StreamCodec.encode(new StreamMessage.GetCompanions(19, keys)),
+                        StreamCodec.encode(new StreamMessage.Companions(
+                                20, List.of(Samples.bytes(20, 102)), List.of(Samples.bytes(30, 103)))),
                         StreamCodec.encode(new StreamMessage.GetShard(6, keys.getFirst(), 2, 5)),
                         StreamCodec.encode(new StreamMessage.Shard(7, keys, keys, Samples.bytes(50, 101), 250)),
                         StreamCodec.encode(new StreamMessage.GetPadding(8, keys.getFirst())),

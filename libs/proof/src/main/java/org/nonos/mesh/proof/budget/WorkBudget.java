@@ -59,7 +59,7 @@ public final class WorkBudget {
         return wait;
     }
 
-    /** Takes the units whether they are there or not; what is owed must be earned before the next reservation. */
+    /** Takes the units whether they are there or not; what is owed must be earned before the next reservation. Negative units are a refund. */
     public void charge(NodeId peer, long units, Rate rate, long nowMillis) {
         long now = nowMillis * 1000;
         fullAtMicros.put(peer, Math.max(now, fullAtMicros.getOrDefault(peer, now)) + rate.microsFor(units));

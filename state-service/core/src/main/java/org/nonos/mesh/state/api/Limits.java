@@ -18,12 +18,12 @@ package org.nonos.mesh.state.api;
  * @param maxGenerations generations of one transfer that are being fetched or not yet on the disk; at most 512 KiB of
  *     memory each
  * @param maxReconciliations reconciliations that this node runs at once
- * @param maxMissing records that one reconciliation asks for; the next one goes on
- * @param maxRequests requests that one reconciliation makes
+ * @param maxMissing records that one reconciliation finds ahead of its requests, and that it may request in vain
+ * @param maxRequests requests that one reconciliation makes for a tree without learning anything
  * @param maxServedStreams streams of other nodes served at once
  * @param maxPublishes publications that run at once
  * @param proofUnitsPerSecond verification work, in units of about 0.6 ms, that one peer's receipts may cause in
- *     reconciliation
+ *     reconciliation; valid and new receipts count a sixteenth
  * @param proofBurstUnits the same after a rest
  */
 public record Limits(

@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
@@ -155,6 +156,9 @@ public sealed interface StateEffect {
 
     /** Computes the SHA-256 of a stored capsule from verified chunks, and answers with {@link StateInput.ContentHashed}. */
     record HashContent(Manifest manifest) implements StateEffect {}
+
+    /** Checks signatures and proofs beside the core's thread. The work touches none of the core's state, and returns the core's input. */
+    record Verify(Supplier<StateInput.Verified> work) implements StateEffect {}
 
     /** Keeps an attached proof beside the content, as {@link KeepManifest} does the manifest. */
     record KeepProof(Bytes32 capsuleId, ProvedReceipt receipt) implements StateEffect {}

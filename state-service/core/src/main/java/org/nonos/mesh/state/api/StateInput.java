@@ -17,7 +17,9 @@ import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.state.message.SwarmOffer;
+import org.nonos.mesh.state.receipt.ReceiptChecker;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
 
 /**
@@ -305,6 +307,15 @@ public sealed interface StateInput {
 
     /** One whole message from the far node. */
     record SessionReply(long session, byte[] message) implements StateInput {}
+
+    /** Answers {@link StateEffect.Verify} for the reply to one request. The receipts end after the first batch with a false one. */
+    record Verified(
+            long session,
+            int request,
+            List<Decoded<Manifest>> manifests,
+            List<Decoded<Holder>> holders,
+            List<ReceiptChecker.Checked> receipts)
+            implements StateInput {}
 
     /** The stream is gone. The reason is for the operator. */
     record SessionEnded(long session, String reason) implements StateInput {}

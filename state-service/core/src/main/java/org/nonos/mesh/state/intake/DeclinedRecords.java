@@ -21,6 +21,7 @@ public final class DeclinedRecords {
     private final Map<Long, Long> declined = new LinkedHashMap<>();
 
     private long forgotten;
+    private long resets;
 
     DeclinedRecords(int most) {
         this.most = most;
@@ -50,6 +51,12 @@ public final class DeclinedRecords {
     public void forgetAll() {
         forgotten += declined.size();
         declined.clear();
+        resets++;
+    }
+
+    /** Counts the calls of {@link #forgetAll}. */
+    public long resets() {
+        return resets;
     }
 
     private void forget(Iterator<?> at) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.PatchName;
@@ -167,18 +168,31 @@ public final class RecordIntake {
         return receipt(checker.check(encoded, cycles.current()), expiredToo, out);
     }
 
+    /** Returns what verifies receipts together as of this cycle. Any thread may call that function. */
+    public Function<List<byte[]>, List<ReceiptChecker.Checked>> receiptCheck() {
+        long cycle = cycles.current();
+        return encoded -> checker.checkAll(encoded, cycle);
+    }
+
     /**
-     * Receipts of one peer, verified together; one result each, in order. What is left is not asked for again soon.
+     * Takes receipts of one peer with the verdicts of {@link #receiptCheck}, and returns one result for each verdict. What is left is not
+     * asked for again soon.
      *
+     * @param resets is the value of {@link DeclinedRecords#resets} when the verification began
      * @param needsRing gets those that are so old that only an archive can have their ring
      */
-    public List<Result> receipts(List<byte[]> encoded, Consumer<ReceiptFacts> needsRing, Effects<StateEffect> out) {
-        List<ReceiptChecker.Checked> checked = checker.checkAll(encoded, cycles.current());
+    public List<Result> receipts(
+            List<byte[]> encoded,
+            List<ReceiptChecker.Checked> checked,
+            long resets,
+            Consumer<ReceiptFacts> needsRing,
+            Effects<StateEffect> out) {
         List<Result> results = new ArrayList<>();
         for (int i = 0; i < checked.size(); i++) {
             Result result = receipt(checked.get(i), false, out);
             results.add(result);
-            if (result == Result.LEFT) {
+            // A ring that has come during the verification may have overtaken the verdict.
+            if (result == Result.LEFT && resets == declined.resets()) {
                 boolean ringUnknown = checked.get(i).lacksRing();
                 checker.reread(encoded.get(i)).asOptional().ifPresent(receipt -> {
                     declined.add(receipt.id(), time.steadyMillis());
@@ -296,7 +310,11 @@ public final class RecordIntake {
     }
 
     public Result holder(byte[] encoded, Effects<StateEffect> out) {
-        return switch (Holder.decode(encoded)) {
+        return holder(Holder.decode(encoded), out);
+    }
+
+    public Result holder(Decoded<Holder> decoded, Effects<StateEffect> out) {
+        return switch (decoded) {
             case Decoded.Refused<Holder>(String code, String ignored) -> refuse(code, isFalse(code), out);
             case Decoded.Ok<Holder>(Holder holder) -> {
                 if (holder.untilCycle() < cycles.current()) {

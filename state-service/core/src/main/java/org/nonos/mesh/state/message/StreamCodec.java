@@ -53,6 +53,12 @@ public final class StreamCodec {
     public static final int MAX_PREFIXES = 32;
 
     public static final int MAX_OFFERED = 16;
+    public static final int MAX_ACCOMPANIED = 64;
+    public static final int MAX_COMPANION_RECEIPTS = 128;
+
+    /** The receipts of a COMPANIONS message have this much room beside their lengths and the holder records. */
+    public static final int MAX_COMPANION_RECEIPT_BYTES = 48 * 1_024;
+
     public static final int RING_PART_BYTES = 64_000;
 
     /** A power of two, so that a page of the index is a subtree of the shard tree. */
@@ -77,6 +83,7 @@ public final class StreamCodec {
     private static final int GET_INDEX = 13;
     private static final int GET_HAVE = 14;
     private static final int GET_ONE_HOLDER = 15;
+    private static final int GET_COMPANIONS = 16;
     private static final int TREE_NODES = 129;
     private static final int MANIFESTS = 130;
     private static final int RECEIPTS = 131;
@@ -88,6 +95,7 @@ public final class StreamCodec {
     private static final int RING_PART = 140;
     private static final int INDEX = 141;
     private static final int HAVE = 142;
+    private static final int COMPANIONS = 144;
     private static final int REFUSED = 255;
 
     private static final int EMPTY_NODE = 0;
@@ -141,8 +149,13 @@ public final class StreamCodec {
                     case RECEIPTS -> RECEIPTS;
                     case HOLDERS -> HOLDERS;
                 };
-                head(writer, type, request).u16(encoded.size());
-                encoded.forEach(writer::var);
+                writeRecords(head(writer, type, request), encoded);
+            }
+            case StreamMessage.GetCompanions(int request, List<Bytes32> ids) ->
+                writeHashes(head(writer, GET_COMPANIONS, request), ids);
+            case StreamMessage.Companions(int request, List<byte[]> holders, List<byte[]> receipts) -> {
+                writeRecords(head(writer, COMPANIONS, request), holders);
+                writeRecords(writer, receipts);
             }
             case GetShard(int request, Bytes32 capsule, int generation, int shard) ->
                 head(writer, GET_SHARD, request)
@@ -216,6 +229,12 @@ public final class StreamCodec {
             case MANIFESTS -> new RecordsReply(request, Records.MANIFESTS, readRecords(reader, Records.MANIFESTS));
             case RECEIPTS -> new RecordsReply(request, Records.RECEIPTS, readRecords(reader, Records.RECEIPTS));
             case HOLDERS -> new RecordsReply(request, Records.HOLDERS, readRecords(reader, Records.HOLDERS));
+            case GET_COMPANIONS -> new StreamMessage.GetCompanions(request, readHashes(reader, MAX_ACCOMPANIED));
+            case COMPANIONS ->
+                new StreamMessage.Companions(
+                        request,
+                        readRecords(reader, Records.HOLDERS, MAX_ACCOMPANIED),
+                        readRecords(reader, Records.RECEIPTS, MAX_COMPANION_RECEIPTS));
             case GET_SHARD -> new GetShard(request, reader.bytes32(), smallNumber(reader), reader.u8());
             case OFFER -> new OfferRecords(request, readList(reader, MAX_OFFERED, () -> readOffered(reader)));
             case OFFER_REPLY ->
@@ -252,6 +271,11 @@ public final class StreamCodec {
     private static void writeHashes(ByteWriter writer, List<Bytes32> hashes) {
         writer.u16(hashes.size());
         hashes.forEach(writer::bytes32);
+    }
+
+    private static void writeRecords(ByteWriter writer, List<byte[]> encoded) {
+        writer.u16(encoded.size());
+        encoded.forEach(writer::var);
     }
 
     private static ByteWriter writeShardHead(ByteWriter writer, Shard shard) {
@@ -359,9 +383,13 @@ public final class StreamCodec {
     }
 
     private static List<byte[]> readRecords(ByteReader reader, Records records) {
+        return readRecords(reader, records, records.most());
+    }
+
+    private static List<byte[]> readRecords(ByteReader reader, Records records, int most) {
         int count = reader.u16();
-        if (count > records.most()) {
-            reader.fail("bad-count", count + " records, at most " + records.most());
+        if (count > most) {
+            reader.fail("bad-count", count + " records, at most " + most);
         }
         List<byte[]> encoded = new ArrayList<>();
         for (int i = 0; i < count && !reader.failed(); i++) {

@@ -111,6 +111,17 @@ public sealed interface StreamMessage {
     /** Those that are there, each in its own encoding; what is not there is left out. */
     record RecordsReply(int request, Records records, List<byte[]> encoded) implements StreamMessage {}
 
+    /** Asks for the records that belong with the manifests of 1 to {@value StreamCodec#MAX_ACCOMPANIED} capsules. */
+    record GetCompanions(int request, List<Bytes32> capsuleIds) implements StreamMessage {}
+
+    /**
+     * Answers {@link GetCompanions}. What is missing or does not fit is left out.
+     *
+     * @param holders one holder record of each capsule
+     * @param receipts at most {@value StreamCodec#MAX_COMPANION_RECEIPTS} pending receipts that the manifests require
+     */
+    record Companions(int request, List<byte[]> holders, List<byte[]> receipts) implements StreamMessage {}
+
     /** Asks for one shard of a capsule: chunks of a generation come first, then its parities. */
     record GetShard(int request, Bytes32 capsuleId, int generation, int shard) implements StreamMessage {}
 

@@ -9,9 +9,9 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.state.api.Limits;
 
 /**
- * How much verification each peer's receipts may cause in reconciliation. What they cost is known only once they are
- * here, so a peer is asked for more when it owes nothing: it causes at most its burst, its rate over the time, and one
- * reply. It outlives links and walks; the peer least recently asked is forgotten.
+ * Limits how much verification each peer's receipts may cause in reconciliation. A reply is verified when its peer owes nothing, so a peer
+ * wastes at most its burst, its rate over the time, and one reply. Receipts that prove valid and new are mostly refunded. An account
+ * outlives links and reconciliations, and that of the peer least recently asked is forgotten.
  */
 final class ProofAllowance {
 
@@ -20,7 +20,10 @@ final class ProofAllowance {
     /** How many times their cost receipts are charged of which one was false; as an invalid proof weighs in trust. */
     private static final int FAILURE_FACTOR = 8;
 
-    /** Eight proofs from a ring of 64: the core waits for a batch, and a false proof in it makes it wait twice as long. */
+    /** Valid and new receipts cost their units divided by this, so that a newcomer is limited by its processor. */
+    static final int USEFUL_DISCOUNT = 16;
+
+    /** These are eight proofs from a ring of 64. A false proof doubles the time that its batch takes. */
     private static final int BATCH_UNITS = 40;
 
     private final WorkBudget budget = new WorkBudget(MAX_PEERS);
@@ -46,13 +49,18 @@ final class ProofAllowance {
         return batches;
     }
 
-    /** How long to wait before the peer is asked for receipts again. */
+    /** Returns how long to wait before more of the peer's receipts are verified. */
     long waitMillis(NodeId peer, long nowMillis) {
         return budget.waitMillis(peer, VerificationCost.LEAST_UNITS, rate, nowMillis);
     }
 
     void charge(NodeId peer, List<byte[]> receipts, long nowMillis) {
         budget.charge(peer, units(receipts), rate, nowMillis);
+    }
+
+    /** These receipts have been charged, and were valid and new. */
+    void refund(NodeId peer, List<byte[]> receipts, long nowMillis) {
+        budget.charge(peer, -units(receipts) * (USEFUL_DISCOUNT - 1) / USEFUL_DISCOUNT, rate, nowMillis);
     }
 
     /** A unit for each member: its signature, its point and its share of the tree. */

@@ -1,76 +1,69 @@
 package org.nonos.mesh.state.reconcile;
 
-import java.util.Iterator;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.Limits;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateEffect.Behaviour;
 import org.nonos.mesh.state.api.StateEffect.Observe;
 import org.nonos.mesh.state.api.StateEffect.Refused;
+import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.Timing;
 import org.nonos.mesh.state.api.Way;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.intake.RecordIntake;
+import org.nonos.mesh.state.message.RootsFrame;
 import org.nonos.mesh.state.message.StreamMessage;
+import org.nonos.mesh.state.message.StreamMessage.GetRing;
 import org.nonos.mesh.state.message.StreamMessage.GetSketch;
 import org.nonos.mesh.state.message.StreamMessage.GetTree;
-import org.nonos.mesh.state.message.StreamMessage.Records;
-import org.nonos.mesh.state.message.StreamMessage.RecordsReply;
 import org.nonos.mesh.state.message.StreamMessage.Tree;
 import org.nonos.mesh.state.remote.Sessions;
 import org.nonos.mesh.state.sketch.SketchKey;
+import org.nonos.mesh.state.tree.PrefixTree;
 
 /**
- * One stream to a peer, over which this node learns what the peer has and it lacks: first what is missing ({@link
- * TreeSearch}), then the records themselves ({@link MissingRecords}). Several requests are under way at once; how many
- * there are in all is bounded, and what is left over is found by the next reconciliation.
+ * One stream to a peer, over which this node learns what the peer has and it lacks. The search ({@link TreeSearch}) and the requests for
+ * what it finds ({@link MissingRecords}) run side by side, for as long as they bring new records. The manifests come first, because most
+ * receipts arrive as their companions and then need no search.
  */
 final class Reconciliation implements Sessions.SessionUser {
 
-    /** Half of what a peer serves at once on a stream. */
-    private static final int MOST_UNANSWERED = 8;
+    /** The search has priority for this fraction of the window, which keeps it ahead of the requests for records. */
+    private static final int SEARCH_SHARE = 4;
+
+    /** This bounds the keys and subtrees that can arrive after the search has paused. */
+    private static final int MAX_OPEN_SEARCHES = 16;
+
+    private static final long VERDICT_MILLIS = 60_000;
 
     private final NodeId peer;
     private final Parts parts;
+    private final Plan plan;
     private final long startedAtMillis;
     private final MissingRecords missing;
-    private final Map<Tree, TreeSearch> searches = new TreeMap<>();
-    private final TreeMap<Integer, StreamMessage> unanswered = new TreeMap<>();
-    private final Iterator<Phase> phases = List.of(Phase.values()).iterator();
-    private Phase phase = phases.next();
+    private final ReplyQueue replies;
+    private final RequestWindow window = new RequestWindow();
+    private final Map<Integer, StreamMessage> unanswered = new HashMap<>();
+    private TreeSearch search;
+    private SearchBudget budget;
+    private Bookmarks unfinished;
+    private boolean skippedReceipts;
     private long session;
     private boolean open;
     private boolean heard;
+    private int requests;
 
     /** Since when the peer owes an answer. */
     private long waitingSinceMillis;
 
-    /** When the peer's allowance covers more of its receipts; never while nothing waits for that. */
-    private long resumeAtMillis = Long.MAX_VALUE;
-
-    private int requests;
-
-    /** One after the other: a receipt has its place with its manifest, and a peer gives one batch of receipts at a time. */
-    private enum Phase {
-        SEARCH(MOST_UNANSWERED, null),
-        MANIFESTS(MOST_UNANSWERED, Records.MANIFESTS),
-        OFFERS(MOST_UNANSWERED, Records.HOLDERS),
-        RECEIPTS(1, Records.RECEIPTS);
-
-        private final int atOnce;
-        private final @Nullable Records records;
-
-        Phase(int atOnce, @Nullable Records records) {
-            this.atOnce = atOnce;
-            this.records = records;
-        }
-    }
+    /** The search of the receipts waits until then for the companions that other peers are sending. */
+    private long receiptsDueMillis = Long.MAX_VALUE;
 
     /** What a reconciliation needs of its node. */
     record Parts(
@@ -80,100 +73,160 @@ final class Reconciliation implements Sessions.SessionUser {
             Limits limits,
             Timing timing,
             ProofAllowance allowance,
+            Sources sources,
             Listener listener) {}
+
+    /**
+     * @param theirs the roots that the peer has told last
+     * @param growing whether its manifests have changed since the last reconciliation began
+     * @param key for sketches; null to walk the trees instead
+     */
+    record Plan(
+            RootsFrame theirs,
+            boolean growing,
+            Bookmarks from,
+            @Nullable SketchKey key) {}
+
+    /**
+     * @param next where the next reconciliation begins
+     * @param whole whether this one has looked at all that the peer has
+     */
+    record Outcome(int learned, Bookmarks next, boolean whole) {}
 
     /** Who is told how it ended. */
     interface Listener {
-        void reconciled(NodeId peer, int learned, long nowMillis, Effects<StateEffect> out);
+        void reconciled(Reconciliation done, Outcome outcome, long nowMillis, Effects<StateEffect> out);
 
-        void failed(NodeId peer, String reason, long nowMillis, Effects<StateEffect> out);
+        void failed(Reconciliation done, long nowMillis, Effects<StateEffect> out);
     }
 
-    /**
-     * @param trees those that differ
-     * @param key for sketches; null to walk the trees instead
-     */
-    Reconciliation(NodeId peer, Parts parts, Set<Tree> trees, @Nullable SketchKey key, long nowMillis) {
+    Reconciliation(NodeId peer, Parts parts, Plan plan, long nowMillis) {
         this.peer = peer;
         this.parts = parts;
+        this.plan = plan;
         this.startedAtMillis = nowMillis;
-        this.missing = new MissingRecords(
-                peer,
-                parts.catalogue(),
-                parts.intake(),
-                parts.allowance(),
-                parts.limits().maxMissing());
-        trees.forEach(tree ->
-                searches.put(tree, new TreeSearch(tree, parts.catalogue().tree(tree), missing, key)));
+        this.missing = new MissingRecords(peer, parts);
+        this.replies = new ReplyQueue(peer, parts);
+        this.unfinished = Bookmarks.start(plan.from().descending());
+        this.search = searchOf(Tree.MANIFESTS, plan.theirs().manifests());
+        this.budget = new SearchBudget(parts.limits(), missing);
+    }
+
+    private TreeSearch searchOf(Tree tree, Bytes32 theirRoot) {
+        PrefixTree ours = parts.catalogue().tree(tree);
+        TreeSearch begun = new TreeSearch(tree, ours, missing.wanted(tree), plan.from(), plan.key());
+        if (ours.root().equals(theirRoot)) {
+            begun.abandon();
+        }
+        return begun;
+    }
+
+    NodeId peer() {
+        return peer;
+    }
+
+    long session() {
+        return session;
+    }
+
+    boolean isDescending() {
+        return plan.from().descending();
     }
 
     void start(Effects<StateEffect> out) {
         session = parts.sessions().open(peer, this, out);
+        parts.sources().add(missing);
     }
 
     @Override
     public void opened(Way way, long nowMillis, Effects<StateEffect> out) {
         if (!open) {
             open = true;
-            next(nowMillis, out);
+            advance(nowMillis, out);
         }
     }
 
-    private void next(long nowMillis, Effects<StateEffect> out) {
-        while (true) {
-            if (phase == Phase.RECEIPTS && unanswered.isEmpty() && waitsForAllowance(nowMillis)) {
-                return;
-            }
-            StreamMessage request = unanswered.size() < phase.atOnce ? nextRequest() : null;
-            if (request != null) {
-                send(request, nowMillis, out);
-            } else if (!unanswered.isEmpty()) {
-                return;
-            } else if (phases.hasNext()) {
-                phase = phases.next();
-            } else {
-                finish(nowMillis, out);
-                return;
-            }
+    private void advance(long nowMillis, Effects<StateEffect> out) {
+        replies.dispatch(session, nowMillis, out);
+        fillWindow(nowMillis, out);
+        if (isIdle() && search.tree() == Tree.MANIFESTS && mayTurnToReceipts(nowMillis)) {
+            turnToReceipts();
+            fillWindow(nowMillis, out);
+        }
+        if (isIdle() && search.tree() == Tree.RECEIPTS) {
+            noteUnfinished();
+            boolean whole = plan.from().isAtStart()
+                    && unfinished.isAtStart()
+                    && !skippedReceipts
+                    && !replies.hasDroppedReceipts();
+            finish(new Outcome(missing.learned(), unfinished, whole), nowMillis, out);
         }
     }
 
-    private void send(StreamMessage request, long nowMillis, Effects<StateEffect> out) {
-        if (unanswered.isEmpty()) {
-            waitingSinceMillis = nowMillis;
-        }
-        requests++;
-        unanswered.put(request.request(), request);
-        parts.sessions().send(session, request, out);
+    private boolean isIdle() {
+        return window.isEmpty() && missing.backlog() == 0 && !missing.needsRings();
     }
 
-    /** What costs the peer more than its allowance is left to the next reconciliation, unless it can go on soon. */
-    private boolean waitsForAllowance(long nowMillis) {
-        long waitMillis = missing.hasReceipts() ? parts.allowance().waitMillis(peer, nowMillis) : 0;
-        if (waitMillis > parts.timing().replyMillis()) {
+    private boolean mayTurnToReceipts(long nowMillis) {
+        receiptsDueMillis = Math.min(receiptsDueMillis, nowMillis + Sources.MAX_WAIT_MILLIS);
+        return nowMillis >= receiptsDueMillis || !parts.sources().expectsCapsules();
+    }
+
+    private void turnToReceipts() {
+        noteUnfinished();
+        // A peer that is catching up has a scattered part of this node's receipts, and a search would visit all of them
+        // in vain.
+        skippedReceipts |= plan.growing() && search.peerLacksMuch();
+        search = searchOf(Tree.RECEIPTS, plan.theirs().receipts());
+        budget = new SearchBudget(parts.limits(), missing);
+        if (skippedReceipts) {
+            search.abandon();
+        }
+    }
+
+    private void noteUnfinished() {
+        unfinished = search.firstRank()
+                .map(rank -> unfinished.with(search.tree(), rank))
+                .orElse(unfinished);
+    }
+
+    private void fillWindow(long nowMillis, Effects<StateEffect> out) {
+        if (parts.allowance().waitMillis(peer, nowMillis) > parts.timing().replyMillis()) {
+            skippedReceipts = true;
             missing.leaveReceipts();
-        } else if (waitMillis > 0) {
-            resumeAtMillis = nowMillis + waitMillis;
-            return true;
-        }
-        return false;
-    }
-
-    private @Nullable StreamMessage nextRequest() {
-        if (requests >= parts.limits().maxRequests()) {
-            return null;
-        }
-        int number = requests + 1;
-        if (phase.records != null) {
-            return missing.next(number, phase.records);
-        }
-        for (TreeSearch search : searches.values()) {
-            StreamMessage request = search.next(number);
-            if (request != null) {
-                return request;
+            if (search.tree() == Tree.RECEIPTS) {
+                search.abandon();
             }
         }
-        return null;
+        while (window.hasRoom()) {
+            StreamMessage request = nextRequest(requests + 1, nowMillis);
+            if (request == null) {
+                return;
+            }
+            if (unanswered.isEmpty()) {
+                waitingSinceMillis = nowMillis;
+            }
+            requests++;
+            unanswered.put(request.request(), request);
+            window.sent(request.request(), nowMillis);
+            parts.sessions().send(session, request, out);
+        }
+    }
+
+    private @Nullable StreamMessage nextRequest(int number, long nowMillis) {
+        StreamMessage request = nextSearch(number, window.size() / SEARCH_SHARE);
+        if (request == null) {
+            request = missing.next(number, search.openRequests() > 0, nowMillis);
+        }
+        return request != null ? request : nextSearch(number, MAX_OPEN_SEARCHES);
+    }
+
+    private @Nullable StreamMessage nextSearch(int number, int maxOpen) {
+        StreamMessage request = search.openRequests() < maxOpen && budget.allowsRequest() ? search.next(number) : null;
+        if (request != null) {
+            budget.spendRequest();
+        }
+        return request;
     }
 
     @Override
@@ -184,26 +237,33 @@ final class Reconciliation implements Sessions.SessionUser {
         if (request == null) {
             lie("unasked-reply", nowMillis, out);
         } else if (take(request, message, nowMillis, out)) {
-            next(nowMillis, out);
+            advance(nowMillis, out);
         } else {
             lie("false-reply", nowMillis, out);
         }
     }
 
     private boolean take(StreamMessage request, StreamMessage reply, long nowMillis, Effects<StateEffect> out) {
-        return switch (request) {
-            case GetTree(int _, Tree tree, List<?> _) -> take(tree, request, reply);
-            case StreamMessage.GetRing _ -> missing.takeRing(reply, nowMillis, out);
-            case GetSketch asked -> take(asked.tree(), request, reply);
-            default ->
-                reply instanceof StreamMessage.Refused
-                        || (reply instanceof RecordsReply records && missing.take(request, records, nowMillis, out));
-        };
+        if (request instanceof GetTree || request instanceof GetSketch || request instanceof GetRing) {
+            window.done(request.request(), nowMillis);
+            return request instanceof GetRing ? missing.takeRing(reply, nowMillis, out) : search.take(request, reply);
+        }
+        Optional<UnverifiedReply> records = UnverifiedReply.of(request, reply);
+        records.ifPresent(replies::add);
+        return records.isPresent();
     }
 
-    private boolean take(Tree tree, StreamMessage request, StreamMessage reply) {
-        TreeSearch search = searches.get(tree);
-        return search != null && search.take(request, reply);
+    void verified(StateInput.Verified verdicts, long nowMillis, Effects<StateEffect> out) {
+        ReplyQueue.Verifying sent = replies.take(verdicts.request());
+        if (sent == null) {
+            return;
+        }
+        window.done(verdicts.request(), nowMillis);
+        if (missing.take(sent, verdicts, nowMillis, out)) {
+            advance(nowMillis, out);
+        } else {
+            lie("false-reply", nowMillis, out);
+        }
     }
 
     @Override
@@ -214,38 +274,49 @@ final class Reconciliation implements Sessions.SessionUser {
     private void lie(String reason, long nowMillis, Effects<StateEffect> out) {
         out.add(new Refused(reason));
         out.add(new Observe(peer, Behaviour.FALSE_CONTENT, "state-" + reason));
-        fail(reason, nowMillis, out);
+        fail(nowMillis, out);
     }
 
+    /** A long reconciliation outlives its circuit. The next one passes the finished subtrees quickly, because their hashes agree. */
     @Override
     public void ended(String reason, long nowMillis, Effects<StateEffect> out) {
-        parts.listener().failed(peer, reason, nowMillis, out);
+        if (missing.learned() > 0) {
+            finish(new Outcome(missing.learned(), plan.from(), false), nowMillis, out);
+        } else {
+            fail(nowMillis, out);
+        }
     }
 
     @Override
     public void tick(long nowMillis, Effects<StateEffect> out) {
-        if (!heard && nowMillis - startedAtMillis > parts.timing().openMillis()) {
-            fail("no circuit to the peer came up in time", nowMillis, out);
-        } else if (nowMillis >= resumeAtMillis) {
-            resumeAtMillis = Long.MAX_VALUE;
-            next(nowMillis, out);
+        if ((!heard && nowMillis - startedAtMillis > parts.timing().openMillis())
+                || replies.awaitsVerdictSince(nowMillis - VERDICT_MILLIS)) {
+            fail(nowMillis, out);
         } else if (heard
                 && !unanswered.isEmpty()
                 && nowMillis - waitingSinceMillis > parts.timing().replyMillis()) {
             if (!parts.sessions().wasDelayedSince(waitingSinceMillis)) {
                 out.add(new Observe(peer, Behaviour.SILENT, "state-silent"));
             }
-            fail("the peer did not answer in time", nowMillis, out);
+            fail(nowMillis, out);
+        } else if (open) {
+            missing.wanted(search.tree()).reconsider();
+            advance(nowMillis, out);
         }
     }
 
-    private void fail(String reason, long nowMillis, Effects<StateEffect> out) {
-        parts.sessions().close(session, out);
-        parts.listener().failed(peer, reason, nowMillis, out);
+    private void fail(long nowMillis, Effects<StateEffect> out) {
+        close(out);
+        parts.listener().failed(this, nowMillis, out);
     }
 
-    private void finish(long nowMillis, Effects<StateEffect> out) {
+    private void finish(Outcome outcome, long nowMillis, Effects<StateEffect> out) {
+        close(out);
+        parts.listener().reconciled(this, outcome, nowMillis, out);
+    }
+
+    private void close(Effects<StateEffect> out) {
         parts.sessions().close(session, out);
-        parts.listener().reconciled(peer, missing.learned(), nowMillis, out);
+        parts.sources().remove(missing);
     }
 }

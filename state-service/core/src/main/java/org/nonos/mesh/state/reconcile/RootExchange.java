@@ -1,11 +1,10 @@
 package org.nonos.mesh.state.reconcile;
 
-import java.util.EnumSet;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +21,11 @@ import org.nonos.mesh.state.api.StateEffect.Happening;
 import org.nonos.mesh.state.api.StateEffect.Notify;
 import org.nonos.mesh.state.api.StateEffect.Penalise;
 import org.nonos.mesh.state.api.StateEffect.Refused;
+import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.Timing;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.intake.RecordIntake;
 import org.nonos.mesh.state.message.RootsFrame;
-import org.nonos.mesh.state.message.StreamMessage.Tree;
 import org.nonos.mesh.state.remote.Sessions;
 import org.nonos.mesh.state.remote.SourceRanking;
 import org.nonos.mesh.state.sketch.SketchKey;
@@ -59,7 +58,7 @@ public final class RootExchange implements Reconciliation.Listener {
     /** Peers whose last roots differed, and have not been looked into. */
     private final Map<NodeId, Peer> unexplained = new LinkedHashMap<>();
 
-    private int running;
+    private final List<Reconciliation> running = new ArrayList<>();
     private long dueMillis = Long.MIN_VALUE;
     private long seenChanges;
     private long seenCycle;
@@ -74,8 +73,8 @@ public final class RootExchange implements Reconciliation.Listener {
             AnchorChain cycles,
             SourceRanking ranking,
             RandomGenerator random) {
-        this.parts =
-                new Reconciliation.Parts(catalogue, intake, sessions, limits, timing, new ProofAllowance(limits), this);
+        this.parts = new Reconciliation.Parts(
+                catalogue, intake, sessions, limits, timing, new ProofAllowance(limits), new Sources(), this);
         this.time = time;
         this.cycles = cycles;
         this.ranking = ranking;
@@ -101,6 +100,9 @@ public final class RootExchange implements Reconciliation.Listener {
         /** Its roots when the last one began. */
         @Nullable
         RootsFrame askedAbout;
+
+        /** Where the next one continues, if the last one has run out of requests. */
+        Bookmarks bookmarks = Bookmarks.start(false);
 
         /** What there was before the last one. */
         @Nullable
@@ -255,27 +257,36 @@ public final class RootExchange implements Reconciliation.Listener {
     /** By sketches, and by a walk when they found nothing: that finds whatever there is. */
     private void reconcile(NodeId id, Peer peer, long nowMillis, Effects<StateEffect> out) {
         RootsFrame theirs = Objects.requireNonNull(peer.roots);
+        boolean growing =
+                peer.askedAbout != null && !peer.askedAbout.manifests().equals(theirs.manifests());
         peer.reconciling = true;
         peer.askedAbout = theirs;
-        running++;
         if (announcer.hasManyPeers()) {
             pace.begun(nowMillis);
         }
         peer.before = situation(theirs);
         SketchKey key = peer.vain % 2 == 0 ? new SketchKey(random.nextLong(), random.nextLong()) : null;
-        new Reconciliation(id, parts, differing(theirs), key, nowMillis).start(out);
+        // Two sources begin at opposite ends of a tree, and so each supplies its own part until they meet.
+        Bookmarks from = peer.bookmarks.isAtStart()
+                ? Bookmarks.start(2
+                                * running.stream()
+                                        .filter(Reconciliation::isDescending)
+                                        .count()
+                        < running.size())
+                : peer.bookmarks;
+        peer.bookmarks = Bookmarks.start(false);
+        Reconciliation begun =
+                new Reconciliation(id, parts, new Reconciliation.Plan(theirs, growing, from, key), nowMillis);
+        running.add(begun);
+        begun.start(out);
     }
 
-    private Set<Tree> differing(RootsFrame theirs) {
-        RootsFrame ours = ours();
-        Set<Tree> trees = EnumSet.noneOf(Tree.class);
-        if (!theirs.manifests().equals(ours.manifests())) {
-            trees.add(Tree.MANIFESTS);
-        }
-        if (!theirs.receipts().equals(ours.receipts())) {
-            trees.add(Tree.RECEIPTS);
-        }
-        return trees;
+    /** Verdicts are dropped if their reconciliation has ended meanwhile. */
+    public void verified(StateInput.Verified verdicts, long nowMillis, Effects<StateEffect> out) {
+        running.stream()
+                .filter(it -> it.session() == verdicts.session())
+                .findFirst()
+                .ifPresent(it -> it.verified(verdicts, nowMillis, out));
     }
 
     private boolean mayHaveMore(Peer peer) {
@@ -287,12 +298,13 @@ public final class RootExchange implements Reconciliation.Listener {
     }
 
     private long reconcileAtMillis(Peer peer) {
-        if (peer.reconciling || running >= parts.limits().maxReconciliations() || !mayHaveMore(peer)) {
+        if (peer.reconciling || running.size() >= parts.limits().maxReconciliations() || !mayHaveMore(peer)) {
             return Long.MAX_VALUE;
         }
         long atMillis = peer.differsSinceMillis + parts.timing().reconcileDelayMillis();
         if (announcer.hasManyPeers()) {
             atMillis = Math.max(atMillis + parts.timing().rootsChangedMillis(), pace.notBeforeMillis());
+            atMillis = Math.max(atMillis, gossip.notBeforeAmongManyMillis());
         } else if (Objects.requireNonNull(peer.roots).cycle() != cycles.current()) {
             return Long.MAX_VALUE;
         }
@@ -309,8 +321,11 @@ public final class RootExchange implements Reconciliation.Listener {
     }
 
     @Override
-    public void reconciled(NodeId from, int learned, long nowMillis, Effects<StateEffect> out) {
-        running--;
+    public void reconciled(
+            Reconciliation done, Reconciliation.Outcome outcome, long nowMillis, Effects<StateEffect> out) {
+        NodeId from = done.peer();
+        int learned = outcome.learned();
+        running.remove(done);
         wake();
         pace.ended(learned);
         gossip.reconciled(learned, nowMillis);
@@ -318,13 +333,15 @@ public final class RootExchange implements Reconciliation.Listener {
         out.add(new Counted(Happening.RECORD_RECONCILED, learned));
         Peer peer = peers.get(from);
         if (peer != null) {
-            ended(from, peer, learned > 0);
+            boolean unfinished = !outcome.next().isAtStart();
+            ended(from, peer, learned > 0 || unfinished);
+            peer.bookmarks = outcome.next();
             peer.vain = learned > 0 ? 0 : peer.vain + 1;
-            peer.settled = peer.vain >= 2 ? peer.before : null;
+            peer.settled = peer.vain >= 2 && outcome.whole() ? peer.before : null;
             long least = parts.timing().reconcileRetryMillis();
-            peer.pauseMillis = learned > 0
-                    ? least
-                    : new Backoff(least, Math.max(least, LONGEST_VAIN_PAUSE_MILLIS)).after(peer.pauseMillis);
+            long longest = unfinished ? LONGEST_PAUSE_MILLIS : LONGEST_VAIN_PAUSE_MILLIS;
+            peer.pauseMillis =
+                    learned > 0 ? least : new Backoff(least, Math.max(least, longest)).after(peer.pauseMillis);
             peer.notBeforeMillis = nowMillis + jittered(peer.pauseMillis);
         }
         if (learned > 0) {
@@ -337,9 +354,11 @@ public final class RootExchange implements Reconciliation.Listener {
     }
 
     @Override
-    public void failed(NodeId from, String reason, long nowMillis, Effects<StateEffect> out) {
-        running--;
+    public void failed(Reconciliation done, long nowMillis, Effects<StateEffect> out) {
+        NodeId from = done.peer();
+        running.remove(done);
         wake();
+        gossip.reconciled(0, nowMillis);
         out.add(new Counted(Happening.RECONCILE_FAILED, 1));
         Peer peer = peers.get(from);
         if (peer != null) {

@@ -1,12 +1,14 @@
 package org.nonos.mesh.state.reconcile;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.message.StreamCodec;
@@ -24,10 +26,11 @@ import org.nonos.mesh.state.tree.PrefixTree;
 import org.nonos.mesh.state.tree.TreeNode;
 
 /**
- * Finds which keys a peer's tree has and this node's lacks. Large subtrees are compared by sketches, whose cost follows from
- * what differs: first some cells, which tell how many more are needed; where too much differs for one sketch, its sixteen
- * parts are compared each for itself. Small subtrees are walked from node to node, and so is everything where the peer knows
- * no sketches.
+ * Finds which keys a peer's tree has and this node's lacks. The search goes depth first, so it finishes one subtree after the other and
+ * holds few of them in memory.
+ *
+ * <p>A walk from node to node costs about a kilobyte for each difference. A sketch costs some twenty bytes for each, but both sides must hash
+ * every key of the subtree. Sketches are therefore used for a small tree, and for those parts of a large one in which much differs.
  */
 final class TreeSearch {
 
@@ -37,20 +40,40 @@ final class TreeSearch {
     /** A subtree with fewer keys costs as little to walk. */
     static final int LEAST_KEYS = 256;
 
+    /** A sketch of so many keys takes a few milliseconds. */
+    static final int MAX_KEYS = 16_384;
+
     /** Cells for each difference, 1.42 at worst for hundreds of them, and for an estimate that is a tenth too low. */
     private static final double CELLS_PER_DIFFERENCE = 1.6;
 
     private static final int SPARE_CELLS = 20;
     private static final int MOST_ATTEMPTS = 3;
 
+    /** Nobody can find seventeen hashes that begin with the same eight bytes, so no honest tree has an inner node this deep. */
+    private static final int MAX_INNER_DEPTH = 16;
+
     private final Tree which;
     private final PrefixTree ours;
-    private final MissingRecords missing;
-    private final @Nullable SketchKey key;
-    private final Deque<Prefix> places = new ArrayDeque<>();
-    private final Deque<Range> ranges = new ArrayDeque<>();
+    private final WantedRecords wanted;
+    private final Bookmarks order;
+    private final TreeMap<String, Place> places = new TreeMap<>();
     private final Map<Integer, Range> asked = new HashMap<>();
-    private boolean peerSketches = true;
+    private @Nullable SketchKey key;
+    private int openRequests;
+    private boolean peerLacksMuch;
+
+    /**
+     * A subtree that is left to compare.
+     *
+     * @param theirs its hash at the peer, if that is known
+     * @param dense whether so much may differ that a sketch pays
+     * @param range its sketch, if that needs more cells
+     */
+    private record Place(
+            Prefix prefix,
+            @Nullable Bytes32 theirs,
+            boolean dense,
+            @Nullable Range range) {}
 
     /** A subtree that is compared by sketches. */
     private static final class Range {
@@ -66,63 +89,109 @@ final class TreeSearch {
     }
 
     /**
-     * @param missing learns what is found
+     * @param wanted learns what is found
      * @param key for sketches; null to walk from the start
      */
-    TreeSearch(Tree which, PrefixTree ours, MissingRecords missing, @Nullable SketchKey key) {
+    TreeSearch(Tree which, PrefixTree ours, WantedRecords wanted, Bookmarks order, @Nullable SketchKey key) {
         this.which = which;
         this.ours = ours;
-        this.missing = missing;
+        this.wanted = wanted;
+        this.order = order;
         this.key = key;
-        compare(Prefix.ROOT);
+        add(new Place(Prefix.ROOT, null, true, null));
     }
 
-    private void compare(Prefix prefix) {
-        if (key != null && peerSketches && ours.sizeAt(prefix) >= LEAST_KEYS) {
-            ranges.add(new Range(prefix, key));
-        } else {
-            places.add(prefix);
+    private void add(Place place) {
+        String rank = order.rank(place.prefix());
+        if (!order.hasPassed(which, rank)) {
+            places.put(rank, place);
         }
+    }
+
+    Tree tree() {
+        return which;
+    }
+
+    int openRequests() {
+        return openRequests;
+    }
+
+    /** Returns the rank of the first subtree that is left, if there is one. */
+    Optional<String> firstRank() {
+        return Optional.ofNullable(places.firstEntry()).map(Map.Entry::getKey);
+    }
+
+    /** Returns whether the peer has no key at all in a subtree in which this node has many. */
+    boolean peerLacksMuch() {
+        return peerLacksMuch;
+    }
+
+    void abandon() {
+        places.clear();
     }
 
     /** What to ask next; null while nothing is left but to wait for answers. */
     @Nullable
     StreamMessage next(int request) {
-        if (missing.isEnough()) {
+        List<Prefix> walked = new ArrayList<>();
+        while (!places.isEmpty() && walked.size() < StreamCodec.MAX_PREFIXES) {
+            Place place = places.pollFirstEntry().getValue();
+            // Another peer may have supplied the subtree since it was found to differ.
+            if (Objects.equals(ours.hashAt(place.prefix()), place.theirs())) {
+                continue;
+            }
+            Range range = rangeOf(place);
+            if (range == null) {
+                walked.add(place.prefix());
+            } else if (walked.isEmpty()) {
+                openRequests++;
+                asked.put(request, range);
+                return new GetSketch(
+                        request, which, range.prefix, range.decoder.key(), range.decoder.cells(), range.cellsWanted);
+            } else {
+                add(place);
+                break;
+            }
+        }
+        if (walked.isEmpty()) {
             return null;
         }
-        Range range = ranges.poll();
-        if (range != null) {
-            asked.put(request, range);
-            return new GetSketch(
-                    request, which, range.prefix, range.decoder.key(), range.decoder.cells(), range.cellsWanted);
-        }
-        if (places.isEmpty()) {
+        openRequests++;
+        return new GetTree(request, which, walked);
+    }
+
+    /** Returns null for a subtree that is to be walked. */
+    private @Nullable Range rangeOf(Place place) {
+        if (key == null || !place.dense()) {
             return null;
         }
-        List<Prefix> some = places.stream().limit(StreamCodec.MAX_PREFIXES).toList();
-        some.forEach(_ -> places.removeFirst());
-        return new GetTree(request, which, some);
+        if (place.range() != null) {
+            return place.range();
+        }
+        int keys = ours.sizeAt(place.prefix());
+        return keys >= LEAST_KEYS && keys <= MAX_KEYS ? new Range(place.prefix(), key) : null;
     }
 
     /** Takes the reply to one of this search's requests; false when no honest peer gives it. */
     boolean take(StreamMessage request, StreamMessage reply) {
+        openRequests--;
+        Range range = asked.remove(request.request());
         return switch (reply) {
             case TreeNodes(int _, List<TreeNode> nodes) ->
                 request instanceof GetTree(int _, Tree _, List<Prefix> prefixes)
                         && nodes.size() == prefixes.size()
-                        && walk(prefixes, nodes);
-            case SketchReply(int number, int keys, Sketch theirs) ->
-                Optional.ofNullable(asked.remove(number))
-                        .map(range -> fits(range, theirs) && take(range, keys, theirs))
-                        .orElse(false);
-            case StreamMessage.Refused(int number, var _) -> {
-                Range range = asked.remove(number);
+                        && IntStream.range(0, nodes.size()).allMatch(i -> walk(prefixes.get(i), nodes.get(i)));
+            case SketchReply(int _, int keys, Sketch theirs) -> {
+                if (range == null || theirs.first() != range.decoder.cells() || theirs.cells() != range.cellsWanted) {
+                    yield false;
+                }
+                compare(range, keys, theirs);
+                yield true;
+            }
+            case StreamMessage.Refused _ -> {
                 if (range != null) {
-                    peerSketches = false;
-                    places.add(range.prefix);
-                    ranges.forEach(other -> places.add(other.prefix));
-                    ranges.clear();
+                    key = null;
+                    add(new Place(range.prefix, null, false, null));
                 }
                 yield true;
             }
@@ -130,11 +199,7 @@ final class TreeSearch {
         };
     }
 
-    private static boolean fits(Range range, Sketch theirs) {
-        return theirs.first() == range.decoder.cells() && theirs.cells() == range.cellsWanted;
-    }
-
-    private boolean take(Range range, int theirKeys, Sketch theirs) {
+    private void compare(Range range, int theirKeys, Sketch theirs) {
         Sketch own = Sketch.of(
                 range.decoder.key(),
                 theirs.first(),
@@ -146,20 +211,18 @@ final class TreeSearch {
         if (differing.isPresent()) {
             differing.get().stream()
                     .filter(start -> covers(range.prefix, start))
-                    .forEach(start -> missing.add(which, start));
-            return true;
+                    .sorted(order.descending() ? (a, b) -> Long.compareUnsigned(b, a) : Long::compareUnsigned)
+                    .forEach(wanted::add);
+            return;
         }
         long surplus = (long) theirKeys - ours.sizeAt(range.prefix);
         double cells = CELLS_PER_DIFFERENCE * range.decoder.estimate(surplus) + SPARE_CELLS;
-        if (range.attempts == MOST_ATTEMPTS) {
-            places.add(range.prefix);
-        } else if (cells > StreamCodec.MAX_CELLS) {
-            split(range.prefix);
+        if (range.attempts == MOST_ATTEMPTS || cells > StreamCodec.MAX_CELLS) {
+            add(new Place(range.prefix, null, false, null));
         } else {
             range.cellsWanted = Math.max(FIRST_CELLS, (int) cells - range.decoder.cells());
-            ranges.addFirst(range);
+            add(new Place(range.prefix, null, true, range));
         }
-        return true;
     }
 
     private static boolean covers(Prefix prefix, long start) {
@@ -167,42 +230,32 @@ final class TreeSearch {
         return digits.startsWith(prefix.digits()) || prefix.digits().startsWith(digits);
     }
 
-    private void split(Prefix prefix) {
-        for (int digit = 0; digit < TreeNode.FAN_OUT; digit++) {
-            compare(prefix.child(digit));
-        }
-    }
-
-    private boolean walk(List<Prefix> prefixes, List<TreeNode> nodes) {
-        for (int i = 0; i < nodes.size(); i++) {
-            if (!walk(prefixes.get(i), nodes.get(i))) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /** False when the node cannot stand at that place. */
     private boolean walk(Prefix prefix, TreeNode node) {
         return switch (node) {
             case TreeNode.Empty() -> true;
             case TreeNode.Bucket(List<Bytes32> keys) -> {
-                keys.forEach(found -> missing.add(which, found));
+                keys.forEach(wanted::add);
                 yield keys.stream().allMatch(prefix::covers);
             }
             case TreeNode.Inner(List<Bytes32> children) ->
-                prefix.depth() < Prefix.MAX_DEPTH && descend(prefix, children);
+                prefix.depth() < MAX_INNER_DEPTH && descend(prefix, children);
         };
     }
 
     private boolean descend(Prefix prefix, List<Bytes32> children) {
+        List<Integer> differing = new ArrayList<>();
         for (int digit = 0; digit < children.size(); digit++) {
             Prefix child = prefix.child(digit);
-            Bytes32 theirs = children.get(digit);
-            if (!theirs.equals(Bytes32.ZERO) && !theirs.equals(ours.hashAt(child))) {
-                places.add(child);
+            if (children.get(digit).equals(Bytes32.ZERO)) {
+                peerLacksMuch |= ours.sizeAt(child) >= LEAST_KEYS;
+            } else if (!children.get(digit).equals(ours.hashAt(child))) {
+                differing.add(digit);
             }
         }
+        // It takes about fifty differences to touch all sixteen children.
+        boolean dense = differing.size() == TreeNode.FAN_OUT;
+        differing.forEach(digit -> add(new Place(prefix.child(digit), children.get(digit), dense, null)));
         return true;
     }
 }

@@ -1,5 +1,6 @@
 package org.nonos.mesh.state.serve;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -98,6 +99,8 @@ public final class Responder {
                 reply(stream, new RecordsReply(request, records, records(records, starting(records, starts))), out);
             case GetAbout(int request, Records records, Bytes32 capsuleId) ->
                 reply(stream, new RecordsReply(request, records, about(records, capsuleId)), out);
+            case StreamMessage.GetCompanions asked -> reply(stream, companions(asked), out);
+            case StreamMessage.Companions m -> notARequest(stream, m, out);
             case GetShard asked -> shard(stream, asked, nowMillis, out);
             case GetPadding(int request, Bytes32 name) -> {
                 Bytes32 capsuleId = privately.capsuleOf(name);
@@ -131,7 +134,7 @@ public final class Responder {
         PrefixTree tree = catalogue.tree(asked.tree());
         int keys = tree.sizeAt(asked.prefix());
         if (!sketches.allows(keys, nowMillis)) {
-            out.add(new Refused("sketches-too-often"));
+            out.add(new Refused(keys > SketchAllowance.MAX_KEYS ? "sketch-too-large" : "sketches-too-often"));
             refuse(stream, asked.request(), Refusal.NOT_HELD, out);
             return;
         }
@@ -249,18 +252,37 @@ public final class Responder {
                         .toList();
             case HOLDERS ->
                 ids.stream()
-                        .map(catalogue.manifests()::get)
-                        .filter(Objects::nonNull)
-                        .flatMap(stored -> oneHolder(stored.manifest()).stream())
+                        .flatMap(id -> oneHolder(id).stream())
                         .map(Holder::encode)
                         .toList();
         };
     }
 
+    /** The asker finds the receipts that do not fit when it compares the receipts trees. */
+    private StreamMessage companions(StreamMessage.GetCompanions asked) {
+        List<byte[]> receipts = new ArrayList<>();
+        int bytes = 0;
+        for (Bytes32 capsuleId : asked.capsuleIds()) {
+            for (ReceiptFacts receipt : catalogue.receipts().requiredOf(capsuleId)) {
+                if (catalogue.tree(Tree.RECEIPTS).contains(receipt.id())
+                        && receipts.size() < StreamCodec.MAX_COMPANION_RECEIPTS
+                        && bytes + receipt.encoded().length <= StreamCodec.MAX_COMPANION_RECEIPT_BYTES) {
+                    receipts.add(receipt.encoded());
+                    bytes += receipt.encoded().length;
+                }
+            }
+        }
+        return new StreamMessage.Companions(asked.request(), records(Records.HOLDERS, asked.capsuleIds()), receipts);
+    }
+
     /** Prefers an offer to a withdrawal, and the publisher to other holders. */
-    private Optional<Holder> oneHolder(Manifest manifest) {
-        NodeId publisher = manifest.description().publisher();
-        return catalogue.holders().of(manifest.capsuleId()).stream()
+    private Optional<Holder> oneHolder(Bytes32 capsuleId) {
+        Tables.StoredManifest stored = catalogue.manifests().get(capsuleId);
+        if (stored == null) {
+            return Optional.empty();
+        }
+        NodeId publisher = stored.manifest().description().publisher();
+        return catalogue.holders().of(capsuleId).stream()
                 .max(Comparator.comparing((Holder record) -> !record.isWithdrawal())
                         .thenComparing(record -> record.holder().equals(publisher))
                         .thenComparingLong(Holder::untilCycle));

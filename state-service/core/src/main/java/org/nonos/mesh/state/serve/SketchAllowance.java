@@ -8,14 +8,18 @@ final class SketchAllowance {
 
     static final long KEYS_PER_SECOND = 2_000_000;
 
-    private long spentUntilMillis = Long.MIN_VALUE / 2;
+    /** The core does nothing else while it makes a sketch, so a larger subtree is refused, and the asker walks it. */
+    static final int MAX_KEYS = 65_536;
+
+    private long spentUntilMicros = Long.MIN_VALUE / 2;
 
     /** Whether there is time for a sketch of so many keys; if so, it is spent. */
     boolean allows(int keys, long nowMillis) {
-        if (spentUntilMillis - nowMillis > 1_000) {
+        long nowMicros = 1_000 * nowMillis;
+        if (keys > MAX_KEYS || spentUntilMicros > nowMicros + 1_000_000) {
             return false;
         }
-        spentUntilMillis = Math.max(spentUntilMillis, nowMillis) + keys * 1_000L / KEYS_PER_SECOND;
+        spentUntilMicros = Math.max(spentUntilMicros, nowMicros) + keys * 1_000_000L / KEYS_PER_SECOND;
         return true;
     }
 }

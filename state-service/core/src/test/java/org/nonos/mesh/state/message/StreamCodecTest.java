@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -54,6 +55,7 @@ class StreamCodecTest {
                 new StreamMessage.GetAbout(5, Records.HOLDERS, A),
                 new StreamMessage.GetRecords(5, Records.HOLDERS, List.of(A)),
                 new StreamMessage.GetAbout(6, Records.RECEIPTS, A),
+                new StreamMessage.GetCompanions(7, List.of(A, B)),
                 new StreamMessage.GetShard(8, A, 4_194_303, 7),
                 new StreamMessage.GetPadding(9, B),
                 new StreamMessage.Padding(10, 100),
@@ -141,6 +143,26 @@ class StreamCodecTest {
                 7, Records.RECEIPTS, java.util.Collections.nCopies(16, new byte[4_096])));
         assertThat(reply.length).isLessThanOrEqualTo(StreamCodec.MAX_BYTES);
         assertThat(StreamCodec.decode(reply).isOk()).isTrue();
+    }
+
+    @Test
+    void theFullestCompanionsFitIntoAMessage() {
+        assertThat(hex(new StreamMessage.GetCompanions(1, List.of(A)))).isEqualTo("10" + "00000001" + "0001" + A.hex());
+        assertThat(hex(new StreamMessage.Companions(1, List.of(new byte[] {7}), List.of(new byte[] {8, 9}))))
+                .isEqualTo("90" + "00000001" + "0001" + "000107" + "0001" + "00020809");
+        List<byte[]> holders =
+                Collections.nCopies(StreamCodec.MAX_ACCOMPANIED, new byte[Records.HOLDERS.longestBytes()]);
+        int receipts = StreamCodec.MAX_COMPANION_RECEIPTS;
+        byte[] receipt = new byte[StreamCodec.MAX_COMPANION_RECEIPT_BYTES / receipts];
+
+        byte[] fullest =
+                StreamCodec.encode(new StreamMessage.Companions(1, holders, Collections.nCopies(receipts, receipt)));
+        byte[] tooMany = StreamCodec.encode(
+                new StreamMessage.Companions(1, List.of(), Collections.nCopies(receipts + 1, receipt)));
+
+        assertThat(StreamCodec.decode(fullest).asOptional().map(StreamCodec::encode))
+                .contains(fullest);
+        assertThat(StreamCodec.decode(tooMany).refusalCode()).isEqualTo("bad-count");
     }
 
     @Test

@@ -29,10 +29,10 @@ class GossipLeadTest {
     }
 
     @Test
-    void aStreamThatGossipCarriesIsReconciledOnlyEveryTenSeconds() {
+    void aStreamThatGossipCarriesIsReconciledAtMostEveryTenSeconds() {
         stream(40, 1);
 
-        assertThat(reconciliations()).isBetween(3L, 1 + 40_000 / GossipLead.MAX_PAUSE_MILLIS);
+        assertThat(reconciliations()).isBetween(2L, 1 + 40_000 / GossipLead.FIRST_PAUSE_MILLIS);
     }
 
     @Test

@@ -3,11 +3,16 @@ package org.nonos.mesh.state.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.state.FakeReceipts;
 import org.nonos.mesh.state.SimulatedMesh;
 import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.RootsInfo;
 import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateInput;
 
 /** Nodes with eight peers each. */
 class ManyPeersTest {
@@ -74,6 +79,29 @@ class ManyPeersTest {
                         .hasSizeBetween(10, ReconciliationPace.BURST + 20));
         mesh.run(10 * MINUTE);
         assertThat(left).allMatch(node -> node.roots().manifests() == 120);
+    }
+
+    @Test
+    void aStreamThatGossipCarriesSlowlyCausesFewReconciliations() {
+        mesh.gossip = false;
+        long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now());
+        for (int i = 0; i < 80; i++) {
+            byte[] receipt = FakeReceipts.published(
+                            left.getFirst().id(), Hashes.sha256(new byte[i]), cycle, cycle + 100)
+                    .encoded();
+            left.forEach(node -> mesh.time.afterMillis(
+                    mesh.random.nextInt(3_000),
+                    () -> node.step(new StateInput.Gossiped(GossipKind.RECEIPT, receipt, Optional.empty(), true))));
+            mesh.run(2_400);
+        }
+        mesh.run(MINUTE);
+
+        long reconciliations = left.stream()
+                .flatMap(node -> node.seen.stream())
+                .filter(new StateEffect.Counted(StateEffect.Happening.RECONCILED, 1)::equals)
+                .count();
+        assertThat(reconciliations).isLessThanOrEqualTo(2L * left.size());
+        assertThat(left).allMatch(node -> node.roots().receipts() == 80);
     }
 
     @Test

@@ -17,6 +17,8 @@ import org.nonos.mesh.state.catalogue.CatalogueTables;
 class MissingHoldersTest {
     private static final int GET_ONE_HOLDER = 15;
 
+    private static final int GET_COMPANIONS = 16;
+
     private final SimulatedMesh mesh = new SimulatedMesh(1, 3);
     private final Node publisher = mesh.nodes.get(0);
     private final Node reader = mesh.nodes.get(1);
@@ -30,7 +32,7 @@ class MissingHoldersTest {
         mesh.run(4_800);
 
         assertThat(reader.storedRecords(CatalogueTables.HOLDERS)).hasSize(200);
-        assertThat(reader.requests(GET_ONE_HOLDER)).isEqualTo(Math.ceilDiv(200 - 32, 32));
+        assertThat(reader.requests(GET_COMPANIONS)).isEqualTo(Math.ceilDiv(200, 64));
     }
 
     @Test
@@ -70,7 +72,7 @@ class MissingHoldersTest {
 
         assertThat(reader.roots().roots()).isEqualTo(publisher.roots().roots());
         assertThat(reader.storedRecords(CatalogueTables.HOLDERS)).hasSize(32);
-        assertThat(reader.requests(GET_ONE_HOLDER)).isEqualTo(1 + 6);
+        assertThat(reader.requests(GET_ONE_HOLDER)).isEqualTo(6);
         assertThat(reader.seen).noneMatch(StateEffect.Observe.class::isInstance);
         assertThat(reader.complaints()).isEmpty();
     }

@@ -45,21 +45,42 @@ class ReceiptIntakeTest {
     }
 
     @Test
-    void aPeersReceiptsAreVerifiedWithinItsAllowanceAndAllOfThemInTheEnd() {
+    void validAndNewReceiptsCostASixteenth() {
         lackReceipts(false);
+
+        for (int second = 1; second <= 5; second++) {
+            mesh.run(1_000);
+            assertThat(asking.receipts.checked)
+                    .isLessThanOrEqualTo(ProofAllowance.USEFUL_DISCOUNT * (BURST_UNITS + UNITS_PER_SECOND * second));
+        }
+        assertThat(asking.roots().receipts()).isEqualTo(RECEIPTS);
+    }
+
+    @Test
+    void receiptsThatAreOfNoUseAreVerifiedWithinThePeersAllowance() {
+        asking.receipts.knowsRings = false;
+        mesh.gossip = false;
+        asking.limits = scant();
+        asking.restart();
+        IntStream.range(0, RECEIPTS)
+                .forEach(number -> source.step(new StateInput.ImportReceipt(
+                        FakeReceipts.inSlot(random(number), random(number), cycle, cycle + 100)
+                                .encoded(),
+                        _ -> true)));
+        mesh.link(source, asking);
         for (int second = 1; second <= 55; second++) {
             mesh.run(1_000);
             assertThat(asking.receipts.checked)
                     .isLessThanOrEqualTo(BURST_UNITS + UNITS_PER_SECOND * second + REPLY_RECEIPTS);
         }
-        assertThat(asking.roots().receipts()).isEqualTo(RECEIPTS);
+        assertThat(asking.receipts.checked).isEqualTo(RECEIPTS);
     }
 
     @Test
     void aPeerThatSendsFalseReceiptsIsAskedAnEighthAsOften() {
         lackReceipts(true);
         int seconds = 120;
-        mesh.run(seconds * 1_000);
+        mesh.run(seconds * 1_000L);
         assertThat(asking.observed("state-false-reply")).isPositive();
         assertThat(asking.receipts.checked)
                 .isBetween(1, (BURST_UNITS + UNITS_PER_SECOND * seconds) / 8 + 2 * REPLY_RECEIPTS);

@@ -9,11 +9,19 @@ class SketchAllowanceTest {
     @Test
     void sketchesForOthersTakeOnlySoMuchTime() {
         SketchAllowance allowance = new SketchAllowance();
-        int million = 1_000_000;
+        int keys = 50_000;
         int given = 0;
-        for (int millis = 0; millis < 10_000; millis += 10) {
-            given += allowance.allows(million, millis) ? 1 : 0;
+        for (int millis = 0; millis < 10_000; millis++) {
+            given += allowance.allows(keys, millis) ? 1 : 0;
         }
-        assertThat(given).isBetween(20, 23);
+        assertThat(given).isBetween(400, 441);
+    }
+
+    @Test
+    void aSketchOfALargeTreeIsRefusedAndCostsNothing() {
+        SketchAllowance allowance = new SketchAllowance();
+        assertThat(allowance.allows(5_000_000, 0)).isFalse();
+        assertThat(allowance.allows(SketchAllowance.MAX_KEYS + 1, 0)).isFalse();
+        assertThat(allowance.allows(SketchAllowance.MAX_KEYS, 0)).isTrue();
     }
 }

@@ -42,6 +42,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
     private final ContentWorker content;
     private final ContentRecovery keeper;
     private final ReceiptProver prover;
+    private final VerifierThreads verifiers;
     private final CycleAdvertiser advertiser;
     private final GossipClient gossip;
     private final TrustClient trust;
@@ -60,6 +61,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
             ContentWorker content,
             ContentRecovery keeper,
             ReceiptProver prover,
+            VerifierThreads verifiers,
             CycleAdvertiser advertiser,
             GossipClient gossip,
             TrustClient trust,
@@ -73,6 +75,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
         this.content = content;
         this.keeper = keeper;
         this.prover = prover;
+        this.verifiers = verifiers;
         this.advertiser = advertiser;
         this.gossip = gossip;
         this.trust = trust;
@@ -108,6 +111,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
             case StateEffect.StoreGeneration generation -> content.store(generation);
             case StateEffect.CheckContent(Manifest manifest) -> keeper.check(manifest);
             case StateEffect.HashContent(Manifest manifest) -> content.hash(manifest);
+            case StateEffect.Verify work -> verifiers.verify(work);
             case StateEffect.KeepProof proof -> keeper.keep(proof);
             case StateEffect.DeleteContent(Bytes32 capsuleId) -> content.delete(capsuleId);
             case StateEffect.KeepManifest(Manifest manifest) -> keeper.keep(manifest);

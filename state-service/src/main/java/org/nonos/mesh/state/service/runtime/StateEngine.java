@@ -74,6 +74,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     private final PatchQueue patchQueue;
     private final ReceiptHandler receiptHandler;
     private final ReceiptProver prover;
+    private final VerifierThreads verifiers;
     private final CycleAdvertiser advertiser;
     private final SourceSubscription sources;
     private final RecordBudget budget;
@@ -162,6 +163,7 @@ StateEngine(Parts parts, Runnable progress) {
                 limits.maxServedStreams(),
                 parts.properties().serveIdleMillis());
         prover = new ReceiptProver(parts.receipts(), this::tell);
+        verifiers = new VerifierThreads(this::tell);
         advertiser = new CycleAdvertiser(
                 parts.channels(),
                 parts.receipts(),
@@ -186,6 +188,7 @@ StateEngine(Parts parts, Runnable progress) {
                 content,
                 keeper,
                 prover,
+                verifiers,
                 advertiser,
                 new GossipClient(parts.channels()),
                 new TrustClient(parts.channels()),
@@ -324,6 +327,7 @@ StateEngine(Parts parts, Runnable progress) {
         timer.shutdownNow();
         sources.close();
         prover.close();
+        verifiers.close();
         farStreams.closeAll();
         patchQueue.close();
         publisher.close();

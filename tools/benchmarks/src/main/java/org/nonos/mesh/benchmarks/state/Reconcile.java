@@ -93,19 +93,21 @@ public final class Reconcile {
         List<byte[]> requests = requests(lacking.step(new StateInput.SessionOpened(session, Way.UNKNOWN)));
         Cost cost = new Cost(0, 0, 0, 0, 0);
         while (!requests.isEmpty()) {
-            long begun = System.nanoTime();
-            List<byte[]> replies = new ArrayList<>();
-            requests.forEach(request -> replies.addAll(serve(full, request, sketches)));
             List<byte[]> further = new ArrayList<>();
-            replies.forEach(
-                    reply -> further.addAll(requests(lacking.step(new StateInput.SessionReply(session, reply)))));
-            if (requests.getFirst()[0] == GET_TREE || requests.getFirst()[0] == GET_SKETCH) {
-                cost = new Cost(
-                        cost.requests() + requests.size(),
-                        cost.roundTrips() + 1,
-                        cost.bytesOut() + bytes(requests),
-                        cost.bytesIn() + bytes(replies),
-                        cost.seconds() + (System.nanoTime() - begun) / 1e9);
+            int roundTrips = cost.roundTrips() + 1;
+            for (byte[] request : requests) {
+                long begun = System.nanoTime();
+                List<byte[]> replies = serve(full, request, sketches);
+                replies.forEach(
+                        reply -> further.addAll(requests(lacking.step(new StateInput.SessionReply(session, reply)))));
+                if (request[0] == GET_TREE || request[0] == GET_SKETCH) {
+                    cost = new Cost(
+                            cost.requests() + 1,
+                            roundTrips,
+                            cost.bytesOut() + bytes(List.of(request)),
+                            cost.bytesIn() + bytes(replies),
+                            cost.seconds() + (System.nanoTime() - begun) / 1e9);
+                }
             }
             requests = further;
         }

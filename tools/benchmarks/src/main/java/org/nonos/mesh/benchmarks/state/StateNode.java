@@ -89,6 +89,11 @@ final class StateNode {
                 store.commit(durable.writes());
             }
         }
+        for (StateEffect effect : List.copyOf(effects)) {
+            if (effect instanceof StateEffect.Verify verify) {
+                effects.addAll(step(verify.work().get()));
+            }
+        }
         return effects;
     }
 

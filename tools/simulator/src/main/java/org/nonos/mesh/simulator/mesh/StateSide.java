@@ -189,6 +189,7 @@ final class StateSide {
                 node.content().keep(it.capsuleId(), it.generation(), it.chunks());
                 loop.tell(new StateInput.GenerationsStored(it.transferId(), List.of(it.generation())));
             }
+            case StateEffect.Verify it -> loop.tell(it.work().get());
             case StateEffect.SignSwarmOffer it -> loop.tell(it.signedBy(node.key()));
             case StateEffect.SignHolder(Bytes32 capsule, long since, long until) ->
                 loop.tell(new StateInput.HolderSigned(Holder.sign(capsule, since, until, node.key())));
