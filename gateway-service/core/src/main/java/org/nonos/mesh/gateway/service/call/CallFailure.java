@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.call;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
@@ -124,7 +125,7 @@ public final class CallFailure extends RuntimeException {
             case StatusRuntimeException grpc ->
                 LayerRefusal.in(grpc).flatMap(CallFailure::ofRefusal).orElseGet(() -> ofStatus(grpc.getStatus()));
             case StatusException grpc -> ofStatus(grpc.getStatus());
-            case CompletionException wrapped when wrapped.getCause() instanceof Throwable cause -> of(cause);
+            case CompletionException wrapped when wrapped.getCause() != null -> of(Objects.requireNonNull(wrapped.getCause()));
             case LayerLoop.BusyException _ ->
                 busy("The node is overloaded, and has not begun this request; try again.");
             case TimeoutException _ ->
