@@ -63,16 +63,16 @@ final class EvidenceSet {
      * @param evictable which subjects may go to make room for another of the same issuer
      */
     Merged merge(EvidenceSlot slot, ToDoubleFunction<NodeId> rank, Predicate<NodeId> evictable) {
-return merge(slot, rank, evictable, size >= limits.maxStatements());
-}
+        return merge(slot, rank, evictable, size >= limits.maxStatements());
+    }
 
-/** Takes a stored slot. No ranks are known at a start, so the limit of statements applies only to later evidence. */
-Merged restore(EvidenceSlot slot) {
-return merge(slot, _ -> 0, _ -> true, false);
-}
+    /** Takes a stored slot. No ranks are known at a start, so the limit of statements applies only to later evidence. */
+    Merged restore(EvidenceSlot slot) {
+        return merge(slot, _ -> 0, _ -> true, false);
+    }
 
-private Merged merge(EvidenceSlot slot, ToDoubleFunction<NodeId> rank, Predicate<NodeId> evictable, boolean full) {
-EvidenceKey key = slot.key();
+    private Merged merge(EvidenceSlot slot, ToDoubleFunction<NodeId> rank, Predicate<NodeId> evictable, boolean full) {
+        EvidenceKey key = slot.key();
         EvidenceSlot held = get(key);
         if (held != null) {
             return replace(held, slot);
@@ -95,9 +95,9 @@ EvidenceKey key = slot.key();
                     .filter(old -> old.key().subject().equals(oldest.subject()))
                     .forEach(this::forgetCount);
             evicted.addAll(issuer.drop(oldest.subject()));
-} else if (full && issuers.size() > 1 && !evictBelow(key.issuer(), rank, evicted)) {
-return Merged.of(Outcome.ISSUERS_FULL);
-}
+        } else if (full && issuers.size() > 1 && !evictBelow(key.issuer(), rank, evicted)) {
+            return Merged.of(Outcome.ISSUERS_FULL);
+        }
         put(issuer, slot);
         boolean proof = slot instanceof EvidenceSlot.Contradicted;
         return new Merged(proof ? Outcome.CONTRADICTION : Outcome.ADOPTED, evicted);
@@ -140,14 +140,14 @@ return Merged.of(Outcome.ISSUERS_FULL);
     /** The issuers that have a place, or would get one. */
     Predicate<NodeId> room(ToDoubleFunction<NodeId> rank) {
         if (issuers.size() < limits.maxIssuers() && size < limits.maxStatements()) {
-return _ -> true;
+            return _ -> true;
         }
         double lowest = rank.applyAsDouble(lowest(rank));
         return issuer -> issuers.containsKey(issuer) || rank.applyAsDouble(issuer) > lowest;
     }
 
     /** Evicts the issuer with the lowest rank, and returns false instead if that rank is not below the newcomer's. */
-private boolean evictBelow(NodeId newcomer, ToDoubleFunction<NodeId> rank, List<EvidenceKey> evicted) {
+    private boolean evictBelow(NodeId newcomer, ToDoubleFunction<NodeId> rank, List<EvidenceKey> evicted) {
         NodeId lowest = lowest(rank);
         if (rank.applyAsDouble(newcomer) <= rank.applyAsDouble(lowest)) {
             return false;

@@ -20,7 +20,7 @@ public record TrustLimits(
         int maxObserved,
         int maxIssuers,
         int maxSubjects,
-int maxStatements,
+        int maxStatements,
         int maxObservations,
         int maxLinks,
         int maxEvidencePerCycle,
@@ -34,7 +34,7 @@ int maxStatements,
         range("max-issuers", maxIssuers, 2, 65_536);
         range("max-subjects", maxSubjects, 1, 65_536);
         range("max-statements", maxStatements, 2, 100_000_000);
-range("max-observations", maxObservations, 1, 65_536);
+        range("max-observations", maxObservations, 1, 65_536);
         range("max-links", maxLinks, 1, 65_536);
         range("max-evidence-per-cycle", maxEvidencePerCycle, 1, 10_000);
         range("max-summary-issuers", maxSummaryIssuers, 1, 1_024);

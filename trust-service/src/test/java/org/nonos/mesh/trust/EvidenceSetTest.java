@@ -1,12 +1,12 @@
 package org.nonos.mesh.trust;
 
-import java.util.function.ToDoubleFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -206,11 +206,15 @@ class EvidenceSetTest {
 
         assertThat(set.room(rank).test(Nodes.id(3))).isFalse();
         for (int issuer : new int[] {2, 3}) {
-            assertThat(set.merge(Nodes.slot(Nodes.key(issuer), Nodes.id(12), 1, 1), rank, _ -> true).outcome()).isEqualTo(EvidenceSet.Outcome.ISSUERS_FULL);
+            assertThat(set.merge(Nodes.slot(Nodes.key(issuer), Nodes.id(12), 1, 1), rank, _ -> true)
+                            .outcome())
+                    .isEqualTo(EvidenceSet.Outcome.ISSUERS_FULL);
         }
         assertThat(offer(set, Nodes.slot(Nodes.key(2), Nodes.id(11), 2, 2))).isEqualTo(EvidenceSet.Outcome.ADOPTED);
 
-        assertThat(set.merge(Nodes.slot(Nodes.key(1), Nodes.id(12), 1, 1), rank, _ -> true).evicted()).hasSize(2);
+        assertThat(set.merge(Nodes.slot(Nodes.key(1), Nodes.id(12), 1, 1), rank, _ -> true)
+                        .evicted())
+                .hasSize(2);
         assertThat(set.of(Nodes.id(1))).hasSize(2);
         assertThat(set.size()).isEqualTo(2);
     }

@@ -87,8 +87,8 @@ class LargeMeshTest {
 
     @Test
     void evidenceOfIssuersThatWouldFindNoPlaceIsNotAskedFor() {
-        SimulatedMesh mesh =
-                new SimulatedMesh(2, SEED, TrustSettings.defaults(), new TrustLimits(16, 4, 8, 131_072, 8, 8, 8, 8, 8, 4, 10));
+        SimulatedMesh mesh = new SimulatedMesh(
+                2, SEED, TrustSettings.defaults(), new TrustLimits(16, 4, 8, 131_072, 8, 8, 8, 8, 8, 4, 10));
         for (int issuer = 10; issuer < 18; issuer++) {
             mesh.node(issuer % 2)
                     .give(new TrustInput.GossipIn(Nodes.evidence(Nodes.key(issuer), Nodes.id(9), 0, 1, 1, 1, 0)

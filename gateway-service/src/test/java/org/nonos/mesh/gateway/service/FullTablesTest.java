@@ -71,7 +71,7 @@ class FullTablesTest {
     private static final class Discovery extends DiscoveryGrpc.DiscoveryImplBase {
         private final RecordsResponse table = table();
 
-private static RecordsResponse table() {
+        private static RecordsResponse table() {
             RecordsResponse.Builder all = RecordsResponse.newBuilder();
             ids(RECORDS)
                     .forEach(id -> all.addRecordsBuilder()
@@ -80,18 +80,18 @@ private static RecordsResponse table() {
                             .setEvidenceRoot(id)
                             .addEndpoints("127.0.0.1:1"));
             return all.build();
-}
+        }
 
-@Override
+        @Override
         public void records(RecordsRequest request, StreamObserver<RecordsResponse> call) {
-send(call, table);
-}
+            send(call, table);
+        }
     }
 
     private static final class Trust extends TrustGrpc.TrustImplBase {
         private final ScoresResponse table = table();
 
-private static ScoresResponse table() {
+        private static ScoresResponse table() {
             ScoresResponse.Builder all = ScoresResponse.newBuilder();
             ids(SCORES)
                     .forEach(id -> all.addScoresBuilder()
@@ -100,18 +100,18 @@ private static ScoresResponse table() {
                             .setScore(0.5)
                             .setTier(1));
             return all.build();
-}
+        }
 
-@Override
+        @Override
         public void scores(Empty request, StreamObserver<ScoresResponse> call) {
-send(call, table);
-}
+            send(call, table);
+        }
     }
 
     private static final class Routing extends RoutingGrpc.RoutingImplBase {
         private final CircuitsResponse table = table();
 
-private static CircuitsResponse table() {
+        private static CircuitsResponse table() {
             CircuitsResponse.Builder all = CircuitsResponse.newBuilder();
             List<ByteString> path = ids(3);
             IntStream.range(0, CIRCUITS)
@@ -120,18 +120,18 @@ private static CircuitsResponse table() {
                             .setState("ready")
                             .addAllPath(path));
             return all.build();
-}
+        }
 
-@Override
+        @Override
         public void circuits(Empty request, StreamObserver<CircuitsResponse> call) {
-send(call, table);
-}
+            send(call, table);
+        }
     }
 
     private static final class State extends StateGrpc.StateImplBase {
         private final TransfersResponse table = table();
 
-private static TransfersResponse table() {
+        private static TransfersResponse table() {
             TransfersResponse.Builder all = TransfersResponse.newBuilder();
             List<ByteString> holders = ids(32);
             IntStream.range(0, TRANSFERS)
@@ -140,12 +140,12 @@ private static TransfersResponse table() {
                             .setCapsuleId(id(i))
                             .addAllHolders(holders));
             return all.build();
-}
+        }
 
-@Override
+        @Override
         public void transfers(Empty request, StreamObserver<TransfersResponse> call) {
-send(call, table);
-}
+            send(call, table);
+        }
     }
 
     @BeforeAll

@@ -8,7 +8,7 @@ public record TrustLimitSettings(
         @DefaultValue("4096") int maxObserved,
         @DefaultValue("512") int maxIssuers,
         @DefaultValue("256") int maxSubjects,
-@DefaultValue("131072") int maxStatements,
+        @DefaultValue("131072") int maxStatements,
         @DefaultValue("256") int maxObservations,
         @DefaultValue("256") int maxLinks,
         @DefaultValue("32") int maxEvidencePerCycle,
@@ -22,7 +22,8 @@ public record TrustLimitSettings(
         return new TrustLimits(
                 maxObserved,
                 maxIssuers,
-                maxSubjects, maxStatements,
+                maxSubjects,
+                maxStatements,
                 maxObservations,
                 maxLinks,
                 maxEvidencePerCycle,

@@ -1,14 +1,15 @@
 package org.nonos.mesh.kit.boot;
 
-import java.util.stream.Stream;
-import org.springframework.boot.SpringApplication;
-import org.springframework.core.env.MapPropertySource;
-import java.util.Map;
-import org.nonos.mesh.protocol.layer.Layer;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.boot.EnvironmentPostProcessor;
-import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.boot.SpringApplication;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+
 /**
  * Lowers the default limits of the large tables in proportion to a small heap, so that other nodes cannot fill the heap by filling
  * those tables. A limit that the operator has set stays as it is.
@@ -46,7 +47,9 @@ public final class HeapDefaults implements EnvironmentPostProcessor, Ordered {
     }
 
     static void addTo(ConfigurableEnvironment environment, long heapBytes) {
-        long layers = Stream.of(Layer.values()).filter(layer -> MeshApplication.runsHere(environment, layer)).count();
+        long layers = Stream.of(Layer.values())
+                .filter(layer -> MeshApplication.runsHere(environment, layer))
+                .count();
         double share = Math.max(LEAST_SHARE, (double) heapBytes / (layers > 1 ? FULL_NODE_BYTES : FULL_SERVICE_BYTES));
         if (share >= 1) {
             return;

@@ -1,10 +1,12 @@
 package org.nonos.mesh.kit.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import org.springframework.core.env.StandardEnvironment;
-import org.springframework.core.env.MapPropertySource;
+
 import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+
 class HeapDefaultsTest {
 
     private static final String RECORDS = "mesh.discovery.limits.max-records";
@@ -28,7 +30,8 @@ class HeapDefaultsTest {
     @Test
     void theUsualHeapsOfANodeAndOfAServiceKeepTheUsualLimits() {
         assertThat(withHeap(494, Map.of()).getProperty(RECORDS)).isNull();
-        assertThat(withHeap(222, Map.of("mesh.layers", "discovery")).getProperty(RECORDS)).isNull();
+        assertThat(withHeap(222, Map.of("mesh.layers", "discovery")).getProperty(RECORDS))
+                .isNull();
         assertThat(withHeap(222, Map.of()).getProperty(RECORDS)).isNotNull();
     }
 

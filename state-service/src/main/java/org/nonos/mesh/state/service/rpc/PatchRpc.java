@@ -1,12 +1,12 @@
 package org.nonos.mesh.state.service.rpc;
 
-import org.nonos.mesh.kit.local.ListParts;
 import static org.nonos.mesh.state.service.rpc.StateRpc.reply;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
+import org.nonos.mesh.kit.local.ListParts;
 import org.nonos.mesh.local.patch.HeldPatchView;
 import org.nonos.mesh.local.patch.HeldPatchesView;
 import org.nonos.mesh.local.patch.PatchCostView;
@@ -66,7 +66,7 @@ public final class PatchRpc extends PatchesGrpc.PatchesImplBase {
 
     @Override
     public void held(Empty request, StreamObserver<HeldPatchesView> call) {
-StreamObserver<HeldPatchesView> answer = ListParts.sender(call);
+        StreamObserver<HeldPatchesView> answer = ListParts.sender(call);
         reply(answer, () -> {
             HeldPatchesView.Builder all = HeldPatchesView.newBuilder();
             runtime.engine().ownPatches().held().forEach((name, patch) -> all.addPatches(view(name, patch)));
@@ -76,7 +76,7 @@ StreamObserver<HeldPatchesView> answer = ListParts.sender(call);
 
     @Override
     public void known(PageRequest request, StreamObserver<CapsulesResponse> call) {
-StreamObserver<CapsulesResponse> answer = ListParts.sender(call);
+        StreamObserver<CapsulesResponse> answer = ListParts.sender(call);
         CapsulesRequest page = CapsulesRequest.newBuilder()
                 .setLimit(request.getLimit())
                 .setCursor(request.getCursor())

@@ -99,7 +99,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
             LongSupplier clock) {}
 
     /** @param progress runs after each stored record that has been read */
-StateEngine(Parts parts, Runnable progress) {
+    StateEngine(Parts parts, Runnable progress) {
         Limits limits =
                 parts.properties().limits().toLimits(Runtime.getRuntime().maxMemory());
         int damagedRecords = parts.storage().repair();

@@ -16,17 +16,13 @@ import org.nonos.mesh.state.StateCore;
 import org.nonos.mesh.state.catalogue.CatalogueTables;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.service.migration.StateMigrations;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The state layer's folder: {@code state.db} for records, {@code content/} for content, locked against a second node.
  */
 public record StateStorage(DataFolder folder, Store records, ContentStore content) implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StateStorage.class);
     private static final int BATCH_ROWS = 1_024;
-    private static final int LOGGED_ROWS = 32_768;
 
     /** Content lies in folders that are named by the first two digits of capsule ids. */
     static final String CONTENT_FOLDERS = "[0-9a-f][0-9a-f]";
@@ -77,28 +73,23 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
 
     /** Gives the core everything back; answers with how many entries were damaged and left out. */
     public int restore(StateCore core) {
-return restore(core, () -> {});
-}
+        return restore(core, () -> {});
+    }
 
-/** As {@link #restore(StateCore)}, and runs {@code progress} after each entry. */
-public int restore(StateCore core, Runnable progress) {
+    /** As {@link #restore(StateCore)}, and runs {@code progress} after each entry. */
+    public int restore(StateCore core, Runnable progress) {
         int refused = 0;
-        long indexed = 0;
         for (String table : Tables.RESTORED) {
             boolean indexes = Tables.UNINDEXED.contains(table);
             List<Store.Entry> page = records.page(table, new byte[0], BATCH_ROWS);
             for (; !page.isEmpty(); page = records.page(table, page.getLast().key(), BATCH_ROWS)) {
                 for (Store.Entry row : page) {
                     refused += core.restore(table, row.key(), row.value()).isEmpty() ? 0 : 1;
-progress.run();
+                    progress.run();
                 }
                 if (indexes) {
                     records.commit(core.takeRestored());
                     core.forgetCommitted();
-                    indexed += page.size();
-                    if (indexed % LOGGED_ROWS < page.size()) {
-                        LOG.info("the state layer has verified and indexed {} stored records", indexed);
-                    }
                 }
             }
         }

@@ -125,7 +125,8 @@ public final class CallFailure extends RuntimeException {
             case StatusRuntimeException grpc ->
                 LayerRefusal.in(grpc).flatMap(CallFailure::ofRefusal).orElseGet(() -> ofStatus(grpc.getStatus()));
             case StatusException grpc -> ofStatus(grpc.getStatus());
-            case CompletionException wrapped when wrapped.getCause() != null -> of(Objects.requireNonNull(wrapped.getCause()));
+            case CompletionException wrapped
+            when wrapped.getCause() != null -> of(Objects.requireNonNull(wrapped.getCause()));
             case LayerLoop.BusyException _ ->
                 busy("The node is overloaded, and has not begun this request; try again.");
             case TimeoutException _ ->
