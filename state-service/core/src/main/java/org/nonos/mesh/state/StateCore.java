@@ -506,8 +506,8 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case HOLDER -> intake.holder(item.payload(), out);
             case EVIDENCE, OPERATOR_EVENT, LINK_STATE, ROLL_LINE, RING, SLASHING -> Result.LEFT;
         };
-        if (result == Result.NEW && (item.kind() == GossipKind.MANIFEST || item.kind() == GossipKind.RECEIPT)) {
-            exchange.gossiped(time.steadyMillis());
+        if (item.kind() == GossipKind.MANIFEST || item.kind() == GossipKind.RECEIPT) {
+            exchange.gossiped(result, time.steadyMillis());
         }
         if (result == Result.FALSE) {
             item.source().ifPresent(source -> {

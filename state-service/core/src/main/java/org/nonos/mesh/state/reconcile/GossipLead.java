@@ -16,8 +16,16 @@ final class GossipLead {
     /** A stream is over after this silence. Records cross several hops of a large mesh, and a busy one delivers them this far apart. */
     private static final long STREAM_GAP_MILLIS = 10_000;
 
+    /** In a large mesh gossip may have so many records under way that a reconciliation finds first. */
+    private static final int RECORDS_UNDER_WAY = 64;
+
     private long lead;
     private long pauseMillis = FIRST_PAUSE_MILLIS;
+    private long pauseIfVainMillis = FIRST_PAUSE_MILLIS;
+
+    /** Counts the records that reconciliations have brought, and that gossip may still deliver. */
+    private long unconfirmed;
+
     private long streamBeganMillis = Long.MIN_VALUE / 2;
     private long gossipedMillis = Long.MIN_VALUE / 2;
     private long reconciledMillis = Long.MIN_VALUE / 2;
@@ -27,16 +35,29 @@ final class GossipLead {
             // What an earlier stream has gained says nothing about this one.
             lead = 0;
             pauseMillis = FIRST_PAUSE_MILLIS;
+            pauseIfVainMillis = FIRST_PAUSE_MILLIS;
             streamBeganMillis = nowMillis;
         }
         lead = Math.min(MAX_LEAD, lead + 1);
         gossipedMillis = nowMillis;
     }
 
+    /** Gossip has delivered a record that is here already. If a reconciliation has brought it, that was needless. */
+    void overtaken(long nowMillis) {
+        if (unconfirmed > 0) {
+            unconfirmed--;
+            gossiped(nowMillis);
+            lead = Math.min(MAX_LEAD, lead + GOSSIPED_PER_LEARNED);
+            pauseMillis = pauseIfVainMillis;
+        }
+    }
+
     /** A reconciliation that has failed counts as one that has learned nothing. */
     void reconciled(int learned, long nowMillis) {
         lead = Math.max(-MAX_LEAD, lead - (long) GOSSIPED_PER_LEARNED * learned);
-        pauseMillis = Math.clamp(learned > 0 ? pauseMillis / 2 : pauseMillis * 2, FIRST_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
+        unconfirmed = Math.min(MAX_LEAD / GOSSIPED_PER_LEARNED, unconfirmed + learned);
+        pauseIfVainMillis = Math.min(MAX_PAUSE_MILLIS, pauseMillis * 2);
+        pauseMillis = learned > 0 ? Math.max(FIRST_PAUSE_MILLIS, pauseMillis / 2) : pauseIfVainMillis;
         reconciledMillis = nowMillis;
     }
 
@@ -52,6 +73,6 @@ final class GossipLead {
     /** Among many peers, the first one waits too, because all nodes of the mesh would begin theirs at once. */
     long notBeforeAmongManyMillis() {
         long pausedUntilMillis = Math.max(reconciledMillis, streamBeganMillis) + pauseMillis;
-        return lead > 0 ? Math.min(gossipedMillis + STREAM_GAP_MILLIS, pausedUntilMillis) : Long.MIN_VALUE;
+        return lead > -GOSSIPED_PER_LEARNED * RECORDS_UNDER_WAY ? Math.min(gossipedMillis + STREAM_GAP_MILLIS, pausedUntilMillis) : Long.MIN_VALUE;
     }
 }

@@ -165,9 +165,13 @@ public final class RootExchange implements Reconciliation.Listener {
         return parts.catalogue().changes() + parts.intake().declined().forgotten();
     }
 
-    /** Notes that gossip has brought a new record of a tree. */
-    public void gossiped(long nowMillis) {
-        gossip.gossiped(nowMillis);
+    /** Notes that gossip has brought a record of a tree. */
+    public void gossiped(RecordIntake.Result result, long nowMillis) {
+        if (result == RecordIntake.Result.NEW) {
+            gossip.gossiped(nowMillis);
+        } else if (result == RecordIntake.Result.KNOWN) {
+            gossip.overtaken(nowMillis);
+        }
     }
 
     boolean isLinked(NodeId peer) {

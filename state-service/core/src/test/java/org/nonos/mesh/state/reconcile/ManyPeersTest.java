@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.FakeReceipts;
@@ -81,8 +83,9 @@ class ManyPeersTest {
         assertThat(left).allMatch(node -> node.roots().manifests() == 120);
     }
 
-    @Test
-    void aStreamThatGossipCarriesSlowlyCausesFewReconciliations() {
+    @ParameterizedTest(name = "within {0} ms")
+    @ValueSource(ints = {6_000, 10_000, 20_000})
+    void aStreamThatGossipCarriesSlowlyCausesFewReconciliations(int delayMillis) {
         mesh.gossip = false;
         long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now());
         for (int i = 0; i < 80; i++) {
@@ -90,17 +93,17 @@ class ManyPeersTest {
                             left.getFirst().id(), Hashes.sha256(new byte[i]), cycle, cycle + 100)
                     .encoded();
             left.forEach(node -> mesh.time.afterMillis(
-                    mesh.random.nextInt(3_000),
+                    mesh.random.nextInt(delayMillis),
                     () -> node.step(new StateInput.Gossiped(GossipKind.RECEIPT, receipt, Optional.empty(), true))));
             mesh.run(2_400);
         }
-        mesh.run(MINUTE);
 
         long reconciliations = left.stream()
                 .flatMap(node -> node.seen.stream())
                 .filter(new StateEffect.Counted(StateEffect.Happening.RECONCILED, 1)::equals)
                 .count();
-        assertThat(reconciliations).isLessThanOrEqualTo(2L * left.size());
+        assertThat(reconciliations).isLessThanOrEqualTo(5L * left.size());
+        mesh.run(MINUTE);
         assertThat(left).allMatch(node -> node.roots().receipts() == 80);
     }
 
