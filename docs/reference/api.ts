@@ -9,6 +9,7 @@ declare namespace Api {
     'capsules': Capsule;
     'direct-mirrors': DirectMirror;
     'jobs': Job;
+    'members': Member;
     'mirror/grants': Grant;
     'mirror/zones': MirroredZone;
     'mirrors': Mirror;
@@ -116,6 +117,7 @@ declare namespace Api {
   interface LogLevel { level?: string | null }
   interface MadeReceipt { receipt: Receipt; provingMillis: number }
   interface Market { relays: number; fares: Fare[]; price?: Price | null }
+  interface Member { onionAddress: string; name: string; state: string; sinceMillis: number; reason: string; sentence: string; version: string; grounds: string[] }
   interface Mirror { node: string; reached: boolean; quotaBytes: number; usedBytes: number; address?: string | null }
   interface MirroredZone { zoneId: string; grantId: string; version: string; state: string; expiresAtMillis: number; bytes: number; missingBytes: number; copies: number; failure?: string | null }
   interface Name { name: string; link: string }

@@ -115,6 +115,15 @@ groups:
           remedy: "Check that TCP port 40511 and UDP port 40512 are reachable and that the realm is right, or join by an invitation."
           runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshnodealone"
 
+      - alert: MeshMemberMissing
+        expr: max by (namespace, node, member) (mesh_gateway_member_since_seconds{state="missing"}) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} has lost its link with the member {{ $labels.member }}."
+          remedy: "Run mesh peers members on that node to see why. If the member is gone for good, run mesh peers retire."
+          runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshmembermissing"
+
       - alert: MeshDialsFail
         expr: |
           sum by (namespace, node) (rate(mesh_discovery_dials_failed_total[15m]))

@@ -45,6 +45,28 @@ tests:
               remedy: "Check that TCP port 40511 and UDP port 40512 are reachable and that the realm is right, or join by an invitation."
               runbook_url: docs/reference/alerts.md#meshnodealone
 
+  - name: a member that is missing, one that was stopped, and one that was retired
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_member_since_seconds{node="a", member="b", state="missing"}'
+        values: '1800000000x10'
+      - series: 'mesh_gateway_member_since_seconds{node="a", member="c", state="stopped"}'
+        values: '1800000000x10'
+      - series: 'mesh_gateway_member_since_seconds{node="a", member="d", state="retired"}'
+        values: '1800000000x10'
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: MeshMemberMissing
+        exp_alerts: []
+      - eval_time: 3m
+        alertname: MeshMemberMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a, member: b}
+            exp_annotations:
+              summary: "Node a has lost its link with the member b."
+              remedy: "Run mesh peers members on that node to see why. If the member is gone for good, run mesh peers retire."
+              runbook_url: docs/reference/alerts.md#meshmembermissing
+
   - name: dials that fail, few that fail, none at all
     interval: 1m
     input_series:

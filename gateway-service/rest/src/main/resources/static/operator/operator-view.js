@@ -10,6 +10,7 @@ import { Fees } from './fees.js';
 import { Findings } from './findings.js';
 import { Gossip } from './gossip.js';
 import { Layers } from './layers.js';
+import { Members } from './members.js';
 import { Network } from './network.js';
 import { NodeState } from './node-state.js';
 import { OperatorEvents } from './operator-events.js';
@@ -33,7 +34,7 @@ const TOPOLOGY_POLL_MILLIS = 1000;
  */
 const PARTS = new Map();
 PARTS.set('overview', status => [
-  html`<${Findings} status=${status} /><${Resources} status=${status} />`,
+  html`<${Findings} status=${status} /><${Members} /><${Resources} status=${status} />`,
   html`<${NodeState} status=${status} /><${Events} />`,
 ]);
 PARTS.set('gateway', status => [

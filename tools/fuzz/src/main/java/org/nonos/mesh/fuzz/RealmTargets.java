@@ -8,6 +8,7 @@ import java.util.Random;
 import org.nonos.mesh.gateway.realm.RealmGate;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.link.About;
 import org.nonos.mesh.protocol.realm.BeaconSeal;
 import org.nonos.mesh.protocol.realm.KeyReport;
 import org.nonos.mesh.protocol.realm.RealmKeys;
@@ -47,6 +48,7 @@ final class RealmTargets {
                         .holding(Oracle.canonical(RosterMessage::encode))
                         .seededWith(
                                 new RosterMessage.Summary(Collections.nCopies(RosterMessage.SLICES, 7L)).encode(),
-                                new RosterMessage.Reports(List.of(report, report)).encode()));
+                                new RosterMessage.Reports(List.of(report, report)).encode()),
+                Target.of("about", 64, About::decode, "About.decode").seededWith(new About(60, "0.7.0").encode()));
     }
 }

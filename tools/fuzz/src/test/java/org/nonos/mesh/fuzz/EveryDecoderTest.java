@@ -107,6 +107,7 @@ class EveryDecoderTest {
                         "SaltedIds",
                         "FirstSeen",
                         "KeyRoster",
+                        "PresenceTable",
                         "Vanguards",
                         "ProvenAddresses",
                         "FileTables",

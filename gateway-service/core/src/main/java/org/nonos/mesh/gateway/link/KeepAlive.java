@@ -13,11 +13,15 @@ public final class KeepAlive {
     /** In ping intervals. The accepting end waits two more, so that only one of the two asks. */
     private static final int RESTING_INTERVALS = 11;
 
+    /** In ping intervals: with the default limits, a watched peer that has gone is given up within 40 s. */
+    private static final int WATCHED_INTERVALS = 4;
+
     private static final long NOT_ASKED = Long.MAX_VALUE;
 
     private final long intervalMillis;
     private final long patienceMillis;
     private final long restingMillis;
+    private long silenceBeforePingMillis;
     private long usedAtMillis;
     private long pingedAtMillis;
     private long unansweredSinceMillis = NOT_ASKED;
@@ -38,6 +42,7 @@ public final class KeepAlive {
         this.intervalMillis = limits.pingIntervalMillis();
         this.patienceMillis = silenceMillis - intervalMillis;
         this.restingMillis = (RESTING_INTERVALS + (inbound ? 2 : 0)) * intervalMillis;
+        this.silenceBeforePingMillis = restingMillis;
         this.usedAtMillis = nowMillis;
         this.pingedAtMillis = nowMillis;
     }
@@ -58,11 +63,16 @@ public final class KeepAlive {
         }
         boolean busy = nowMillis - usedAtMillis < BUSY_INTERVALS * intervalMillis;
         boolean roundTripIsOld = nowMillis - pingedAtMillis >= restingMillis * (busy ? 1 : 10);
-        if (reads && !roundTripIsOld && nowMillis - heardAtMillis < (busy ? intervalMillis : restingMillis)) {
+        if (reads && !roundTripIsOld && nowMillis - heardAtMillis < (busy ? intervalMillis : silenceBeforePingMillis)) {
             return Due.NOTHING;
         }
         pingedAtMillis = nowMillis;
         unansweredSinceMillis = Math.min(unansweredSinceMillis, nowMillis);
         return Due.PING;
+    }
+
+    /** Shortens the silence that an idle link may have before a ping. */
+    public void watch() {
+        silenceBeforePingMillis = WATCHED_INTERVALS * intervalMillis;
     }
 }

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.gateway.GatewayLimits;
@@ -27,5 +28,17 @@ class KeepAliveTest {
             now += 5_000;
         }
         assertThat(now - heard).isEqualTo(1_000L * seconds);
+    }
+
+    @Test
+    void aWatchedPeerThatFallsSilentOnAnIdleLinkIsGivenUpWithinFortySeconds() {
+        KeepAlive alive = new KeepAlive(GatewayLimits.defaults(), true, 0);
+        alive.watch();
+        long heard = 200_001;
+        long now = 205_000;
+        while (alive.look(true, false, heard, now) != KeepAlive.Due.CLOSE) {
+            now += 5_000;
+        }
+        assertThat(now - heard).isBetween(35_000L, 40_000L);
     }
 }

@@ -60,6 +60,21 @@ public final class PeerApi {
         return Call.delete("peer-names/{node}", node);
     }
 
+    /** Lists the members, including those that are not linked. */
+    public static PagedList<MemberJson> members() {
+        return new PagedList<>(MemberJson.class, "members");
+    }
+
+    /** Retires a member, so that the node no longer misses it. */
+    public static Call<NoContent> retire(String node) {
+        return Call.put(NoContent.class, "members/{node}/retirement", node);
+    }
+
+    /** Takes a retirement back. */
+    public static Call<NoContent> reinstate(String node) {
+        return Call.delete("members/{node}/retirement", node);
+    }
+
     /** All pinned post-quantum keys. */
     public static Call<Page<PinJson>> pins() {
         return Call.page(PinJson.class, "pins");

@@ -85,7 +85,11 @@ public enum LinkEnd {
     /** That port's own rules forbid the connection. */
     PROXY_REFUSED,
     /** That port has tried, but has not reached the peer. */
-    UNREACHABLE_BY_PROXY;
+    UNREACHABLE_BY_PROXY,
+    /** The peer has refused the connection, because it has banned this node. */
+    BANNED_BY_PEER,
+    /** The operator has closed the link. */
+    DROPPED;
 
     private static final Map<String, LinkEnd> BY_CODE =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(LinkEnd::code, Function.identity()));

@@ -24,7 +24,9 @@ public enum LinkMessage {
     /** Proves the sender's realm keys. In a closed mesh it comes before HELLO, and again when the keys change. */
     KEY_PROOF(14),
     /** Tells which members of a closed mesh accept which keys. */
-    ROSTER(15);
+    ROSTER(15),
+    /** Carries an {@link About}. */
+    ABOUT(16);
 
     private final int wireNumber;
 

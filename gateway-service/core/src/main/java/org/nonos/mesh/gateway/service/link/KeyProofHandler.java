@@ -57,7 +57,7 @@ final class KeyProofHandler extends ChannelInboundHandlerAdapter {
                 // Later proofs count against the link's limits like any other frame.
                 context.fireChannelRead(frame);
             }
-        } else if (shared.isEmpty()) {
+        } else if (shared.isEmpty() && !(message instanceof Frame frame && LinkHandler.tellsOfBan(frame))) {
             if (message instanceof byte[] cell) {
                 node.arena().give(cell);
             }

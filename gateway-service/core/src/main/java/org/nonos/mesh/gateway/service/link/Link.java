@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.link.Carrier;
+import org.nonos.mesh.protocol.link.Goodbye;
 import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** One authenticated connection to a peer whose HELLO has been heard. Safe for all threads. */
@@ -64,6 +65,14 @@ public interface Link {
 
     /** The listener has dealt with this many cells: reading may go on. */
     void cellsTaken(int count);
+
+    /** From now on the link notices a silent peer sooner, at the price of more pings. */
+    default void watch() {}
+
+    /** Returns the reason that the peer has given, if the link has ended with its goodbye. */
+    default Goodbye goodbye() {
+        return Goodbye.OTHER;
+    }
 
     /** Says goodbye and closes. */
     void close(LinkEnd reason);

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,6 +28,7 @@ final class LinkDialer {
     private final Map<NodeId, Attempt> attempts = new ConcurrentHashMap<>();
     private final Map<NodeId, LinkEnd> failures;
     private final AtomicLong sequence;
+    private volatile Set<NodeId> members = Set.of();
     private final List<Detour.Source> detours = new CopyOnWriteArrayList<>();
 
     /** One way of coming to a link. */
@@ -107,6 +109,15 @@ final class LinkDialer {
                         }),
                         () -> proven.complete(false));
         return proven;
+    }
+
+    void expect(Set<NodeId> nodes) {
+        members = Set.copyOf(nodes);
+    }
+
+    /** Returns whether a direct connection that has reached this node by chance is worth keeping. */
+    boolean wantsLinkWith(NodeId peer) {
+        return members.contains(peer) && !table.has(peer) && mayDialDirectly(peer);
     }
 
     void useDetours(Detour.Source source) {

@@ -58,4 +58,9 @@ public final class LinkFanout implements LinkListener {
     public void roster(Link link, byte[] payload) {
         listeners.forEach(l -> l.roster(link, payload));
     }
+
+    @Override
+    public void about(Link link, byte[] payload) {
+        listeners.forEach(l -> l.about(link, payload));
+    }
 }

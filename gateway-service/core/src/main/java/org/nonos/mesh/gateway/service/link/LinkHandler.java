@@ -29,6 +29,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.Carrier;
+import org.nonos.mesh.protocol.link.Goodbye;
 import org.nonos.mesh.protocol.link.Hello;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.link.LinkMessage;
@@ -58,7 +59,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     private final LinkTable table;
     private final LinkDialer dialer;
     private final GatewayLimits limits;
-    private final Opening opening;
+    private Opening opening;
     private final TokenBucket frames;
     private final TokenBucket bytes;
     private final List<byte[]> cells = new ArrayList<>();
@@ -111,7 +112,16 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             refuse(context, LinkEnd.ofCode(proof.refusalCode()));
             return;
         }
+        if (isAnotherMember(proven)) {
+            // Members exchange their addresses under DHCP. The dial goes on, and this connection becomes the other
+            // member's link.
+            opening.failed().accept(LinkEnd.OTHER_NODE_ANSWERED);
+            opening = new Opening(false, proven, opening.dialSequence(), false, _ -> {});
+        }
         LinkEnd refusal = judge(proven);
+        if (refusal == LinkEnd.BANNED) {
+            write(context, LinkMessage.GOODBYE, Goodbye.BANNED.encode());
+        }
         if (refusal != null) {
             refuse(context, refusal);
             return;
@@ -119,6 +129,15 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         LinkTls.channelBinding(context.pipeline().get(SslHandler.class))
                 .ifPresentOrElse(
                         session -> proveKeys(context, proven, session), () -> refuse(context, LinkEnd.TLS_HANDSHAKE));
+    }
+
+    private boolean isAnotherMember(NodeId proven) {
+        return opening.expected() != null
+                && !proven.equals(opening.expected())
+                && !opening.isCheck()
+                && !opening.punched()
+                && opening.carrier().isEmpty()
+                && dialer.wantsLinkWith(proven);
     }
 
     private void proveKeys(ChannelHandlerContext context, NodeId proven, Bytes32 session) {
@@ -220,9 +239,14 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             case byte[] cell -> cell(context, cell, cell.length);
             case Frame frame
             when isShortCell(frame) -> cell(context, Arrays.copyOf(frame.payload(), Cell.CELL_BYTES), ShortCells.BYTES);
+            case Frame frame when link == null && tellsOfBan(frame) -> end(context, LinkEnd.BANNED_BY_PEER);
             case Frame frame -> frame(frame);
             default -> throw new IllegalStateException("the decoder makes nothing else");
         }
+    }
+
+    static boolean tellsOfBan(Frame frame) {
+        return is(frame, LinkMessage.GOODBYE) && Goodbye.in(frame.payload()) == Goodbye.BANNED;
     }
 
     private static boolean isShortCell(Frame frame) {
@@ -398,6 +422,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             case PONG -> standing.pong(new ByteReader(frame.payload()).i64());
             case GOODBYE -> {
                 closeReason = LinkEnd.PEER_SAID_GOODBYE;
+                standing.peerSaid(Goodbye.in(frame.payload()));
                 standing.channelClose();
             }
             case CLOCK_ASK -> standing.tellTime();
@@ -414,6 +439,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
                 // In a closed mesh, KeyProofHandler has checked it.
             }
             case ROSTER -> node.listener().roster(standing, frame.payload());
+            case ABOUT -> node.listener().about(standing, frame.payload());
             case HELLO, IDENTITY -> node.refused("second-hello");
         }
     }

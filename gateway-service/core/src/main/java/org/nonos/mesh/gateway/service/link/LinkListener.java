@@ -33,4 +33,7 @@ public interface LinkListener {
 
     /** Takes the payload of a frame about the keys of a closed mesh's members. */
     default void roster(Link link, byte[] payload) {}
+
+    /** Takes the payload of a frame in which the peer describes itself. */
+    default void about(Link link, byte[] payload) {}
 }

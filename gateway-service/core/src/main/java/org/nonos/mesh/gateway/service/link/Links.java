@@ -299,4 +299,9 @@ public final class Links implements AutoCloseable {
         acceptor.close();
         sockets.close();
     }
+
+    /** Names the members. A dial that reaches one of them in the place of another node keeps that connection. */
+    public void expect(Set<NodeId> members) {
+        dialer.expect(members);
+    }
 }

@@ -21,12 +21,14 @@ import org.nonos.mesh.gateway.link.ClockVote;
 import org.nonos.mesh.gateway.link.KeepAlive;
 import org.nonos.mesh.gateway.link.LinkClaim;
 import org.nonos.mesh.gateway.link.RateProbe;
+import org.nonos.mesh.gateway.link.RoundTrip;
 import org.nonos.mesh.gateway.link.ShortCells;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.Carrier;
+import org.nonos.mesh.protocol.link.Goodbye;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.link.LinkMessage;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -83,7 +85,8 @@ final class NettyLink implements Link {
     private final AtomicBoolean awaitsRoom = new AtomicBoolean();
     private volatile boolean up = true;
     private volatile @Nullable LinkEnd reason;
-    private volatile int rttMicros;
+    private volatile Goodbye goodbye = Goodbye.OTHER;
+    private final RoundTrip roundTrip = new RoundTrip();
     private volatile boolean used;
     private volatile boolean capped;
     private volatile boolean shortQueue;
@@ -437,7 +440,7 @@ final class NettyLink implements Link {
         }
         measure(now);
         askTime();
-        if (due == KeepAlive.Due.PING) {
+        if (due == KeepAlive.Due.PING || (roundTrip.wantsSample() && pingSentNanos == 0)) {
             ping();
         }
         channel.eventLoop().schedule(() -> tick(heardAtMillis), limits.pingIntervalMillis(), TimeUnit.MILLISECONDS);
@@ -465,9 +468,7 @@ final class NettyLink implements Link {
 
     void pong(long nonce) {
         if (nonce == pingNonce && pingSentNanos != 0) {
-            long micros = Math.max(1, (System.nanoTime() - pingSentNanos) / 1000);
-            int sample = (int) Math.min(Integer.MAX_VALUE, micros);
-            rttMicros = rttMicros == 0 ? sample : (int) ((7L * rttMicros + sample) / 8);
+            roundTrip.measured((System.nanoTime() - pingSentNanos) / 1000);
             pingSentNanos = 0;
         }
     }
@@ -486,6 +487,20 @@ final class NettyLink implements Link {
         up = false;
     }
 
+    @Override
+    public void watch() {
+        channel.eventLoop().execute(keepAlive::watch);
+    }
+
+    @Override
+    public Goodbye goodbye() {
+        return goodbye;
+    }
+
+    void peerSaid(Goodbye why) {
+        goodbye = why;
+    }
+
     void channelClose() {
         channel.close();
     }
@@ -493,8 +508,9 @@ final class NettyLink implements Link {
     @Override
     public void close(LinkEnd why) {
         noteReason(why);
-        Frame goodbye = new Frame(Layer.GATEWAY, LinkMessage.GOODBYE.wireNumber(), new byte[0]);
-        ByteBuf bytes = FrameBytes.of(channel.alloc(), goodbye);
+        Frame last = new Frame(
+                Layer.GATEWAY, LinkMessage.GOODBYE.wireNumber(), Goodbye.of(why).encode());
+        ByteBuf bytes = FrameBytes.of(channel.alloc(), last);
         channel.writeAndFlush(bytes).addListener(done -> {
             // The traffic limit ends busy links. Closing a socket with unread data would reset it and lose the goodbye,
             // so the peer closes.
@@ -543,7 +559,7 @@ final class NettyLink implements Link {
         return carrier.isPresent()
                 ? new LinkFigures(0, bytesIn.get(), bytesOut.get(), 0, 0, 0)
                 : new LinkFigures(
-                        rttMicros,
+                        roundTrip.micros(),
                         bytesIn.get(),
                         bytesOut.get(),
                         bestBytesPerSecond,

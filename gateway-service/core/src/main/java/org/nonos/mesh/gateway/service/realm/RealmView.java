@@ -24,7 +24,7 @@ public record RealmView(List<String> keys, List<Member> members, boolean complet
     }
 
     /** Returns the members that share a key with this node. */
-    List<Member> admitted() {
+    public List<Member> admitted() {
         return members.stream()
                 .filter(it -> it.state(keys) != Member.State.EXCLUDED)
                 .toList();

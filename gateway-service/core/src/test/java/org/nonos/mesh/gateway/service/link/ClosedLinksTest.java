@@ -1,10 +1,12 @@
 package org.nonos.mesh.gateway.service.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -234,5 +236,30 @@ class ClosedLinksTest {
         assertThat(bob.log).noneMatch(line -> line.startsWith("up"));
         assertThat(bobs.pins().all()).isEmpty();
         assertThat(bob.links.admission().penaltyOf(aliceId)).isZero();
+    }
+
+    @Test
+    void aBannedMemberIsToldOfTheBanAndNotOfAKey() {
+        bob.links.admission().bannedByOperator(Set.of(aliceId));
+        try (TestNode alice = alice(1)) {
+            assertThat(failureOfDial(alice, bob)).isEqualTo(LinkEnd.BANNED_BY_PEER);
+        }
+    }
+
+    @Test
+    void aDialKeepsAnotherMemberThatAnswersButNoOtherNode() {
+        NodeId carol = TestIdentities.key(3).nodeId();
+        try (TestNode alice = alice(1)) {
+            alice.links.dial(carol, List.of(bob.endpoint()));
+            await().until(() -> alice.links.lastFailure(carol).equals(Optional.of(LinkEnd.OTHER_NODE_ANSWERED)));
+            assertThat(alice.links.all()).isEmpty();
+
+            alice.links.expect(Set.of(bob.id()));
+            alice.links.dial(carol, List.of(bob.endpoint()));
+            await().until(() -> alice.links.find(bob.id()).isPresent()
+                    && bob.links.find(aliceId).isPresent()
+                    && !alice.links.isDialling(carol));
+            assertFramesCross(alice);
+        }
     }
 }

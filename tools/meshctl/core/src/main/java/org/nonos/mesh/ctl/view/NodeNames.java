@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.peer.MemberJson;
 import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.admin.peer.PeerNameJson;
@@ -82,6 +83,7 @@ public final class NodeNames {
         try {
             client.list(PeerApi.list()).map(PeerJson::onionAddress).forEach(known::add);
             known.add(client.send(NodeApi.status()).onionAddress());
+            client.list(PeerApi.members()).map(MemberJson::onionAddress).forEach(known::add);
         } catch (NodeRefusal e) {
             // The command's own request then reports the refusal.
         }

@@ -1,11 +1,13 @@
 package org.nonos.mesh.ctl.command.network;
 
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.peer.BanJson;
+import org.nonos.mesh.admin.peer.MemberJson;
 import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.admin.trust.TrustJson;
@@ -20,6 +22,7 @@ import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Lists the nodes that this node knows. */
@@ -44,8 +47,27 @@ public final class PeersCommand implements Callable<Integer> {
                     peers,
                     it -> row(it, names, banned.contains(it.onionAddress())),
                     "no other node is known yet; start one in the same network, or run mesh join INVITATION");
+            if (!listing.json) {
+                mentionAbsent(client, names);
+            }
         }
         return ExitCode.OK;
+    }
+
+    /** The table forgets a node some minutes after it has gone. The note goes to the error stream, so that scripts read only the table. */
+    private static void mentionAbsent(NodeClient client, NodeNames names) {
+        try {
+            client.list(PeerApi.members())
+                    .filter(it -> Set.of("missing", "stopped").contains(it.state()))
+                    .forEach(it -> System.err.println("member " + names.of(it.onionAddress()) + " has been "
+                            + it.state() + " since " + since(it) + ". " + it.sentence()));
+        } catch (NodeRefusal e) {
+            // A node that refuses to list its members can still list its peers.
+        }
+    }
+
+    private static String since(MemberJson member) {
+        return Instant.ofEpochSecond(member.sinceMillis() / 1_000).toString();
     }
 
     /** A node that refuses to list its bans can still list its peers. */
@@ -89,6 +111,44 @@ public final class PeersCommand implements Callable<Integer> {
             JoinOutcome.await(client, address, "there is no link with that node.");
         }
         return ExitCode.OK;
+    }
+
+    @Command(
+            name = "members",
+            mixinStandardHelpOptions = true,
+            description = "Lists the members, and says for each whether it is linked, since when and why.")
+    int members(@Mixin NodeOptions node) {
+        try (NodeClient client = node.connect()) {
+            NodeNames names = new NodeNames(client);
+            node.showAll(
+                    System.out,
+                    client,
+                    PeerApi.members(),
+                    new Table("NODE", "STATE", "SINCE", "VERSION", "WHY"),
+                    it -> new String[] {
+                        names.of(it.onionAddress()),
+                        it.state(),
+                        since(it),
+                        it.version().isEmpty() ? "-" : it.version(),
+                        it.sentence()
+                    },
+                    "this node has no members; a node becomes one in a closed mesh, by mesh peers name, or by mesh join");
+        }
+        return ExitCode.OK;
+    }
+
+    @Command(
+            name = "retire",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Retires a member, so that this node no longer reports it as missing. Its next link ends the retirement.")
+    int retire(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "NODE", description = NODE) String other,
+            @Option(names = "--undo", description = "Expect the member again.") boolean undo) {
+        return undo
+                ? node.changeNode("expected again", other, PeerApi::reinstate)
+                : node.changeNode("retired", other, PeerApi::retire);
     }
 
     @Command(

@@ -13,6 +13,7 @@ import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.NodeNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -30,7 +31,10 @@ public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "NODE", description = "The address of another node.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "NODE",
+            description = "Another node's onion address, or what mesh peers shows for it.")
     String peer = "";
 
     @Override
@@ -44,7 +48,7 @@ public final class DoctorCommand implements Callable<Integer> {
             } else {
                 node.show(
                         System.out,
-                        client.exchange(PeerApi.link(peer.strip())),
+                        client.exchange(PeerApi.link(new NodeNames(client).address(peer))),
                         link -> print("link", link.sentence(), link.remedy()));
             }
         }

@@ -14,7 +14,7 @@ import org.nonos.mesh.protocol.wire.Hashes;
  * a secret of the node, so it lasts across restarts and confirms no guess.
  */
 record MetricPseudonyms(Supplier<byte[]> secret) implements MeterFilter {
-    private static final Set<String> NAMING_TAGS = Set.of("follow", "label", "site");
+    private static final Set<String> NAMING_TAGS = Set.of("follow", "label", "site", "member");
     private static final int DIGITS = 12;
 
     @Override
@@ -30,6 +30,6 @@ record MetricPseudonyms(Supplier<byte[]> secret) implements MeterFilter {
         }
         String hash = Hashes.domain("metric-name", secret.get(), tag.getValue().getBytes(UTF_8))
                 .hex();
-        return Tag.of(tag.getKey(), "label-" + hash.substring(0, DIGITS));
+        return Tag.of(tag.getKey(), (tag.getKey().equals("member") ? "member-" : "label-") + hash.substring(0, DIGITS));
     }
 }

@@ -1,9 +1,13 @@
 package org.nonos.mesh.gateway.service.web.doctor;
 
+import java.time.Instant;
+import java.util.Optional;
 import org.nonos.mesh.admin.peer.LinkJson;
+import org.nonos.mesh.gateway.member.MemberRow;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.member.MemberService;
 import org.nonos.mesh.gateway.service.realm.RealmFindings;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.kit.health.Finding;
@@ -16,8 +20,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 final class ShowLink {
 
     private final Links links;
+    private final MemberService members;
 
-    ShowLink(Links links) {
+    ShowLink(Links links, MemberService members) {
+        this.members = members;
         this.links = links;
     }
 
@@ -26,6 +32,7 @@ final class ShowLink {
         NodeId peer = Params.node(node);
         return links.find(peer)
                 .map(ShowLink::linked)
+                .or(() -> members.find(peer).flatMap(member -> absence(member.row())))
                 .orElseGet(() -> links.isDialling(peer)
                         ? new LinkJson("dialling", "This node is connecting to it.", "", "")
                         : links.lastFailure(peer)
@@ -36,6 +43,27 @@ final class ShowLink {
                                                 + " reaches all other nodes through relays.",
                                         "",
                                         "")));
+    }
+
+    /** What the member's last link has shown explains more than a dial that finds nobody. A dial that has had an answer says more. */
+    private Optional<LinkJson> absence(MemberRow member) {
+        Optional<LinkEnd> failure = links.lastFailure(member.node());
+        if (failure.filter(it -> it != LinkEnd.UNREACHABLE).isPresent()) {
+            return Optional.empty();
+        }
+        String remedy = switch (member.presence()) {
+            case STOPPED -> "Start it again, or run mesh peers retire if it is gone for good.";
+            case MISSING ->
+                "Check that it is running, and the network between the two nodes. This node dials it every few seconds.";
+            case LINKED, UNLINKED, BANNED, RETIRED -> "";
+        };
+        return Optional.of(new LinkJson(
+                        links.isDialling(member.node()) ? "dialling" : failure.isPresent() ? "failed" : "none",
+                        "It has been " + member.presence().id() + " since "
+                                + Instant.ofEpochSecond(member.sinceMillis() / 1_000) + ". " + member.explanation(),
+                        remedy,
+                        failure.map(LinkEnd::code).orElse("")))
+                .filter(_ -> !remedy.isEmpty());
     }
 
     private static LinkJson linked(Link link) {
@@ -105,6 +133,10 @@ final class ShowLink {
                 Finding mismatch = RealmFindings.mismatch(reason);
                 yield failed(mismatch.sentence(), mismatch.remedy());
             }
+            case BANNED_BY_PEER ->
+                failed(
+                        "It has banned this node.",
+                        "Ask its operator to run mesh peers unban. A ban for breaking the protocol ends by itself.");
             case OTHER_REALM -> failed("It is in another realm.", "Give both nodes the same mesh.realm.");
             case BANNED ->
                 failed(

@@ -25,6 +25,6 @@ final class DropPeer {
     void drop(@PathVariable String node) {
         links.find(Params.node(node))
                 .orElseThrow(() -> CallFailure.notFound(ErrorCodes.NOT_FOUND, "There is no link with that node."))
-                .close(LinkEnd.SHUTTING_DOWN);
+                .close(LinkEnd.DROPPED);
     }
 }

@@ -1,0 +1,16 @@
+package org.nonos.mesh.gateway.member;
+
+import java.util.Locale;
+
+/** Says why a node is on the list of members. */
+public enum Ground {
+    CLOSED_MESH,
+    NAMED,
+    /** This node has accepted its invitation. */
+    INVITATION,
+    BAN;
+
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,21 @@
+package org.nonos.mesh.gateway.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class RoundTripTest {
+    @Test
+    void aSlowStartIsForgottenAndALastingDelayShowsWithinTwoPings() {
+        RoundTrip trip = new RoundTrip();
+        for (long sample : new long[] {700_000, 1_500, 90_000}) {
+            assertThat(trip.wantsSample()).isTrue();
+            trip.measured(sample);
+        }
+        assertThat(trip.wantsSample()).isFalse();
+        assertThat(trip.micros()).isEqualTo(1_500);
+        trip.measured(400_000);
+        trip.measured(400_000);
+        assertThat(trip.micros()).isBetween(300_000, 400_000);
+    }
+}

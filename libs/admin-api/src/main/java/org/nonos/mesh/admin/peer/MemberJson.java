@@ -1,0 +1,22 @@
+package org.nonos.mesh.admin.peer;
+
+import java.util.List;
+
+/**
+ * Shows a node that the operator expects to be there, or has banned.
+ *
+ * @param name is empty unless the operator has given one
+ * @param state is linked, unlinked, missing, stopped, banned or retired
+ * @param reason is the code of the last link's end, or empty
+ * @param version is empty until the member has told it
+ * @param grounds are any of closed-mesh, named, invitation and ban
+ */
+public record MemberJson(
+        String onionAddress,
+        String name,
+        String state,
+        long sinceMillis,
+        String reason,
+        String sentence,
+        String version,
+        List<String> grounds) {}

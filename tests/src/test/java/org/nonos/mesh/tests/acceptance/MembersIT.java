@@ -1,0 +1,100 @@
+package org.nonos.mesh.tests.acceptance;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.NoSuchElementException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.peer.MemberJson;
+import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.protocol.realm.RealmKeys;
+
+/** An operator sees who is missing and why. The nodes hear no beacons, so only what they remember links them again. */
+class MembersIT {
+
+    @TempDir
+    Path work;
+
+    @Test
+    void eachAbsenceIsNamedWithItsCause() throws IOException {
+        Path key = Files.writeString(work.resolve("key"), RealmKeys.generate(new SecureRandom()));
+        try (TestMesh mesh = TestMesh.of(2)
+                .settings("--mesh.realm-key-file=" + key, "--mesh.gateway.beacon-enabled=false")
+                .start()) {
+            TestNode alice = mesh.node(1);
+            TestNode bob = mesh.node(2);
+            String alices = TestMesh.address(alice);
+            String bobs = TestMesh.address(bob);
+            alice.mesh("peers", "add", bobs, "127.0.0.1:" + mesh.linkPorts().get(1))
+                    .done();
+            awaitState(alice, "linked");
+            awaitState(bob, "linked");
+            await().atMost(TestMesh.LIMIT)
+                    .until(() -> member(alice)
+                            .version()
+                            .equals(bob.client().send(NodeApi.status()).version()));
+            assertThat(member(alice).grounds()).containsExactly("closed-mesh");
+            alice.mesh("peers", "name", bobs, "bob").done();
+
+            bob.mesh("peers", "ban", alices).done();
+            awaitState(bob, "banned");
+            awaitFinding(alice, "1 member is missing: bob.");
+            assertThat(alice.mesh("peers").err()).contains("member bob has been missing", "It has banned this node.");
+            await().atMost(TestMesh.LIMIT)
+                    .until(() -> alice.mesh("doctor", "bob").done().contains("It has banned this node."));
+            assertThat(metrics(alice))
+                    .containsPattern("member_since_seconds\\{.*member=\"member-.*state=\"missing\"")
+                    .doesNotContain("\"bob\"", "state=\"linked\"");
+            bob.mesh("peers", "unban", alices).done();
+            awaitState(alice, "linked");
+
+            bob.stop();
+            awaitState(alice, "stopped");
+            alice.restart();
+            awaitState(alice, "stopped");
+            await().atMost(TestMesh.LIMIT)
+                    .until(() -> alice.mesh("doctor", "bob").done().contains("It has said goodbye"));
+            alice.mesh("peers", "retire", "bob").done();
+            assertThat(alice.mesh("peers", "members").done()).containsPattern("bob +retired");
+            assertThat(alice.mesh("peers", "retire", alices).refused()).contains("no member");
+
+            bob.restart("--mesh.cycle-seconds=30");
+            awaitState(alice, "linked");
+            awaitFinding(alice, "whose cycle has another length: bob.");
+        }
+    }
+
+    private static MemberJson member(TestNode node) {
+        return node.client().list(PeerApi.members()).findFirst().orElseThrow();
+    }
+
+    private static void awaitState(TestNode node, String state) {
+        await().atMost(TestMesh.LIMIT)
+                .ignoreException(NoSuchElementException.class)
+                .until(() -> member(node).state(), state::equals);
+    }
+
+    private static void awaitFinding(TestNode node, String words) {
+        await().atMost(TestMesh.LIMIT)
+                .until(() -> node.client().send(NodeApi.status()).layers().stream()
+                        .flatMap(layer -> layer.findings().stream())
+                        .anyMatch(it -> it.sentence().contains(words)));
+    }
+
+    private static String metrics(TestNode node) throws IOException {
+        URI admin = URI.create(
+                Files.readString(node.folder().resolve("gateway/admin-url")).strip());
+        try (InputStream in = admin.resolve("/actuator/prometheus").toURL().openStream()) {
+            return new String(in.readAllBytes(), UTF_8);
+        }
+    }
+}
