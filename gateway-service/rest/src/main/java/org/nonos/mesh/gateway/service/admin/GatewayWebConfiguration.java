@@ -32,6 +32,7 @@ import org.nonos.mesh.gateway.service.web.PublishTokens;
 import org.nonos.mesh.gateway.service.web.ThisNode;
 import org.nonos.mesh.gateway.service.web.TraceFilter;
 import org.nonos.mesh.gateway.service.web.capsule.UploadRoom;
+import org.nonos.mesh.gateway.service.web.health.CriticalFindingLog;
 import org.nonos.mesh.gateway.service.web.health.HealthController;
 import org.nonos.mesh.gateway.service.web.health.HealthMetrics;
 import org.nonos.mesh.gateway.service.web.health.HealthService;
@@ -178,6 +179,11 @@ public class GatewayWebConfiguration {
     @Bean
     HealthController gatewayHealthController(HealthService health) {
         return new HealthController(health);
+    }
+
+    @Bean
+    CriticalFindingLog gatewayCriticalFindingLog(HealthService health) {
+        return new CriticalFindingLog(health.recent());
     }
 
     @Bean
