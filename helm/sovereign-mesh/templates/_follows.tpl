@@ -121,7 +121,7 @@
 {{- end -}}
 {{- end -}}
 
-{{/* The operator and the peers must reach a pod that waits for its first version, or that version could never arrive. */}}
+{{/* A pod that waits for its first version still serves its web links. */}}
 {{- define "mesh.reachableWhileWaiting" -}}
 {{- if include "mesh.awaited" . }}
   publishNotReadyAddresses: true

@@ -11,7 +11,7 @@ metadata:
   labels:
     {{- include "mesh.labels" . | nindent 4 }}
 spec:
-  {{- include "mesh.reachableWhileWaiting" $ }}
+  publishNotReadyAddresses: true  # One failed layer makes the whole pod unready.
   selector:
     {{- include "mesh.selectorLabels" . | nindent 4 }}
     statefulset.kubernetes.io/pod-name: {{ include "mesh.fullname" . }}-0

@@ -38,7 +38,7 @@ metadata:
   {{- end }}
 spec:
   type: {{ .Values.service.type }}
-  {{- include "mesh.reachableWhileWaiting" $ }}
+  publishNotReadyAddresses: true  # One failed layer makes the whole pod unready.
   selector:
     {{- include "mesh.selectorLabels" . | nindent 4 }}
     statefulset.kubernetes.io/pod-name: {{ include "mesh.fullname" . }}-0
@@ -92,7 +92,7 @@ metadata:
 spec:
   type: {{ $root.Values.externalLinks.type }}
   externalTrafficPolicy: Local
-  {{- include "mesh.reachableWhileWaiting" $ }}
+  publishNotReadyAddresses: true  # One failed layer makes the whole pod unready.
   selector:
     {{- include "mesh.selectorLabels" $root | nindent 4 }}
     statefulset.kubernetes.io/pod-name: {{ include "mesh.fullname" $root }}-{{ $ordinal }}

@@ -125,6 +125,12 @@ class ChartRenderingTest {
                 .orElseThrow();
         assertThat(at(peers, "spec", "clusterIP")).isEqualTo("None");
         assertThat(at(peers, "spec", "publishNotReadyAddresses")).isEqualTo(true);
+        assertThat(ofKind(MeshChart.render(MeshChart.values("defaults")), "Service"))
+                .as("the admin API answers while a layer is down")
+                .filteredOn(service -> at(service, "metadata", "name").equals(MeshChart.FULL_NAME))
+                .singleElement()
+                .matches(service ->
+                        at(service, "spec", "publishNotReadyAddresses").equals(true));
         assertThat(at(peers, "spec", "ports", 1, "port")).isEqualTo(40512);
         assertThat(at(peers, "spec", "ports", 1, "protocol")).isEqualTo("UDP");
     }
