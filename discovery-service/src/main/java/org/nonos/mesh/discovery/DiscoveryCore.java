@@ -122,6 +122,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
             case DiscoveryInput.Verified it -> table.verified(it.nodes());
             case DiscoveryInput.Scored it -> self.scored(it.score());
             case DiscoveryInput.Priced it -> self.priced(it.lowestFare());
+            case DiscoveryInput.LayersFailed it -> self.withdrawOffersOf(it.failed());
             case DiscoveryInput.SavingTraffic it -> self.saveTraffic(it.saving());
             case DiscoveryInput.OpenMirror it -> self.openMirror(it.open());
             case DiscoveryInput.AskStatus it -> out.add(new DiscoveryEffect.StatusAnswer(it.ask(), status(now)));

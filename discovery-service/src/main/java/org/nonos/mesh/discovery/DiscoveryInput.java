@@ -1,6 +1,7 @@
 package org.nonos.mesh.discovery;
 
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.FromAfar;
@@ -10,6 +11,7 @@ import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.topology.VerifiedNodes;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -89,6 +91,9 @@ public sealed interface DiscoveryInput {
 
     /** Says whether the node is near its monthly traffic limit, so that its record must offer nothing to strangers. */
     record SavingTraffic(boolean saving) implements DiscoveryInput {}
+
+    /** Gives all layers of this node that are away, so that the node offers nothing that needs them. */
+    record LayersFailed(Set<Layer> failed) implements DiscoveryInput {}
 
     /** Asks for an invitation's text. A refusal's detail is a sentence for the operator, here and below. */
     record Invite(Ask<Decoded<String>> ask) implements OfChannel {}

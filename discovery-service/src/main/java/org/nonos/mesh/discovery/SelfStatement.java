@@ -22,6 +22,7 @@ import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.fee.Fares;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.topology.ZoneRoles;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -66,6 +67,7 @@ final class SelfStatement {
     private int lowestFare;
     private boolean openMirror;
     private boolean savingTraffic;
+    private long withdrawnBits;
     private boolean inTheWorks;
     private long lastSequence;
     private long reservedTo;
@@ -148,12 +150,21 @@ final class SelfStatement {
         savingTraffic = saving;
     }
 
+    /** Without routing, no circuit passes this node. {@link Capability#STORE} stays, because the state layer would take its loss for a lasting choice. */
+    void withdrawOffersOf(Set<Layer> failed) {
+        long bits =
+                failed.contains(Layer.ROUTING) ? Capability.bits(Set.of(Capability.RELAY, Capability.OPEN_MIRROR)) : 0;
+        stale |= bits != withdrawnBits;
+        withdrawnBits = bits;
+    }
+
     /** A node that saves traffic stays a zone directory, because that role costs little and moving its heads would cost more. */
     private long capabilities() {
         long all = settings.capabilities()
                 | Capability.bits(Set.of(Capability.DIALS, Capability.UNDATED_HANDSHAKES))
                 | new ZoneRoles(Capability.STORE.in(settings.capabilities()), openMirror).capabilityBits()
                 | Fares.capabilityBits(lowestFare);
+        all &= ~withdrawnBits;
         return savingTraffic
                 ? all & ~Capability.bits(Set.of(Capability.RELAY, Capability.STORE, Capability.OPEN_MIRROR))
                 : all;

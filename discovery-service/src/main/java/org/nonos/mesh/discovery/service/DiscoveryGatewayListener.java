@@ -1,5 +1,6 @@
 package org.nonos.mesh.discovery.service;
 
+import java.util.Set;
 import java.util.function.Consumer;
 import org.nonos.mesh.discovery.DiscoveryInput;
 import org.nonos.mesh.kit.gateway.GatewayListener;
@@ -9,6 +10,7 @@ import org.nonos.mesh.local.gateway.LinkQuality;
 import org.nonos.mesh.local.gateway.LinkUp;
 import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** Hands what the gateway says to the core. */
@@ -83,5 +85,10 @@ final class DiscoveryGatewayListener implements GatewayListener {
     @Override
     public void onSavingTraffic(boolean saving) {
         core.accept(new DiscoveryInput.SavingTraffic(saving));
+    }
+
+    @Override
+    public void onFailedLayers(Set<Layer> failed) {
+        core.accept(new DiscoveryInput.LayersFailed(failed));
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -255,6 +256,10 @@ public final class GatewayAttachment implements SmartLifecycle {
             case BANS ->
                 listener.onBans(message.getBans().getNodeIdsList().stream()
                         .map(GatewayAttachment::node)
+                        .collect(Collectors.toUnmodifiableSet()));
+            case FAILED_LAYERS ->
+                listener.onFailedLayers(Arrays.stream(Layer.values())
+                        .filter(it -> message.getFailedLayers().getLayersList().contains(it.id()))
                         .collect(Collectors.toUnmodifiableSet()));
             case SAVING_TRAFFIC -> listener.onSavingTraffic(message.getSavingTraffic());
             case FARES -> listener.onFares(FeeViews.count(message.getFares()));

@@ -8,6 +8,7 @@ import org.nonos.mesh.local.gateway.LinkUp;
 import org.nonos.mesh.protocol.fee.FareCount;
 import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** What the gateway tells an attached layer. Calls come one at a time; they should only hand over to the layer's core. */
@@ -49,4 +50,7 @@ public interface GatewayListener {
 
     /** Gives all nodes that the operator has banned. It is called just before {@link #onAttached}, and after every change. */
     default void onBans(Set<NodeId> banned) {}
+
+    /** Gives the layers that have lost the gateway and not come back. Only discovery is told. */
+    default void onFailedLayers(Set<Layer> failed) {}
 }

@@ -181,7 +181,7 @@ public final class AttachmentHandler implements StreamObserver<LayerUp> {
         LayerSubscription<LayerDown> line = attachment;
         Layer from = layer;
         if (line != null && from != null) {
-            parts.attachments().detach(from, line);
+            parts.attachments().detach(from, line, parts.links());
         }
     }
 }

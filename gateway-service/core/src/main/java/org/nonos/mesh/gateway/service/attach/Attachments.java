@@ -3,10 +3,14 @@ package org.nonos.mesh.gateway.service.attach;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
@@ -19,6 +23,7 @@ import org.nonos.mesh.local.gateway.BannedNodes;
 import org.nonos.mesh.local.gateway.CircuitFrame;
 import org.nonos.mesh.local.gateway.DatagramIn;
 import org.nonos.mesh.local.gateway.DialFailed;
+import org.nonos.mesh.local.gateway.FailedLayers;
 import org.nonos.mesh.local.gateway.FrameIn;
 import org.nonos.mesh.local.gateway.LayerDown;
 import org.nonos.mesh.local.gateway.LayerUp;
@@ -33,6 +38,13 @@ import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** The attached layers, at most one line each: a new one takes the place of the old. */
 public final class Attachments implements LinkListener {
+
+    /** A layer that reconnects at once, or a node that is stopping, should not sign a new record. */
+    private static final Executor AFTER_GRACE =
+            CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, Thread::startVirtualThread);
+
+    /** The lock of the links guards this set. */
+    private final Set<Layer> failed = EnumSet.noneOf(Layer.class);
 
     private final Map<Layer, LayerSubscription<LayerDown>> attached = new ConcurrentHashMap<>();
     private final Consumer<String> refusals;
@@ -64,6 +76,9 @@ public final class Attachments implements LinkListener {
             standing.forEach(link -> attachment.must(up(link)));
             LayerSubscription<LayerDown> old = attached.put(layer, attachment);
             Optional.ofNullable(stance).ifPresent(attachment::must);
+            if (failed.remove(layer) || layer == Layer.DISCOVERY) {
+                tellFailed();
+            }
             if (layer == Layer.TRUST) {
                 stopFares();
             }
@@ -73,11 +88,27 @@ public final class Attachments implements LinkListener {
         });
     }
 
-    void detach(Layer layer, LayerSubscription<LayerDown> attachment) {
-        if (attached.remove(layer, attachment) && layer == Layer.TRUST) {
-            stopFares();
+    void detach(Layer layer, LayerSubscription<LayerDown> attachment, Links links) {
+        if (attached.remove(layer, attachment)) {
+            if (layer == Layer.TRUST) {
+                stopFares();
+            }
+            AFTER_GRACE.execute(() -> links.snapshot(_ -> {
+                if (!isAttached(layer) && failed.add(layer)) {
+                    tellFailed();
+                }
+            }));
         }
         attachment.gone();
+    }
+
+    /** Discovery then withdraws the offers that need these layers. */
+    private void tellFailed() {
+        Optional.ofNullable(attached.get(Layer.DISCOVERY))
+                .ifPresent(discovery -> discovery.must(LayerDown.newBuilder()
+                        .setFailedLayers(FailedLayers.newBuilder()
+                                .addAllLayers(failed.stream().map(Layer::id).toList()))
+                        .build()));
     }
 
     /** Nobody keeps the accounts until trust has told its stance again. */
