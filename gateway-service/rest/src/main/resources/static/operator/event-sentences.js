@@ -35,6 +35,7 @@ const REASONS = {
   'idle-timeout': 'the peer fell silent',
   'slow-peer': 'the peer was too slow',
   'shutting-down': 'the node is shutting down',
+  dropped: 'the operator closed it',
   'duplicate-link': 'the two nodes have another one',
   'link-closed': 'its first connection ended',
   'destroyed-link-closed': 'a relay lost its connection',

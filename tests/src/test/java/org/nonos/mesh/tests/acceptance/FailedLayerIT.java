@@ -1,18 +1,18 @@
 package org.nonos.mesh.tests.acceptance;
 
-import java.util.List;
-import java.util.ArrayList;
-import org.nonos.mesh.local.discovery.NodeRecordView;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.kit.gateway.GatewayAttachment;
 import org.nonos.mesh.kit.gateway.GatewayListener;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
+import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.local.discovery.RecordsRequest;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
@@ -63,9 +63,12 @@ class FailedLayerIT {
     private static boolean relays(TestNode observer, TestNode subject) {
         NodeId id = NodeId.parse(TestMesh.address(subject)).asOptional().orElseThrow();
         List<NodeRecordView> views = new ArrayList<>();
-DiscoveryGrpc.newBlockingStub(channelsOf(observer).to(Layer.DISCOVERY))
-                .records(RecordsRequest.newBuilder().addNodeIds(ByteString.copyFrom(id.toArray())).build()).forEachRemaining(page -> views.addAll(page.getRecordsList()));
-return views.stream()
+        DiscoveryGrpc.newBlockingStub(channelsOf(observer).to(Layer.DISCOVERY))
+                .records(RecordsRequest.newBuilder()
+                        .addNodeIds(ByteString.copyFrom(id.toArray()))
+                        .build())
+                .forEachRemaining(page -> views.addAll(page.getRecordsList()));
+        return views.stream()
                 .flatMap(view -> NodeRecord.peek(view.getSignedRecord().toByteArray()).asOptional().stream())
                 .map(record -> record.claim().facts())
                 .anyMatch(facts -> facts.nodeId().equals(id) && Capability.RELAY.in(facts.capabilities()));

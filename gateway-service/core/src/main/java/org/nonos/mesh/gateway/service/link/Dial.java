@@ -30,6 +30,7 @@ final class Dial implements LinkDialer.Attempt {
     private final NodeId peer;
     private final LinkDialer dialer;
     private final EventLoop loop;
+    private final boolean redial;
     private final Deque<Target> untried = new ArrayDeque<>();
     private final Map<Target, ChannelFuture> connecting = new LinkedHashMap<>();
     private final Set<Target> greeting = new HashSet<>();
@@ -39,7 +40,8 @@ final class Dial implements LinkDialer.Attempt {
     private boolean cancelled;
     private int begun;
 
-    Dial(NodeId peer, LinkDialer dialer, EventLoop loop) {
+    Dial(NodeId peer, LinkDialer dialer, EventLoop loop, boolean redial) {
+        this.redial = redial;
         this.peer = peer;
         this.dialer = dialer;
         this.loop = loop;
@@ -52,6 +54,10 @@ final class Dial implements LinkDialer.Attempt {
                     address -> untried.add(new Target(address, Endpoint.isPublic(Endpoints.format(address)))));
             next();
         });
+    }
+
+    boolean isRedial() {
+        return redial;
     }
 
     private void next() {

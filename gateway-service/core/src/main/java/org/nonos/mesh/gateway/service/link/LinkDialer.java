@@ -48,7 +48,18 @@ final class LinkDialer {
 
     /** @param named targets whose host names may be looked up in any case */
     void dial(NodeId peer, Collection<String> targets, Collection<String> named) {
-        Dial dial = new Dial(peer, this, sockets.executor());
+        if (attempts.get(peer) instanceof Dial running && running.isRedial() && attempts.remove(peer, running)) {
+            running.cancel();
+        }
+        begin(new Dial(peer, this, sockets.executor(), false), peer, targets, named);
+    }
+
+    /** Any other dial takes the place of this one, because its addresses may be newer. */
+    void redial(NodeId peer, Collection<String> targets) {
+        begin(new Dial(peer, this, sockets.executor(), true), peer, targets, List.of());
+    }
+
+    private void begin(Dial dial, NodeId peer, Collection<String> targets, Collection<String> named) {
         if (!mayBegin(peer) || attempts.putIfAbsent(peer, dial) != null) {
             return;
         }
@@ -226,7 +237,8 @@ final class LinkDialer {
     }
 
     boolean isDialling(NodeId peer) {
-        return attempts.containsKey(peer);
+        Attempt attempt = attempts.get(peer);
+        return attempt != null && !(attempt instanceof Dial dial && dial.isRedial());
     }
 
     Optional<LinkEnd> lastFailure(NodeId peer) {

@@ -304,4 +304,9 @@ public final class Links implements AutoCloseable {
     public void expect(Set<NodeId> members) {
         dialer.expect(members);
     }
+
+    /** Tries the last addresses of a missing member. Any other dial or punch replaces this one, and {@link #isDialling} leaves it out. */
+    public void redial(NodeId peer, Collection<String> targets) {
+        dialer.redial(peer, targets);
+    }
 }

@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.member;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import org.nonos.mesh.gateway.member.AboutExchange;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.PinStore;
@@ -13,7 +14,6 @@ import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.ServiceResources;
 import org.nonos.mesh.kit.local.LocalChannels;
-import org.nonos.mesh.protocol.link.About;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
@@ -40,7 +40,7 @@ public class MemberConfiguration {
                         gatewayLinks.self(), gatewayRealm, gatewayPeerNames, gatewayPins.table(), gatewayBans),
                 gatewayPeerNames,
                 gatewayIdentity.folder().path().resolve("members"),
-                new About(mesh.cycles().lengthMillis() / 1_000, ServiceResources.version()),
+                new AboutExchange<>(mesh.cycles().lengthMillis() / 1_000, ServiceResources.version()),
                 channels.clock(),
                 new MemberMetrics(registry)));
         if (!RealmConfiguration.isGuest(settings)) {

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.nonos.mesh.gateway.member.AboutExchange;
 import org.nonos.mesh.gateway.member.Ground;
 import org.nonos.mesh.gateway.member.MemberEndpoints;
 import org.nonos.mesh.gateway.member.PresenceTable;
@@ -30,7 +30,6 @@ import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
-import org.nonos.mesh.protocol.link.About;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.link.LinkMessage;
 import org.slf4j.Logger;
@@ -48,10 +47,6 @@ public final class MemberService implements LinkListener, FindingSource, AutoClo
     /** Has the links of members that the table knows of. */
     private final Set<Link> followed = new HashSet<>();
 
-    /** A link is told of this node once, and heard once, so that a peer cannot fill the worker's queue. */
-    private final Set<Link> told = ConcurrentHashMap.newKeySet();
-
-    private final Map<Link, About> heard = new ConcurrentHashMap<>();
     private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(
             1,
             Thread.ofPlatform().name("mesh-gateway-members").daemon(true).factory(),
@@ -65,7 +60,7 @@ public final class MemberService implements LinkListener, FindingSource, AutoClo
             MemberGrounds grounds,
             PeerNames names,
             Path file,
-            About own,
+            AboutExchange<Link> abouts,
             LongSupplier wallMillis,
             MemberMetrics metrics) {}
 
@@ -93,7 +88,7 @@ public final class MemberService implements LinkListener, FindingSource, AutoClo
 
     private void tick() {
         update();
-        table.takeDials(now()).forEach(member -> links.dial(member.node(), member.endpoints()));
+        table.takeDials(now()).forEach(member -> links.redial(member.node(), member.endpoints()));
     }
 
     private void update() {
@@ -112,21 +107,21 @@ public final class MemberService implements LinkListener, FindingSource, AutoClo
             Optional<Endpoint> remote = Endpoint.parse(link.remoteAddress())
                     .asOptional()
                     .filter(_ -> link.carrier().isEmpty());
+            // A dial cannot restore a link through two routers, and could disturb the next punch.
             table.linkUp(
                     link.peer(),
-                    MemberEndpoints.of(remote, !link.inbound() && !link.punched(), link.endpoints()),
+                    link.punched() ? List.of() : MemberEndpoints.of(remote, !link.inbound(), link.endpoints()),
                     now());
-            Optional.ofNullable(heard.get(link)).ifPresent(about -> table.heard(link.peer(), about));
+            parts.abouts().heardOn(link).ifPresent(about -> table.heard(link.peer(), about));
             link.watch();
             tell(link);
         }
     }
 
     private void tell(Link link) {
-        if (told.add(link)) {
-            link.send(new Frame(
-                    Layer.GATEWAY, LinkMessage.ABOUT.wireNumber(), parts.own().encode()));
-        }
+        parts.abouts()
+                .tell(link)
+                .ifPresent(payload -> link.send(new Frame(Layer.GATEWAY, LinkMessage.ABOUT.wireNumber(), payload)));
     }
 
     @Override
@@ -137,8 +132,7 @@ public final class MemberService implements LinkListener, FindingSource, AutoClo
     @Override
     public void linkDown(Link link, LinkEnd reason) {
         submit(() -> {
-            told.remove(link);
-            heard.remove(link);
+            parts.abouts().forget(link);
             if (followed.remove(link)) {
                 // A ban, or a link that has replaced this one, must be known first.
                 update();
@@ -156,12 +150,11 @@ public final class MemberService implements LinkListener, FindingSource, AutoClo
 
     @Override
     public void about(Link link, byte[] payload) {
-        About.decode(payload)
-                .asOptional()
-                .filter(about -> heard.putIfAbsent(link, about) == null)
+        parts.abouts()
+                .receive(link, payload)
                 .ifPresent(about -> submit(() -> {
                     if (!link.isUp()) {
-                        heard.remove(link);
+                        parts.abouts().forget(link);
                         return;
                     }
                     table.heard(link.peer(), about);
@@ -198,7 +191,7 @@ public final class MemberService implements LinkListener, FindingSource, AutoClo
     @Override
     public void refresh(Findings findings) {
         MemberFindings.refresh(
-                findings, latest, parts.names().all(), parts.own().cycleSeconds());
+                findings, latest, parts.names().all(), parts.abouts().ownCycleSeconds());
     }
 
     private Clocks now() {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -260,6 +262,17 @@ class ClosedLinksTest {
                     && bob.links.find(aliceId).isPresent()
                     && !alice.links.isDialling(carol));
             assertFramesCross(alice);
+        }
+    }
+
+    @Test
+    void aRedialAtAnOldAddressDoesNotHoldUpADialAtTheNewOne() throws IOException {
+        try (TestNode alice = alice(1);
+                ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            alice.links.redial(bob.id(), List.of("127.0.0.1:" + silent.getLocalPort()));
+            assertThat(alice.links.isDialling(bob.id())).isFalse();
+            alice.links.dial(bob.id(), List.of(bob.endpoint()));
+            await().until(() -> alice.links.find(bob.id()).isPresent());
         }
     }
 }

@@ -53,8 +53,7 @@ final class ShowLink {
         }
         String remedy = switch (member.presence()) {
             case STOPPED -> "Start it again, or run mesh peers retire if it is gone for good.";
-            case MISSING ->
-                "Check that it is running, and the network between the two nodes. This node dials it every few seconds.";
+            case MISSING -> "Check that it is running, and the network between the two nodes. This node keeps trying.";
             case LINKED, UNLINKED, BANNED, RETIRED -> "";
         };
         return Optional.of(new LinkJson(
