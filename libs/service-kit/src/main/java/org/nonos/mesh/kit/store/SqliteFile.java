@@ -1,5 +1,6 @@
 package org.nonos.mesh.kit.store;
 
+import java.util.concurrent.ConcurrentHashMap;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -25,6 +26,10 @@ import org.nonos.mesh.protocol.core.Write;
 final class SqliteFile implements AutoCloseable {
 
     private static final Pattern TABLE = Pattern.compile("[a-z][a-z_]{0,30}");
+
+    /** Every row names its table, and matching takes a tenth of a read. The names are constants of the code, so they are few. */
+    private static final Set<String> CHECKED_NAMES = ConcurrentHashMap.newKeySet();
+
     private static final String PREFIX = "t_";
 
     /** After a large transaction the log is cut back to this. */
@@ -61,8 +66,11 @@ final class SqliteFile implements AutoCloseable {
     }
 
     static void requireName(String table) {
-        if (!TABLE.matcher(table).matches()) {
-            throw new IllegalArgumentException("table name " + table);
+        if (!CHECKED_NAMES.contains(table)) {
+            if (!TABLE.matcher(table).matches()) {
+                throw new IllegalArgumentException("table name " + table);
+            }
+            CHECKED_NAMES.add(table);
         }
     }
 

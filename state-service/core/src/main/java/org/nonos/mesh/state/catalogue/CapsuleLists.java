@@ -27,6 +27,9 @@ public record CapsuleLists(Catalogue catalogue) {
     /** Reading this many rows takes some tens of milliseconds. */
     static final int MAX_ROWS = 8_192;
 
+    /** Holders count towards the rows, so that a page fits one message between layers whatever the limit on holders is. */
+    private static final int HOLDERS_PER_ROW = 16;
+
     /** Up to this number, sorting the held capsules is quicker than searching an index for them. */
     private static final int MAX_SORTED = 2_048;
 
@@ -50,11 +53,12 @@ public record CapsuleLists(Catalogue catalogue) {
             Place place = Objects.requireNonNull(isPublic ? nextPublic : nextPrivate);
             StoredManifest stored = place.manifest().get();
             boolean matches = stored != null && matches(stored.manifest(), query);
-            if (rows == MAX_ROWS || (matches && items.size() == query.limit())) {
+            if (rows >= MAX_ROWS || (matches && items.size() == query.limit())) {
                 return new CapsulePage(items, HexFormat.of().formatHex(last), total(query));
             }
             if (stored != null && matches) {
                 items.add(info(stored, cycle));
+                rows += items.getLast().holders().size() / HOLDERS_PER_ROW;
             }
             last = place.cursor();
             nextPublic = isPublic ? next(publics) : nextPublic;

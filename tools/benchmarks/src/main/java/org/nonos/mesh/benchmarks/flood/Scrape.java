@@ -21,7 +21,7 @@ public record Scrape(String text) {
     /** Over all series of that name with that label. */
     public double sum(String name, String label) {
         return text.lines()
-                .filter(line -> line.startsWith(name + "{") && line.contains(label))
+                .filter(line -> (line.startsWith(name + "{") || line.startsWith(name + " ")) && line.contains(label))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .sum();
     }
