@@ -224,7 +224,7 @@ final class CircuitPool {
     }
 
     private void age(OriginCircuit circuit, Clocks clocks, Effects<RoutingEffect> out) {
-        if (paths.isBanned(circuit.path)) {
+        if (paths.isBanned(circuit.path) && !circuit.purpose.acceptsBanned()) {
             destroy(circuit, "banned", out);
             return;
         }

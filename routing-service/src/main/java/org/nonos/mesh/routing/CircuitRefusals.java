@@ -32,7 +32,7 @@ final class CircuitRefusals {
         if (node.isEmpty() || (node.get().isGuest() && purpose == CircuitPurpose.GENERAL)) {
             return refused("destination-unknown", "no record of " + destination.shortName() + " is known yet");
         }
-        if (node.get().isBanned()) {
+        if (node.get().isBanned() && !purpose.acceptsBanned()) {
             return refused("destination-distrusted", destination.shortName() + " is banned");
         }
         return node.get().verdict() == TrustLevel.DISTRUSTED && !purpose.acceptsDistrusted()

@@ -177,23 +177,14 @@ class ServiceCircuitsTest {
     }
 
     @Test
-    void aBannedNodeIsNotEvenTheLastResortBeforeAPoint() {
+    void aBannedNodeIsNoMirrorButAVisitorCannotRecogniseTheHostByTheBan() {
         unlink((a, b) -> a == 5 && b != 4);
-        assertThat(join(5)).contains(id(4));
         mesh.give(0, new RoutingInput.BansChanged(Set.of(id(4))));
 
-        assertThat(mesh.destroyed()).hasSize(1);
+        assertThat(join(4)).hasSize(4);
+        assertThat(join(5)).hasSize(4);
         assertThat(Stream.generate(() -> join(1)).limit(20)).noneMatch(hops -> hops.contains(id(4)));
-        ask(5, CircuitPurpose.SERVICE_RENDEZVOUS);
-        mesh.pass(60_000);
-        assertThat(mesh.refusals(0)).containsExactly("no-path");
-    }
-
-    @ParameterizedTest
-    @EnumSource(CircuitPurpose.class)
-    void noCircuitEndsAtABannedNode(CircuitPurpose purpose) {
-        mesh.give(0, new RoutingInput.BansChanged(Set.of(id(4))));
-        ask(4, purpose);
+        ask(4, CircuitPurpose.MIRROR);
         assertThat(mesh.refusals(0)).containsExactly("destination-distrusted");
     }
 

@@ -171,7 +171,7 @@ final class ServicePaths {
             List<Relay> candidates = way.filter(relay -> !constraints.avoid().contains(relay.id()))
                     .filter(relay -> tail.stream().noneMatch(hop -> hop.id().equals(relay.id())))
                     .filter(relay -> purpose.acceptsDistrusted() || PathChooser.canServe(relay))
-                    .filter(relay -> !relay.isBanned())
+                    .filter(relay -> purpose.acceptsBanned() || !relay.isBanned())
                     .toList();
             // Distrusted ones come last, but do come: a point could choose one as its only neighbour.
             chooser.shuffledBySpeed(candidates, nowMillis).stream()

@@ -45,4 +45,9 @@ public enum CircuitPurpose {
     public boolean acceptsDistrusted() {
         return this == SERVICE_RENDEZVOUS || this == CLIENT_INTRODUCTION || this == DIRECTORY || this == MIRROR;
     }
+
+    /** Whether a banned node is treated like any distrusted one. A visitor could otherwise recognise a hidden service by its bans. */
+    public boolean acceptsBanned() {
+        return acceptsDistrusted() && this != MIRROR;
+    }
 }
