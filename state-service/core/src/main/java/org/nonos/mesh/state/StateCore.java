@@ -417,6 +417,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
 
     private void expire(List<Write> writes, Effects<StateEffect> out) {
         catalogue.expire(cycles.current(), writes);
+        out.add(new Condition(Trouble.MANIFESTS_FULL, catalogue.manifests().isFull()));
         if (!writes.isEmpty()) {
             out.add(new Persist(writes));
         }

@@ -66,6 +66,8 @@ class CapsuleListIT {
         assertThat(names(all.where("publisher", publisher).where("name", "a & b+ü")))
                 .containsExactly("a & b+ü");
         assertThat(names(all.where("held", "true"))).containsExactly("own");
+        assertThatThrownBy(() -> names(all.where("publisher", ""))).hasMessageContaining("onion address");
+        assertThatThrownBy(() -> names(all.where("name", ""))).hasMessageContaining("name is empty");
         assertThatThrownBy(() -> names(all.where("order", "oldest")))
                 .hasMessageContaining("order must be id or newest");
         assertThatThrownBy(() ->
@@ -92,6 +94,13 @@ class CapsuleListIT {
                 .contains("\"third\"")
                 .doesNotContain("\"first\"");
         assertThat(reader.mesh("capsule", "list", "--limit", "0").refused()).contains("--limit must be 1 to 10000");
+    }
+
+    @Test
+    void aReceiptIsShownByTheDigitsThatTheListPrints() {
+        String id = TestMesh.receiptIds(reader).iterator().next();
+
+        assertThat(reader.mesh("receipt", "show", id.substring(0, 8)).done()).contains(id);
     }
 
     @Test

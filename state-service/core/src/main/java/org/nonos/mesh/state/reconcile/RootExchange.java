@@ -87,6 +87,10 @@ public final class RootExchange implements Reconciliation.Listener {
         RootsFrame roots;
 
         long heardAtMillis;
+
+        /** When its manifests or receipts last changed, as far as its roots tell. */
+        long changedAtMillis;
+
         boolean differs;
         long differsSinceMillis;
         long notBeforeMillis = Long.MIN_VALUE;
@@ -199,6 +203,9 @@ public final class RootExchange implements Reconciliation.Listener {
 
     private void hear(NodeId from, Peer peer, RootsFrame roots, long nowMillis, Effects<StateEffect> out) {
         boolean agreedBefore = peer.agreed;
+        if (peer.roots == null || !peer.roots.sharesWith(roots)) {
+            peer.changedAtMillis = nowMillis;
+        }
         peer.roots = roots;
         peer.heardAtMillis = nowMillis;
         RootsFrame ours = ours();
@@ -306,13 +313,19 @@ public final class RootExchange implements Reconciliation.Listener {
             return Long.MAX_VALUE;
         }
         long atMillis = peer.differsSinceMillis + parts.timing().reconcileDelayMillis();
+        long afterGossipMillis = gossip.notBeforeMillis(parts.timing().reconcileDelayMillis());
         if (announcer.hasManyPeers()) {
             atMillis = Math.max(atMillis + parts.timing().rootsChangedMillis(), pace.notBeforeMillis());
-            atMillis = Math.max(atMillis, gossip.notBeforeAmongManyMillis());
+            afterGossipMillis = Math.max(afterGossipMillis, gossip.notBeforeAmongManyMillis());
         } else if (Objects.requireNonNull(peer.roots).cycle() != cycles.current()) {
             return Long.MAX_VALUE;
         }
-        atMillis = Math.max(atMillis, gossip.notBeforeMillis(parts.timing().reconcileDelayMillis()));
+        if (peer.askedAbout == null || !peer.askedAbout.sharesWith(Objects.requireNonNull(peer.roots))) {
+            // Gossip is far behind a peer whose roots still differ long after their last change.
+            long stillMillis = announcer.hasManyPeers() ? GossipLead.MAX_PAUSE_MILLIS / 2 : GossipLead.FIRST_PAUSE_MILLIS;
+            afterGossipMillis = Math.min(afterGossipMillis, peer.changedAtMillis + stillMillis);
+        }
+        atMillis = Math.max(atMillis, afterGossipMillis);
         return Math.max(atMillis, peer.notBeforeMillis);
     }
 

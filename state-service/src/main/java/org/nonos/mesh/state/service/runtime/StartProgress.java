@@ -43,6 +43,9 @@ final class StartProgress {
     }
 
     String sentence() {
+        if (reading && records.get() == 0) {
+            return "The state layer is starting, and is loading the index of its records.";
+        }
         return reading
                 ? "The state layer is starting, and has read " + Plurals.count(records.get(), "stored record")
                         + " so far."

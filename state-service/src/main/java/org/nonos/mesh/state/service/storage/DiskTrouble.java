@@ -14,7 +14,9 @@ public final class DiskTrouble {
 
     /** Returns the error with which a local call ends when content could not be written. */
     public static StatusRuntimeException refusal(IOException e) {
-        return refusal(isFull(e), sentence(e));
+        return e instanceof NoRoomException noRoom && noRoom.isTemporary()
+                ? new LayerRefusal(LayerRefusal.NO_FREE_PLACE, sentence(e)).as(Status.RESOURCE_EXHAUSTED)
+                : refusal(isFull(e), sentence(e));
     }
 
     /** Returns the error with which a local call ends when records could not be written. */

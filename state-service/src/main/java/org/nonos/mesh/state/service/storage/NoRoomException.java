@@ -7,7 +7,19 @@ public final class NoRoomException extends IOException {
 
     private static final long serialVersionUID = 1L;
 
+    private final boolean temporary;
+
     NoRoomException(String sentence) {
+        this(sentence, false);
+    }
+
+    NoRoomException(String sentence, boolean temporary) {
         super(sentence);
+        this.temporary = temporary;
+    }
+
+    /** Returns whether the content would fit without the room that unfinished uploads have reserved. */
+    boolean isTemporary() {
+        return temporary;
     }
 }

@@ -256,7 +256,8 @@ public final class NodeOptions {
             printAll(out, list.pages(client::exchange));
             return;
         }
-        client.list(list).forEach(item -> table.row(row.apply(item)).printIfLong(out));
+        // A reader such as head may have closed the pipe, and then the other pages are not needed.
+        client.list(list).takeWhile(_ -> !out.checkError()).forEach(item -> table.row(row.apply(item)).printIfLong(out));
         if (table.isEmpty() && !none.isEmpty()) {
             out.println(none);
         } else {

@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.command.capsule;
 
+import org.nonos.mesh.ctl.option.ShortIds;
 import java.util.List;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
@@ -43,22 +44,6 @@ public final class CapsuleIds {
     }
 
     private static String expand(NodeClient client, ShortId id) {
-        List<String> matches = client.send(CapsuleApi.list().page(2, id.cursor())).items().stream()
-                .map(CapsuleJson::capsuleId)
-                .filter(id::matches)
-                .toList();
-        if (matches.isEmpty()) {
-            throw new CtlFailure(
-                    ExitCode.NOT_FOUND,
-                    "this node knows no capsule whose id begins with " + id.digits()
-                            + "; check mesh capsule list, or give all 64 digits");
-        }
-        if (matches.size() > 1) {
-            throw new CtlFailure(
-                    ExitCode.USAGE,
-                    id.digits() + " is ambiguous, because it matches both " + String.join(" and ", matches)
-                            + "; give more digits");
-        }
-        return matches.getFirst();
+        return ShortIds.expand(client, CapsuleApi.list(), CapsuleJson::capsuleId, id, "capsule", "mesh capsule list");
     }
 }

@@ -1,5 +1,7 @@
 package org.nonos.mesh.ctl.command.proof;
 
+import org.nonos.mesh.ctl.option.ShortIds;
+import org.nonos.mesh.protocol.text.ShortId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,7 +170,7 @@ public final class ReceiptCommand {
 
         @Parameters(
                 paramLabel = "RECEIPT",
-                description = "The receipt's id, which has 64 hexadecimal digits, or a file that contains the receipt.")
+                description = "The receipt's id or at least its first 8 digits, or a file that contains the receipt.")
         String subject = "";
 
         @Option(
@@ -265,7 +267,9 @@ public final class ReceiptCommand {
 
     /** A file's is what the node reads in it once it has verified it. */
     private static Answer<ReceiptJson> receipt(NodeClient client, String subject) {
-        Optional<String> id = heldId(subject);
+        Optional<String> id = heldId(subject).or(() -> ShortId.of(subject)
+                .filter(_ -> !Files.exists(Path.of(subject)))
+                .map(digits -> ShortIds.expand(client, ReceiptApi.list(), ReceiptJson::receiptId, digits, "receipt", "mesh receipts")));
         if (id.isPresent()) {
             return client.exchange(ReceiptApi.show(id.get()));
         }

@@ -1,5 +1,7 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
@@ -39,11 +41,15 @@ final class ListCapsules {
     Mono<Page<CapsuleJson>> list(
             @RequestParam(defaultValue = "50") int limit,
             @RequestParam(defaultValue = "") String cursor,
-            @RequestParam(defaultValue = "") String publisher,
-            @RequestParam(defaultValue = "") String name,
+            @RequestParam(required = false) @Nullable String publisher,
+            @RequestParam(required = false) @Nullable String name,
             @RequestParam(defaultValue = "false") boolean held,
             @RequestParam(defaultValue = "") String order) {
-        boolean newestFirst = isNewestFirst(Params.word(order), !publisher.isEmpty() || !name.isEmpty());
+        // An empty filter is probably a variable that was not set, and must not match everybody's capsules.
+        if (name != null && name.isEmpty()) {
+            throw CallFailure.badRequest(ErrorCodes.BAD_NAME, "name is empty. Leave it out to list capsules of every name.");
+        }
+        boolean newestFirst = isNewestFirst(Params.word(order), publisher != null || name != null);
         CapsulesRequest request = CapsulesRequest.newBuilder()
                 .setLimit(Params.limit(limit))
                 .setCursor(
@@ -54,10 +60,10 @@ final class ListCapsules {
                                 : Params.idCursor(cursor))
                 .setNewestFirst(newestFirst)
                 .setPublisher(
-                        publisher.isEmpty()
+                        publisher == null
                                 ? ByteString.EMPTY
                                 : ByteString.copyFrom(Params.node(publisher).toArray()))
-                .setName(name)
+                .setName(Objects.requireNonNullElse(name, ""))
                 .setHeldOnly(held)
                 .build();
         return layers.state(StateGrpc.StateStub::capsules, request, LayerCalls.PATIENT)
