@@ -1,6 +1,5 @@
 package org.nonos.mesh.kit.store;
 
-import java.util.concurrent.ConcurrentHashMap;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.nonos.mesh.protocol.core.Write;
 

@@ -73,6 +73,8 @@ final class GossipLead {
     /** Among many peers, the first one waits too, because all nodes of the mesh would begin theirs at once. */
     long notBeforeAmongManyMillis() {
         long pausedUntilMillis = Math.max(reconciledMillis, streamBeganMillis) + pauseMillis;
-        return lead > -GOSSIPED_PER_LEARNED * RECORDS_UNDER_WAY ? Math.min(gossipedMillis + STREAM_GAP_MILLIS, pausedUntilMillis) : Long.MIN_VALUE;
+        return lead > -GOSSIPED_PER_LEARNED * RECORDS_UNDER_WAY
+                ? Math.min(gossipedMillis + STREAM_GAP_MILLIS, pausedUntilMillis)
+                : Long.MIN_VALUE;
     }
 }

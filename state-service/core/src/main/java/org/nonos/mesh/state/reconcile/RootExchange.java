@@ -320,10 +320,12 @@ public final class RootExchange implements Reconciliation.Listener {
         } else if (Objects.requireNonNull(peer.roots).cycle() != cycles.current()) {
             return Long.MAX_VALUE;
         }
-        if (peer.askedAbout == null || !peer.askedAbout.sharesWith(Objects.requireNonNull(peer.roots))) {
-            // Gossip is far behind a peer whose roots still differ long after their last change.
-            long stillMillis = announcer.hasManyPeers() ? GossipLead.MAX_PAUSE_MILLIS / 2 : GossipLead.FIRST_PAUSE_MILLIS;
-            afterGossipMillis = Math.min(afterGossipMillis, peer.changedAtMillis + stillMillis);
+        // Gossip is far behind a peer whose roots still differ long after their last change. Many peers announce
+        // rarely, so only a repeated announcement shows that there.
+        long stillAtMillis = peer.changedAtMillis + GossipLead.FIRST_PAUSE_MILLIS;
+        boolean asked = peer.askedAbout != null && peer.askedAbout.sharesWith(Objects.requireNonNull(peer.roots));
+        if (!asked && (!announcer.hasManyPeers() || peer.heardAtMillis >= stillAtMillis)) {
+            afterGossipMillis = Math.min(afterGossipMillis, stillAtMillis);
         }
         atMillis = Math.max(atMillis, afterGossipMillis);
         return Math.max(atMillis, peer.notBeforeMillis);

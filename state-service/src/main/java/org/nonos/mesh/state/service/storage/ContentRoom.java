@@ -232,7 +232,8 @@ public final class ContentRoom {
                     missing = wanted == 0 ? 0 : wanted - leftBytes();
                     if (missing <= 0 || outcome == Eviction.IMPOSSIBLE || evictions == MAX_EVICTIONS) {
                         if (own.isEmpty() && missing > 0 && missing <= promisedBytes) {
-                            throw new NoRoomException("Other uploads have reserved the remaining room. Try again in a moment.", true);
+                            throw new NoRoomException(
+                                    "Other uploads have reserved the remaining room. Try again in a moment.", true);
                         }
                         refuseBeyondRoom(wanted);
                         take.run();

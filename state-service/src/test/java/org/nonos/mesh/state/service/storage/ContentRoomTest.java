@@ -32,7 +32,9 @@ class ContentRoomTest {
     @Test
     void whatIsPromisedToOneIsNotGivenToAnother() throws IOException {
         room.promise(20 * MB);
-        assertThatThrownBy(() -> room.require(9 * MB)).isInstanceOfSatisfying(NoRoomException.class, e -> assertThat(e.isTemporary()).isTrue());
+        assertThatThrownBy(() -> room.require(9 * MB))
+                .isInstanceOfSatisfying(
+                        NoRoomException.class, e -> assertThat(e.isTemporary()).isTrue());
         assertThatThrownBy(() -> room.require(29 * MB)).hasMessageContaining("for capsules being transferred: 20 MB");
         room.release(20 * MB);
         room.require(28 * MB);

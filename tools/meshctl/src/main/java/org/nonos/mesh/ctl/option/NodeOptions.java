@@ -257,7 +257,9 @@ public final class NodeOptions {
             return;
         }
         // A reader such as head may have closed the pipe, and then the other pages are not needed.
-        client.list(list).takeWhile(_ -> !out.checkError()).forEach(item -> table.row(row.apply(item)).printIfLong(out));
+        client.list(list)
+                .takeWhile(_ -> !out.checkError())
+                .forEach(item -> table.row(row.apply(item)).printIfLong(out));
         if (table.isEmpty() && !none.isEmpty()) {
             out.println(none);
         } else {

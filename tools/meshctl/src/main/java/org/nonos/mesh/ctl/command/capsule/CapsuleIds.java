@@ -1,13 +1,12 @@
 package org.nonos.mesh.ctl.command.capsule;
 
-import org.nonos.mesh.ctl.option.ShortIds;
-import java.util.List;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.option.ShortIds;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.text.TypedId;
 import org.nonos.mesh.protocol.wire.Bytes32;

@@ -1,7 +1,5 @@
 package org.nonos.mesh.ctl.command.proof;
 
-import org.nonos.mesh.ctl.option.ShortIds;
-import org.nonos.mesh.protocol.text.ShortId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +21,10 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.option.ShortIds;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.proof.export.ReceiptExport;
+import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.text.TypedId;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -267,9 +267,16 @@ public final class ReceiptCommand {
 
     /** A file's is what the node reads in it once it has verified it. */
     private static Answer<ReceiptJson> receipt(NodeClient client, String subject) {
-        Optional<String> id = heldId(subject).or(() -> ShortId.of(subject)
-                .filter(_ -> !Files.exists(Path.of(subject)))
-                .map(digits -> ShortIds.expand(client, ReceiptApi.list(), ReceiptJson::receiptId, digits, "receipt", "mesh receipts")));
+        Optional<String> id = heldId(subject)
+                .or(() -> ShortId.of(subject)
+                        .filter(_ -> !Files.exists(Path.of(subject)))
+                        .map(digits -> ShortIds.expand(
+                                client,
+                                ReceiptApi.list(),
+                                ReceiptJson::receiptId,
+                                digits,
+                                "receipt",
+                                "mesh receipts")));
         if (id.isPresent()) {
             return client.exchange(ReceiptApi.show(id.get()));
         }

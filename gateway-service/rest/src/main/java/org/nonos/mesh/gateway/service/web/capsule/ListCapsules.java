@@ -1,11 +1,11 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.Page;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
@@ -47,7 +47,8 @@ final class ListCapsules {
             @RequestParam(defaultValue = "") String order) {
         // An empty filter is probably a variable that was not set, and must not match everybody's capsules.
         if (name != null && name.isEmpty()) {
-            throw CallFailure.badRequest(ErrorCodes.BAD_NAME, "name is empty. Leave it out to list capsules of every name.");
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_NAME, "name is empty. Leave it out to list capsules of every name.");
         }
         boolean newestFirst = isNewestFirst(Params.word(order), publisher != null || name != null);
         CapsulesRequest request = CapsulesRequest.newBuilder()
