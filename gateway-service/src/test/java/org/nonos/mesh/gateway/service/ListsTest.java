@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleView;
+import org.nonos.mesh.local.state.CapsulesRequest;
 import org.nonos.mesh.local.state.CapsulesResponse;
 import org.nonos.mesh.local.state.PageRequest;
 import org.nonos.mesh.local.state.ReceiptView;
@@ -56,7 +57,7 @@ class ListsTest {
         return ByteString.copyFrom(id);
     }
 
-    /** Pages as the state layer does: a full page names its last item as the cursor, whatever comes after it. */
+    /** Pages as the state layer does: a full page of receipts names its last item as the cursor, whatever comes after it. */
     private static final class FiveOfEach extends StateGrpc.StateImplBase {
 
         private final TreeMap<String, ByteString> ids = new TreeMap<>();
@@ -80,11 +81,16 @@ class ListsTest {
         }
 
         @Override
-        public void capsules(PageRequest request, StreamObserver<CapsulesResponse> response) {
-            List<ByteString> page = page(request);
+        public void capsules(CapsulesRequest request, StreamObserver<CapsulesResponse> response) {
+            List<ByteString> page = page(PageRequest.newBuilder()
+                    .setLimit(request.getLimit())
+                    .setCursor(request.getCursor())
+                    .build());
+            boolean isLast = ids.higherKey(hex(page.getLast())) == null;
             CapsulesResponse.Builder answer = CapsulesResponse.newBuilder().setTotal(ITEMS);
             page.forEach(id -> answer.addCapsules(CapsuleView.newBuilder().setCapsuleId(id)));
-            response.onNext(answer.setNextCursor(next(request, page)).build());
+            response.onNext(
+                    answer.setNextCursor(isLast ? "" : hex(page.getLast())).build());
             response.onCompleted();
         }
 

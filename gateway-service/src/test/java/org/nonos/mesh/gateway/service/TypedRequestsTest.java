@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
+import org.nonos.mesh.local.state.CapsulesRequest;
 import org.nonos.mesh.local.state.CapsulesResponse;
-import org.nonos.mesh.local.state.PageRequest;
 import org.nonos.mesh.local.state.PublishPart;
 import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.local.state.StateGrpc;
@@ -65,12 +65,13 @@ class TypedRequestsTest {
         }
 
         @Override
-        public void capsules(PageRequest request, StreamObserver<CapsulesResponse> response) {
+        public void capsules(CapsulesRequest request, StreamObserver<CapsulesResponse> response) {
             CapsuleView capsule = CapsuleView.newBuilder()
                     .setCapsuleId(ByteString.fromHex(ID))
                     .build();
             response.onNext(CapsulesResponse.newBuilder()
                     .addAllCapsules(Collections.nCopies(request.getLimit(), capsule))
+                    .setNextCursor(ID)
                     .setTotal(345)
                     .build());
             response.onCompleted();
