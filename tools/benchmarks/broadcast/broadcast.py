@@ -23,7 +23,7 @@ from pathlib import Path
 from statistics import median
 
 from mesh_nodes import Connection, Node, mesh
-from node_hosts import hosted_mesh
+from node_hosts import Host, hosted_mesh
 
 HERE = Path(__file__).resolve().parent
 NODES = 5
@@ -32,6 +32,7 @@ ROUNDS = 3
 ROUND_SECONDS = 10
 ARRIVAL_SECONDS = 120
 HOLDER_SECONDS = 30
+SETTLED_CORES = 0.6
 LARGE_LINKS = 8
 LARGE_ITEMS = 10
 FILLING = {f"filling{number}": "x" * 250 for number in range(3)}
@@ -248,11 +249,24 @@ async def fetch(publisher: Node, reader: Node) -> str:
     return await seconds_until(held)
 
 
+async def settle(hosts: list[Host], name: str) -> None:
+    """New nodes exchange keys and evidence for a while, which keeps a small machine busy."""
+    began, cores = time.monotonic(), math.inf
+    while cores > SETTLED_CORES and time.monotonic() < began + ARRIVAL_SECONDS:
+        before = sum(host.cpu_seconds() for host in hosts)
+        await asyncio.sleep(5)
+        cores = (sum(host.cpu_seconds() for host in hosts) - before) / 5
+    row(f"{name}: CPU after {time.monotonic() - began:.0f} s", f"{cores:.2f} cores")
+
+
 async def large_mesh(folder: Path, size: int) -> None:
     began = time.monotonic()
     async with hosted_mesh(folder, size, 3) as hosts:
         row(f"{size} nodes: until all run", f"{time.monotonic() - began:.0f} s")
-        await large_round([it for host in hosts for it in host.nodes], f"{size} nodes")
+        nodes = [node for host in hosts for node in host.nodes]
+        await large_round(nodes, f"{size} new nodes")
+        await settle(hosts, f"{size} nodes")
+        await large_round(nodes, f"{size} settled nodes")
         await hosts[-1].kill()
         left = [node for host in hosts[:-1] for node in host.nodes]
         await large_round(left, f"{len(left)} nodes after the kill")

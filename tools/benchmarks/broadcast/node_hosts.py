@@ -39,6 +39,10 @@ class Host:
             answering.cancel()
             raise OSError(f"a node has not started:\n{self.log.read_text()[-2000:]}")
 
+    def cpu_seconds(self) -> float:
+        fields = Path(f"/proc/{self.process.pid}/stat").read_text().split()
+        return (int(fields[13]) + int(fields[14])) / os.sysconf("SC_CLK_TCK")
+
     async def kill(self) -> None:
         with contextlib.suppress(ProcessLookupError):
             self.process.kill()
