@@ -81,7 +81,7 @@ async def arrivals(nodes: list[Node], ids: list[str]) -> list[float]:
 
 
 async def paced(
-    nodes: list[Node], send: Send, count: int, per_second: int
+    nodes: list[Node], send: Send, count: int, per_second: float
 ) -> tuple[list[str], str]:
     """Sends at a steady rate, and returns the ids with a summary of their delays."""
     began = time.monotonic()
@@ -195,7 +195,7 @@ async def seconds_until(condition: Callable[[], Awaitable[bool]]) -> str:
             await asyncio.sleep(min(3, 0.05 + 4 * (time.monotonic() - asked)))
 
 
-async def large_round(nodes: list[Node], name: str) -> None:
+async def large_round(nodes: list[Node], name: str, per_second: float) -> None:
     """Fails unless every node gets its links and every item, and all end with one root."""
     links: list[int] = []
 
@@ -213,7 +213,7 @@ async def large_round(nodes: list[Node], name: str) -> None:
 
     async def spread(kind: str, event: str, id_name: str, send: Send) -> list[str]:
         async with listening(nodes, event, id_name):
-            ids, delays = await paced(nodes, send, LARGE_ITEMS, 2)
+            ids, delays = await paced(nodes, send, LARGE_ITEMS, per_second)
         if "inf" in delays:
             raise OSError(f"{name}: not all {kind} have reached every node")
         row(f"{name}: {kind} reach all", delays)
@@ -264,12 +264,12 @@ async def large_mesh(folder: Path, size: int) -> None:
     async with hosted_mesh(folder, size, 3) as hosts:
         row(f"{size} nodes: until all run", f"{time.monotonic() - began:.0f} s")
         nodes = [node for host in hosts for node in host.nodes]
-        await large_round(nodes, f"{size} new nodes")
+        await large_round(nodes, f"{size} new nodes", 2)
         await settle(hosts, f"{size} nodes")
-        await large_round(nodes, f"{size} settled nodes")
+        await large_round(nodes, f"{size} settled nodes", 0.5)
         await hosts[-1].kill()
         left = [node for host in hosts[:-1] for node in host.nodes]
-        await large_round(left, f"{len(left)} nodes after the kill")
+        await large_round(left, f"{len(left)} nodes after the kill", 2)
 
 
 def main() -> None:

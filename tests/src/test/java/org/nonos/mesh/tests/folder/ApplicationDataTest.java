@@ -158,6 +158,8 @@ class ApplicationDataTest extends WithFakeReleases {
 
     @Test
     void theWarningAboutStrandedDataOutlastsLaterReleases() throws Exception {
+        // Other tests start nodes through a folder named app, which would count as a use of the old release.
+        outName = "stranded";
         String first = install("1");
         install("2");
         takeOrders(out());

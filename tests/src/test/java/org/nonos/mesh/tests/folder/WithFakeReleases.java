@@ -39,6 +39,7 @@ import org.nonos.mesh.ctl.follow.FollowSource;
 import org.nonos.mesh.ctl.follow.HealthCheck;
 import org.nonos.mesh.ctl.follow.UpdateHook;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
+import org.nonos.mesh.gateway.service.proof.RequirementGuard.Lookup;
 import org.nonos.mesh.install.FollowOutcome;
 import org.nonos.mesh.install.FollowedFolder;
 import org.nonos.mesh.install.FollowedFolderAccess;
@@ -104,6 +105,8 @@ abstract class WithFakeReleases {
     private int sessions;
     private ZoneStorage storage;
     FolderTable node;
+
+    String outName = "app";
 
     @BeforeEach
     void startNode(@TempDir Path data) {
@@ -176,7 +179,9 @@ abstract class WithFakeReleases {
 
     /** Each file is given as {@code path=content}, with a star in front if it is executable. */
     String publish(String name, String... files) {
-        String id = Hashes.sha256(new byte[] {(byte) capsules.size()}).hex();
+        // The installer recognises a folder in use by its name alone, so tests that run at once need different ids.
+        String id = Hashes.sha256((work + "/" + capsules.size()).getBytes(StandardCharsets.UTF_8))
+                .hex();
         capsules.put(id, new Published(name, capsules.size(), List.of(files)));
         proved.add(id);
         host.published.add(id);
@@ -194,7 +199,7 @@ abstract class WithFakeReleases {
     }
 
     Path out() {
-        return work.resolve("app");
+        return work.resolve(outName);
     }
 
     void write(Path root, String file) throws IOException {

@@ -17,7 +17,7 @@ final class MemoryTables implements RowTables {
 
     @Override
     public Optional<byte[]> get(String table, byte[] key) {
-        return Optional.ofNullable(rowsOf(table).get(key)).map(Write::value);
+        return Optional.ofNullable(rowsOf(table).get(key)).map(row -> Objects.requireNonNull(row.value()));
     }
 
     @Override

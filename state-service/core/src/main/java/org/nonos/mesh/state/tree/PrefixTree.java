@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -74,7 +75,7 @@ public final class PrefixTree {
 
     /** Returns false if the key already had this value. */
     public boolean put(Bytes32 key, Bytes32 value) {
-        if (value.equals(get(key))) {
+        if (Objects.equals(get(key), value)) {
             return false;
         }
         values.compute(key, (_, _) -> value.equals(Bytes32.ZERO) ? null : value);
