@@ -43,8 +43,8 @@ class FairShareTest {
         }
         int most = random.nextInt(1, items.size());
         Set<Item> expected = new HashSet<>(items.stream()
-                .sorted(Comparator.comparing((Item item) -> placeFromLast(item, items))
-                        .thenComparing(Item::group))
+                .sorted(Comparator.comparingLong((Item item) -> placeFromLast(item, items))
+                        .thenComparingInt(Item::group))
                 .limit(most)
                 .toList());
         for (int run = 0; run < 5; run++) {
