@@ -36,8 +36,8 @@ public final class MappingService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MappingService.class);
     private static final long GOODBYE_MILLIS = 2_000;
 
-    /** A router that speaks only UPnP first leaves the two other protocols unanswered. */
-    private static final long FIRST_ANSWER_MILLIS = 8_000;
+    /** A router that speaks only UPnP first leaves the two other protocols unanswered, and a busy machine needs twice as long. */
+    private static final long FIRST_ANSWER_MILLIS = 14_000;
 
     private final Supplier<Optional<InetAddress>> router;
     private final BooleanSupplier needsNoInvitation;
