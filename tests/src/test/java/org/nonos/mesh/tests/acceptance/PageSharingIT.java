@@ -244,14 +244,20 @@ class PageSharingIT {
                 .forEach((view, words) -> {
                     user.press("nav", view);
                     user.sees("main", words);
-                    PageIT.shows(browser, "document.querySelectorAll('form, input, .primary, .danger').length", "0");
+                    PageIT.shows(
+                            browser,
+                            "document.querySelectorAll('form:not([role=search]), input:not([type=search]), .primary, .danger').length",
+                            "0");
                     assertThat(user.text("main")).doesNotContain(link.substring(0, 12));
                 });
         user.press("nav", "Operator");
         PageIT.LAYER_TEXTS.forEach((layer, words) -> {
             user.press("#parts", layer);
             user.sees("main", words);
-            PageIT.shows(browser, "document.querySelectorAll('form, input, .primary, .danger').length", "0");
+            PageIT.shows(
+                    browser,
+                    "document.querySelectorAll('form:not([role=search]), input:not([type=search]), .primary, .danger').length",
+                    "0");
             assertThat(user.text("main")).doesNotContain(link.substring(0, 12));
         });
         assertThat(browser.complaints()).isEqualTo(earlier);

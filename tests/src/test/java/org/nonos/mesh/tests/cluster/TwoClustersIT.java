@@ -210,10 +210,14 @@ class TwoClustersIT {
         scrapes.until(api::isReady);
         scrapes.untilAsserted(
                 () -> assertThat(api.series("up == 1")).as(api::targets).isEqualTo(DockerHere.SERVICES.size()));
+        // A named peer is a member, which the fleet's table of members needs.
+        String member = TestMesh.fullStatus(greenClient).onionAddress();
+        blueClient.send(PeerApi.name(member, "green"));
         try (FollowedLabel _ = FollowedLabel.on(blueClient)) {
             scrapes.untilAsserted(
                     () -> assertThat(api.withoutData(queries)).as(api::targets).isEmpty());
         }
+        blueClient.send(PeerApi.unname(member));
     }
 
     @Test
