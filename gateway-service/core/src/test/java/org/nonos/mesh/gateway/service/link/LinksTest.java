@@ -191,7 +191,8 @@ class LinksTest {
             await("down", () -> !b.linkedTo(a) && !a.linkedTo(b));
             a.dial(b);
             await("refused", () -> a.log.stream().anyMatch(l -> l.startsWith("failed")));
-            assertThat(b.refusals).containsKey("banned");
+            // The dialler can hear of the refusal before the other node has counted it.
+            await("counted", () -> b.refusals.containsKey("banned"));
         }
     }
 
