@@ -150,7 +150,7 @@ final class SelfStatement {
         savingTraffic = saving;
     }
 
-    /** Without routing, no circuit passes this node. {@link Capability#STORE} stays, because the state layer would take its loss for a lasting choice. */
+    /** Stops offering to relay and to mirror while the routing layer is down, because both need circuits. The node keeps {@link Capability#STORE}, because the state layer would treat its removal as permanent. */
     void withdrawOffersOf(Set<Layer> failed) {
         long bits =
                 failed.contains(Layer.ROUTING) ? Capability.bits(Set.of(Capability.RELAY, Capability.OPEN_MIRROR)) : 0;

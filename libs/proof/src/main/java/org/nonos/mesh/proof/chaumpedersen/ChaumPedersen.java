@@ -113,7 +113,7 @@ public final class ChaumPedersen implements ProofSystem<BoundKey> {
         return verify(statement, inputs.get(), parsed.get());
     }
 
-    /** Only a valid proof makes its points known, so false ones evict nobody. */
+    /** Caches the decoded points only after the proof has verified, so that false proofs cannot evict the points of honest provers. */
     private ProofVerdict verify(Statement statement, NamedProver inputs, ChaumPedersenProof proof) {
         Attestation attestation = statement.attestation();
         var bound = new BoundCommitment(attestation.realm(), inputs.prover(), inputs.commitment(), proof.binding());

@@ -28,7 +28,7 @@ public final class TypedText {
     private static final Pattern HYPHEN = Pattern.compile("[\\x{2010}\\x{2011}]");
     private static final Pattern LIGATURE = Pattern.compile("[\\x{fb00}-\\x{fb06}]");
 
-    /** With these a text could break its row, or turn what stands beside it around. */
+    /** Matches control characters, line separators and direction marks. They could break a line of output, or reverse the text beside them. */
     public static final Pattern LAYOUT =
             Pattern.compile("[\\p{Cc}\\x{061c}\\x{200e}\\x{200f}\\x{2028}-\\x{202e}\\x{2066}-\\x{2069}]");
 

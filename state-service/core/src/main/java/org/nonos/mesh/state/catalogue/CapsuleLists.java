@@ -117,7 +117,7 @@ public record CapsuleLists(Catalogue catalogue) {
         return ids.map(id -> new Place(id.toArray(), () -> manifests.get(id)));
     }
 
-    /** With both filters, a small publisher's own index is safe from strangers who use the same name. */
+    /** Chooses the index to read. A query by publisher and name reads the publisher's index if that is small, because strangers can flood the index of a name. */
     private Stream<CapsuleIndex.Entry> entries(CapsuleQuery query, byte[] after) {
         ManifestTable manifests = catalogue.manifests();
         return query.publisher()

@@ -76,7 +76,7 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
         return restore(core, () -> {});
     }
 
-    /** As {@link #restore(StateCore)}, and runs {@code progress} after each entry. */
+    /** Gives the core its stored entries, and runs {@code progress} after each. Returns the number of damaged entries that were left out. */
     public int restore(StateCore core, Runnable progress) {
         int refused = 0;
         for (String table : Tables.RESTORED) {

@@ -66,7 +66,7 @@ public interface Link {
     /** The listener has dealt with this many cells: reading may go on. */
     void cellsTaken(int count);
 
-    /** From now on the link notices a silent peer sooner, at the price of more pings. */
+    /** Makes the link send pings more often, so that it notices a silent peer sooner. */
     default void watch() {}
 
     /** Returns the reason that the peer has given, if the link has ended with its goodbye. */

@@ -45,7 +45,7 @@ final class ShowLink {
                                         "")));
     }
 
-    /** What the member's last link has shown explains more than a dial that finds nobody. A dial that has had an answer says more. */
+    /** Explains a member's absence by how its last link ended. Returns nothing if the last dial failed for a more exact reason than being unreachable. */
     private Optional<LinkJson> absence(MemberRow member) {
         Optional<LinkEnd> failure = links.lastFailure(member.node());
         if (failure.filter(it -> it != LinkEnd.UNREACHABLE).isPresent()) {
