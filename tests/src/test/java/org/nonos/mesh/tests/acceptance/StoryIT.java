@@ -8,8 +8,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs {@code tests/networks/story}, which says what it tries. */
+/** Runs {@code tests/networks/story}, which says what it tries. Its commands give up on a mirror after a time, so they need the machine. */
 @Tag("containers")
+@Weight(Weight.ALONE)
 class StoryIT {
 
     private static final Predicate<String> FOUR_LINES = line -> line.endsWith(" kept-ports");

@@ -6,13 +6,16 @@ import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
@@ -27,6 +30,8 @@ final class Dial implements LinkDialer.Attempt {
 
     private record Target(InetSocketAddress address, boolean fromListener) {}
 
+    private record Successor(Collection<String> targets, Runnable begin) {}
+
     private final NodeId peer;
     private final LinkDialer dialer;
     private final EventLoop loop;
@@ -38,6 +43,7 @@ final class Dial implements LinkDialer.Attempt {
     private boolean onDetour;
     private LinkEnd reason = LinkEnd.NO_USABLE_ENDPOINT;
     private boolean cancelled;
+    private Optional<Successor> successor = Optional.empty();
     private int begun;
 
     Dial(NodeId peer, LinkDialer dialer, EventLoop loop, boolean redial) {
@@ -61,6 +67,10 @@ final class Dial implements LinkDialer.Attempt {
     }
 
     private void next() {
+        successor.filter(it -> !isConnectedTo(it.targets())).ifPresent(it -> {
+            successor = Optional.empty();
+            it.begin().run();
+        });
         if (cancelled || onDetour || !greeting.isEmpty()) {
             return;
         }
@@ -160,5 +170,22 @@ final class Dial implements LinkDialer.Attempt {
             cancelled = true;
             putBack();
         });
+    }
+
+    /**
+     * Cancels this dial, and then begins another. A handshake with one of the other dial's targets is awaited, because a second link would
+     * replace the first and end its circuits. If that handshake succeeds, the other dial never begins.
+     */
+    void yieldTo(Collection<String> targets, Runnable begin) {
+        cancel();
+        loop.execute(() -> {
+            successor = Optional.of(new Successor(targets, begin));
+            next();
+        });
+    }
+
+    private boolean isConnectedTo(Collection<String> targets) {
+        return Stream.concat(connecting.keySet().stream(), greeting.stream())
+                .anyMatch(it -> targets.contains(Endpoints.format(it.address())));
     }
 }

@@ -48,26 +48,36 @@ final class LinkDialer {
 
     /** @param named targets whose host names may be looked up in any case */
     void dial(NodeId peer, Collection<String> targets, Collection<String> named) {
-        if (attempts.get(peer) instanceof Dial running && running.isRedial() && attempts.remove(peer, running)) {
-            running.cancel();
+        Dial dial = new Dial(peer, this, sockets.executor(), false);
+        if (attempts.get(peer) instanceof Dial running && running.isRedial() && attempts.replace(peer, running, dial)) {
+            running.yieldTo(targets, () -> begin(dial, peer, targets, named));
+        } else if (register(dial, peer)) {
+            begin(dial, peer, targets, named);
         }
-        begin(new Dial(peer, this, sockets.executor(), false), peer, targets, named);
     }
 
     /** Any other dial takes the place of this one, because its addresses may be newer. */
     void redial(NodeId peer, Collection<String> targets) {
-        begin(new Dial(peer, this, sockets.executor(), true), peer, targets, List.of());
+        Dial dial = new Dial(peer, this, sockets.executor(), true);
+        if (register(dial, peer)) {
+            begin(dial, peer, targets, List.of());
+        }
     }
 
-    private void begin(Dial dial, NodeId peer, Collection<String> targets, Collection<String> named) {
+    /** Returns whether the dial is needed and allowed, and is now the only attempt for the peer. */
+    private boolean register(Dial dial, NodeId peer) {
         if (!mayBegin(peer) || attempts.putIfAbsent(peer, dial) != null) {
-            return;
+            return false;
         }
         if (table.has(peer)) {
             // The last dial has come to its link since the look above.
             attempts.remove(peer, dial);
-            return;
+            return false;
         }
+        return true;
+    }
+
+    private void begin(Dial dial, NodeId peer, Collection<String> targets, Collection<String> named) {
         DialFilter filter = node.settings().dialFilter();
         List<Detour> ways = detours.stream()
                 .flatMap(source -> source.to(peer, targets).stream())

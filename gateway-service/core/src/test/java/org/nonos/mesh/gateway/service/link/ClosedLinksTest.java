@@ -1,11 +1,14 @@
 package org.nonos.mesh.gateway.service.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -272,6 +275,25 @@ class ClosedLinksTest {
             alice.links.redial(bob.id(), List.of("127.0.0.1:" + silent.getLocalPort()));
             assertThat(alice.links.isDialling(bob.id())).isFalse();
             alice.links.dial(bob.id(), List.of(bob.endpoint()));
+            await().until(() -> alice.links.find(bob.id()).isPresent());
+        }
+    }
+
+    @Test
+    void aDialAwaitsTheHandshakeOfARedialAtTheSameAddress() throws IOException {
+        try (TestNode alice = alice(1);
+                ServerSocket slow = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
+            String address = "127.0.0.1:" + slow.getLocalPort();
+            alice.links.redial(bob.id(), List.of(address));
+            try (Socket first = slow.accept()) {
+                assertThat(first.getInputStream().read()).isNotNegative();
+                alice.links.dial(bob.id(), List.of(address, bob.endpoint()));
+                slow.setSoTimeout(500);
+                assertThatThrownBy(slow::accept).isInstanceOf(SocketTimeoutException.class);
+                assertThat(alice.links.isDialling(bob.id())).isTrue();
+            }
+            slow.setSoTimeout(30_000);
+            slow.accept().close();
             await().until(() -> alice.links.find(bob.id()).isPresent());
         }
     }

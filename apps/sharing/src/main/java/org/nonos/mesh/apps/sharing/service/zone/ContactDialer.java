@@ -26,8 +26,11 @@ public final class ContactDialer {
     /** Dials time out by themselves; one over an overlay may take this long. */
     private static final Duration DIAL_TIMEOUT = Duration.ofMinutes(2);
 
-    /** A node's record is the first thing on its link. */
-    private static final Duration RECORD_TIMEOUT = Duration.ofSeconds(5);
+    /** A link appears in the table, or leaves it, a moment after its handshake or its close. */
+    private static final Duration TABLE_TIMEOUT = Duration.ofSeconds(5);
+
+    /** A node's record is the first thing on its link, but a slow machine that has just started needs long to verify it. */
+    private static final Duration RECORD_TIMEOUT = Duration.ofSeconds(30);
 
     /** A failure stands for so long, so that the steps of one command do not each wait for it. */
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
@@ -113,12 +116,12 @@ public final class ContactDialer {
         links.find(node).filter(_ -> newlyPinned).ifPresent(unchecked -> {
             unchecked.close(LinkEnd.REPLACED);
             await(
-                    RECORD_TIMEOUT,
+                    TABLE_TIMEOUT,
                     () -> links.find(node).filter(unchecked::equals).isEmpty());
         });
         Optional<LinkEnd> failure = link(contact);
         if (failure.isEmpty()) {
-            await(RECORD_TIMEOUT, () -> rings.knows(node));
+            await(RECORD_TIMEOUT, () -> rings.knows(node) || links.find(node).isEmpty());
         } else if (newlyPinned && failure.get() == LinkEnd.PINNED_KEY_CHANGED) {
             // A contact is unsigned, so a false one must not lock the real node out.
             pins.unpin(node);
@@ -135,7 +138,7 @@ public final class ContactDialer {
         links.dial(node, endpoints, endpoints);
         await(DIAL_TIMEOUT, () -> !links.isDialling(node));
         await(
-                RECORD_TIMEOUT,
+                TABLE_TIMEOUT,
                 () -> links.find(node).isPresent() || links.lastFailure(node).isPresent());
         return links.find(node).isPresent()
                 ? Optional.empty()
