@@ -58,8 +58,16 @@ public final class FollowReporter {
      * @param ofFolders send the last reports of the folders
      */
     public void end(List<FollowStatus> follows, Stream<Runnable> ofFolders) {
-        List<Runnable> tasks = Stream.concat(follows.stream().flatMap(this::lastReport), ofFolders)
-                .toList();
+        try {
+            runAll(Stream.concat(follows.stream().flatMap(this::lastReport), ofFolders)
+                    .toList());
+        } catch (ZoneFailure _) {
+            // The node has stopped without waiting for an unreachable mesh. The follows fall silent after their
+            // timeout.
+        }
+    }
+
+    private void runAll(List<Runnable> tasks) {
         Mailbox<Runnable> finished = context.executor().newMailbox();
         for (Runnable task : tasks) {
             context.executor().execute(() -> {

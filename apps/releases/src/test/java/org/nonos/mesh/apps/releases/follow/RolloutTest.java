@@ -1,6 +1,7 @@
 package org.nonos.mesh.apps.releases.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.nonos.mesh.apps.releases.node.VirtualReports.reportsOf;
 import static org.nonos.mesh.rollout.RolloutStatus.Phase.CURRENT;
 import static org.nonos.mesh.rollout.RolloutStatus.Phase.FAILED;
@@ -24,6 +25,7 @@ import org.nonos.mesh.apps.releases.report.RolloutSummary;
 import org.nonos.mesh.apps.sharing.zone.InlineExecutor;
 import org.nonos.mesh.apps.sharing.zone.Intervals;
 import org.nonos.mesh.apps.sharing.zone.ZoneContext;
+import org.nonos.mesh.apps.sharing.zone.ZoneFailure;
 import org.nonos.mesh.apps.sharing.zone.message.ZoneRequest;
 import org.nonos.mesh.apps.sharing.zone.node.VirtualMesh;
 import org.nonos.mesh.apps.sharing.zone.node.VirtualNode;
@@ -224,6 +226,17 @@ class RolloutTest {
         reporter.tick(table.statuses());
         assertThat(reports.status(reports.labelOf("stable.shop")).count(RolloutSummary.Standing.SILENT))
                 .isOne();
+    }
+
+    @Test
+    void aNodeThatStopsDuringTheLastReportsEndsQuietly() {
+        FollowReporter reporter = new FollowReporter(node.context, reportsOf(node), () -> "web", _ -> {});
+        // The test's executor runs the task on the caller's thread, so the caller fails as it does when its wait is
+        // interrupted.
+        Runnable interrupted = () -> {
+            throw ZoneFailure.interrupted();
+        };
+        assertThatCode(() -> reporter.end(List.of(), Stream.of(interrupted))).doesNotThrowAnyException();
     }
 
     @Test
