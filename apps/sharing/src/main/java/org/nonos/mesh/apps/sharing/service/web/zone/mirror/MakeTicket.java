@@ -2,6 +2,8 @@ package org.nonos.mesh.apps.sharing.service.web.zone.mirror;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.zone.TicketJson;
@@ -33,6 +35,8 @@ record MakeTicket(MirrorService mirror, KnownContacts contacts, MappingService m
             " Make it again with the server's public address (mesh mirror invite --address HOST), or set that in"
                     + " mesh.gateway.advertised-endpoints (Compose: MESH_ADVERTISED; chart: externalLinks.endpoints).";
 
+    private static final Pattern HOST = Pattern.compile("([A-Za-z]+://)?[^/?#\\s\\p{Z}]*/?");
+
     @PostMapping("/mirror/tickets")
     @ResponseStatus(HttpStatus.CREATED)
     Mono<TicketJson> makeTicket(
@@ -55,7 +59,17 @@ record MakeTicket(MirrorService mirror, KnownContacts contacts, MappingService m
         });
     }
 
+    /** A setting may have paths, and blanks between its addresses. In a ticket, these would hide a typing error from its maker. */
+    static boolean isHostList(String typed) {
+        return Stream.of(typed.split("[,;]", -1)).map(String::strip).allMatch(HOST.asMatchPredicate());
+    }
+
     private Contact at(String typed) {
+        if (!isHostList(typed)) {
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_REQUEST,
+                    "An address is a host with an optional port, such as example.org or 192.0.2.1:40511, and has no path or blank. Separate several with commas.");
+        }
         List<Endpoint> endpoints = ZoneFailure.require(
                 TypedEndpoints.read(List.of(typed), contacts.links().port()), ZoneFailure.Reason.BAD_INPUT);
         return contacts.ownAt(endpoints)
