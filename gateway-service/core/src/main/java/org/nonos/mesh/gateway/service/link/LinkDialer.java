@@ -251,7 +251,9 @@ final class LinkDialer {
         return attempt != null && !(attempt instanceof Dial dial && dial.isRedial());
     }
 
+    /** A ban that has ended no longer explains why there is no link. */
     Optional<LinkEnd> lastFailure(NodeId peer) {
-        return Optional.ofNullable(failures.get(peer));
+        return Optional.ofNullable(failures.get(peer))
+                .filter(reason -> reason != LinkEnd.BANNED || node.admission().isBanned(peer));
     }
 }
