@@ -24,9 +24,12 @@ import org.nonos.mesh.protocol.text.TypedText;
 public final class PeerNames {
     public static final int MAX_NAMES = 4_096;
     public static final String RULE =
-            "A name has 1 to 32 letters, digits, blanks, dots, hyphens or underscores, and begins with a letter or a digit.";
+            "A name has 1 to 32 letters, digits, blanks, dots, apostrophes, hyphens or underscores, and begins with a letter or a digit.";
 
-    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N} ._-]{0,31}");
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N} .'_-]{0,31}");
+
+    /** The page and the command show this many characters of the address of a node without a name. */
+    private static final int SHORT_ADDRESS_CHARS = 8;
 
     /** Says what has become of a request to name a node. */
     public enum Outcome {
@@ -76,8 +79,15 @@ public final class PeerNames {
         if (TypedText.strip(typed).lines().count() > 1) {
             return Optional.empty();
         }
-        String name = TypedText.name(typed).replaceAll(" +", " ");
+        String name = TypedText.name(typed).replaceAll(" +", " ").replace('’', '\'');
         return Optional.of(name).filter(NAME.asMatchPredicate());
+    }
+
+    /** Returns whether a name could be mistaken for the shortened form of this onion address. */
+    public static boolean resembles(String typed, String address) {
+        return normalise(typed)
+                .filter(name -> name.regionMatches(true, 0, address, 0, SHORT_ADDRESS_CHARS))
+                .isPresent();
     }
 
     /** Returns the names in the order of the nodes' ids. */

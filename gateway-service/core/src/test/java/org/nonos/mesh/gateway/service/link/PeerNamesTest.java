@@ -32,4 +32,20 @@ class PeerNamesTest {
         Files.writeString(folder.resolve("peer-names"), first.onionAddress().text() + " \u3164\n");
         assertThat(new PeerNames(folder).all()).containsOnlyKeys(first);
     }
+
+    @Test
+    void aNameMayHaveAnApostropheOfEitherShape() {
+        PeerNames names = new PeerNames(folder);
+        assertThat(names.name(first, "Bob’s laptop")).isEqualTo(PeerNames.Outcome.NAMED);
+        assertThat(names.name(second, "Bob's laptop")).isEqualTo(PeerNames.Outcome.TAKEN);
+        assertThat(new PeerNames(folder).all()).containsEntry(first, "Bob's laptop");
+    }
+
+    @Test
+    void onlyANameThatBeginsWithAShortAddressResemblesIt() {
+        assertThat(PeerNames.resembles(" K5ZQ2ABC", "k5zq2abcdef")).isTrue();
+        assertThat(PeerNames.resembles("k5zq2abc.", "k5zq2abcdef")).isTrue();
+        assertThat(PeerNames.resembles("k5zq2ab", "k5zq2abcdef")).isFalse();
+        assertThat(PeerNames.resembles("database", "k5zq2abcdef")).isFalse();
+    }
 }

@@ -1,13 +1,20 @@
 package org.nonos.mesh.gateway.service.web.mesh;
 
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.peer.NewPeerNameJson;
+import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.link.PeerNames;
+import org.nonos.mesh.gateway.service.member.MemberService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
+import org.nonos.mesh.gateway.service.web.ThisNode;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -17,26 +24,47 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary = "Gives a node a name, which the page and `mesh` then show. No other node learns it."
-                + " The status is 409 `name-taken` if another node has that name.")
-record NamePeer(PeerNames names) {
+                + " The status is 409 `name-taken` if another node has that name, or an address that begins like it.")
+record NamePeer(PeerNames names, MemberService members, LayerCalls layers, ThisNode self) {
 
     @PutMapping("/peer-names/{node}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> name(@PathVariable String node, @RequestBody NewPeerNameJson asked) {
-        return Blocking.run(() -> {
-            switch (names.name(Params.node(node), Objects.requireNonNullElse(asked.name(), ""))) {
-                case NAMED -> {}
-                case MALFORMED -> throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, PeerNames.RULE);
-                case TAKEN ->
-                    throw new CallFailure(
-                            CallFailure.Kind.CONFLICT,
-                            ErrorCodes.NAME_TAKEN,
-                            "Another node has that name. Choose a different one, or first remove it with mesh peers unname.");
-                case FULL ->
-                    throw CallFailure.conflict(
-                            ErrorCodes.LIMIT_REACHED,
-                            "At most " + PeerNames.MAX_NAMES + " nodes can have names; remove some.");
-            }
-        });
+        NodeId named = Params.node(node);
+        String name = Objects.requireNonNullElse(asked.name(), "");
+        return MeshSnapshot.peers(layers, self, _ -> true)
+                .get()
+                .flatMap(peers -> Blocking.run(() -> {
+                    if (knownAddresses(peers)
+                            .filter(address ->
+                                    !address.equals(named.onionAddress().text()))
+                            .anyMatch(address -> PeerNames.resembles(name, address))) {
+                        throw CallFailure.conflict(
+                                ErrorCodes.NAME_TAKEN,
+                                "Another node's address begins like that name, so you could confuse the two. Choose a different name.");
+                    }
+                    switch (names.name(named, name)) {
+                        case NAMED -> {}
+                        case MALFORMED -> throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, PeerNames.RULE);
+                        case TAKEN ->
+                            throw new CallFailure(
+                                    CallFailure.Kind.CONFLICT,
+                                    ErrorCodes.NAME_TAKEN,
+                                    "Another node has that name. Choose a different one, or first remove it with mesh peers unname.");
+                        case FULL ->
+                            throw CallFailure.conflict(
+                                    ErrorCodes.LIMIT_REACHED,
+                                    "At most " + PeerNames.MAX_NAMES + " nodes can have names; remove some.");
+                    }
+                }));
+    }
+
+    private Stream<String> knownAddresses(List<PeerJson> peers) {
+        return Stream.of(
+                        Stream.of(self.onionAddress()),
+                        peers.stream().map(PeerJson::onionAddress),
+                        members.list().stream()
+                                .map(it -> it.row().node().onionAddress().text()))
+                .flatMap(addresses -> addresses);
     }
 }
