@@ -193,7 +193,7 @@ declare namespace Api {
   interface Topology { self: string; nodes: Node[]; edges: Edge[]; circuits: Path[]; transfers: Transfer[] }
   interface Traffic { atMillis: number; allBytes: number; ownBytes: number; relayedBytes: number; servedBytes: number }
   interface Transfer { transferId: string; capsuleId: string; state: string; doneBytes: number; totalBytes: number; readableBytes: number; verifiedChunks: number; rebuiltChunks: number; refusedShards: number; failure?: string | null; holders: string[]; startedAtMillis: number; endedAtMillis?: number | null; anonymity: string; profile: string; legsWanted: number; legs: Leg[]; path: string[]; fare: string; waitingFor?: string | null; reusedBytes: number; servedBytes: number; patchBytes: number; direct: boolean; checkedBytes: number }
-  interface Trust { verdict: string; score: number; tier: number; banned: boolean }
+  interface Trust { verdict: string; score: number; tier: number; banned: boolean; vouchedScore: number }
   interface Turn { number: number; phase: number; participant: string; lastCycle: number; own: boolean }
   interface Undo { toRevision?: number | null; to?: string | null; allowMissing?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; lastGood?: boolean | null; ifCurrent?: string | null }
   interface Uploaded { capsule: Capsule; receipt?: Receipt | null }

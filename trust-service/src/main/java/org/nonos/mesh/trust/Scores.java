@@ -29,6 +29,7 @@ final class Scores {
     private final OwnObservations observations;
     private final EvidenceSet evidence;
     private final IndirectTrust indirect;
+    private final TrustSettings settings;
     private final Scoring scoring;
     private final StartingStanding standing;
     private final HostJudgements judgements;
@@ -51,16 +52,16 @@ final class Scores {
             OwnObservations observations,
             EvidenceSet evidence,
             IndirectTrust indirect,
-            Scoring scoring,
-            long halfLifeMillis) {
-        this.sweepMillis = halfLifeMillis / SWEEPS;
+            TrustSettings settings) {
+        this.settings = settings;
+        this.sweepMillis = settings.halfLifeMillis() / SWEEPS;
         this.self = self;
         this.observations = observations;
         this.evidence = evidence;
         this.indirect = indirect;
-        this.scoring = scoring;
+        this.scoring = new Scoring(settings.trustedFrom());
         this.standing = new StartingStanding(observations);
-        this.judgements = new HostJudgements(halfLifeMillis);
+        this.judgements = new HostJudgements(settings.halfLifeMillis());
     }
 
     /** Of what the disk held: nobody needs to be told. */
@@ -263,7 +264,7 @@ final class Scores {
         Map<EvidenceClass, Reputation> reputations = new EnumMap<>(EvidenceClass.class);
         reputations.putAll(observations.reputations(subject, wallMillis));
         Explanation earned = Explainer.explain(
-                direct, indirect.added(direct), observations.of(subject), reputations, issuers, scoring.trustedFrom());
+                direct, indirect.added(direct), observations.of(subject), reputations, issuers, settings);
         return new Explanation(
                 standing.applyTo(judged.plus(indirect.added(judged))),
                 earned.classes(),

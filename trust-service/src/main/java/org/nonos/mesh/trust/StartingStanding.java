@@ -52,7 +52,8 @@ final class StartingStanding {
                         earned.score(),
                         Math.min(TIER, earned.tier()),
                         earned.verdict() != TrustLevel.TRUSTED,
-                        false)
+                        false,
+                        earned.vouched())
                 : earned;
     }
 

@@ -88,8 +88,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         Vouches vouches = new Vouches(evidence, calendar, settings.halfLifeMillis());
         this.vouched = new VouchedScores(vouches, limits.maxObserved());
         this.indirect = new IndirectTrust(vouches, pace, settings.trustedFrom(), random);
-        this.scores = new Scores(
-                self, observations, evidence, indirect, new Scoring(settings.trustedFrom()), settings.halfLifeMillis());
+        this.scores = new Scores(self, observations, evidence, indirect, settings);
         this.witness = new Witness(self, calendar, observations, evidence, scores, reconciler::isLinked);
         this.intake = new EvidenceIntake(self, calendar, evidence, scores, witness, reconciler::isLinked);
         this.publisher = new EvidencePublisher(

@@ -32,6 +32,7 @@ class IndirectTrustTest {
         walk();
         TrustScore raised = node.score(Nodes.id(2));
         assertThat(raised).isEqualTo(TrustScore.unknown(Nodes.id(2)).plus(0.8 * SETTINGS.trustedFrom()));
+        assertThat(raised.vouched()).isEqualTo(raised.score());
         assertThat(node.effects).contains(new TrustEffect.ScoreChanged(raised));
         assertThat(node.explain(Nodes.id(2)).reasons().getLast()).endsWith("adds 0.040.");
 

@@ -34,8 +34,7 @@ class ScoresTest {
             new Pace(() -> 2, 1),
             SETTINGS.trustedFrom(),
             new Random(1));
-    private final Scores scores =
-            new Scores(new Self(), observations, evidence, indirect, new Scoring(SETTINGS.trustedFrom()), HALF_LIFE);
+    private final Scores scores = new Scores(new Self(), observations, evidence, indirect, SETTINGS);
     private final Step out = new Step(List.of());
 
     /** Returns whether the observation is a reason to score the peer again. */

@@ -141,6 +141,25 @@ class TrustCoreTest {
     }
 
     @Test
+    void theExplanationSaysHowMuchUptimeIsMissing() {
+        observe(core, PEER, EvidenceClass.UPTIME, 40, 0, START);
+        assertThat(explain(core, PEER, START).reasons()).anyMatch(it -> it.contains("about 55 minutes more"));
+        observe(core, PEER, EvidenceClass.UPTIME, 10, 0, START);
+        assertThat(explain(core, PEER, START).score().verdict()).isEqualTo(TrustLevel.UNSCORED);
+        observe(core, PEER, EvidenceClass.UPTIME, 1, 0, START);
+        assertThat(explain(core, PEER, START).score().verdict()).isEqualTo(TrustLevel.TRUSTED);
+    }
+
+    @Test
+    void itemsAreNotSaidToAddWhatTheScoreLacks() {
+        observe(core, PEER, EvidenceClass.GOSSIP, 33, 0, START);
+        Explanation explanation = explain(core, PEER, START);
+        assertThat(explanation.score().score()).isZero();
+        assertThat(explanation.reasons().getLast())
+                .contains("33 valid items", "adds 0.000 to the score", "will add 0.006");
+    }
+
+    @Test
     void aFloodOfIdentitiesCannotMakeAStrangerTrusted() {
         for (int sybil = 10; sybil < 700; sybil++) {
             gossip(Nodes.evidence(Nodes.key(sybil), PEER, 0, 1, 1, EvidenceStatement.MAX_COUNT, 0));

@@ -35,6 +35,7 @@ final class TrustProtos {
                 .setTier(score.tier())
                 .setGranted(score.granted())
                 .setBanned(score.banned())
+                .setVouched(score.vouched())
                 .build();
     }
 

@@ -78,6 +78,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustLayerEffec
     private final EvidenceRootClient root;
     private final Optional<SlashingHandler> slashing;
     private final ProofCycles cycles;
+    private final double trustedFrom;
     private final Optional<WalletClient> wallet;
     private final ScheduledExecutorService worker;
 
@@ -100,6 +101,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustLayerEffec
         this.store = store;
         this.metrics = metrics;
         this.cycles = settings.cycles();
+        this.trustedFrom = settings.trustedFrom();
         this.refusals = refusals;
         this.wallet = properties.settlement().wallet().map(WalletClient::new);
         TrustLayer core = new TrustLayer(
@@ -273,6 +275,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustLayerEffec
                 .putFacts("contradictions", Integer.toString(state.contradictions()))
                 .putFacts("evidence root", state.root().hex().substring(0, 16))
                 .putFacts("ring", ring(state.rings()))
+                .putFacts("trusted from", Double.toString(trustedFrom))
                 .putFacts("score watchers", Integer.toString(watchers.count()))
                 .build();
     }

@@ -8,13 +8,13 @@ import org.nonos.mesh.local.trust.TrustScore;
 public final class TrustMapper {
 
     /** Of a node that the trust layer says nothing of. */
-    public static final TrustJson UNKNOWN = new TrustJson("unscored", 0, 0, false);
+    public static final TrustJson UNKNOWN = new TrustJson("unscored", 0, 0, false, 0);
 
     private TrustMapper() {}
 
     /** As the trust layer tells of it. */
     public static TrustJson of(TrustScore score) {
-        return new TrustJson(word(score), score.getScore(), score.getTier(), score.getBanned());
+        return new TrustJson(word(score), score.getScore(), score.getTier(), score.getBanned(), score.getVouched());
     }
 
     static String word(TrustScore score) {
