@@ -244,6 +244,28 @@ class AdminApiTest {
                 .isEqualTo(200);
     }
 
+    @Test
+    void anOutdatedAddressLeadsABrowserToThePage() throws Exception {
+        HttpResponse<String> answer = send(request("/login?token=wrong").header("Accept", "text/html,*/*;q=0.8"));
+        assertThat(answer.statusCode()).isEqualTo(303);
+        assertThat(answer.headers().firstValue("location")).contains("./#refused");
+        assertThat(answer.headers().firstValue("set-cookie")).isEmpty();
+    }
+
+    @Test
+    void signingOutRemovesTheCookie() throws Exception {
+        String cookie = send(request("/login?token=" + token))
+                .headers()
+                .firstValue("set-cookie")
+                .orElseThrow();
+        assertThat(send(request("/login").DELETE())
+                        .headers()
+                        .firstValue("set-cookie")
+                        .orElseThrow())
+                .startsWith(cookie.substring(0, cookie.indexOf('=')) + "=;")
+                .contains("Max-Age=0");
+    }
+
     private HttpResponse<String> signIn(String body) throws Exception {
         return send(request("/login").header("Content-Type", "application/json").POST(BodyPublishers.ofString(body)));
     }

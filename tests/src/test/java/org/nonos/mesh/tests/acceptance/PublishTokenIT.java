@@ -249,7 +249,7 @@ class PublishTokenIT {
                         .flatMap(route -> route.getMethodsCondition().getMethods().stream()
                                 .flatMap(method -> route.getPatternsCondition().getPatterns().stream()
                                         .map(path -> method + " " + path)))
-                        .filter(it -> !it.matches("GET /(login|healthz)|POST /login"))
+                        .filter(it -> !it.matches("GET /(login|healthz)|(POST|DELETE) /login"))
                         .map(it -> it.replace("{capsuleId}", ID).replaceAll("\\{.*?}", label));
     }
 

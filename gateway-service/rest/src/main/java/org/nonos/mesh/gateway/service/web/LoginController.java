@@ -12,6 +12,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseCookie;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -47,10 +48,28 @@ public class LoginController {
                 .build();
     }
 
-    /** Serves the address that {@code mesh page} prints for a node on the same machine. */
+    /** Removes the cookie. Other sites cannot call this, because a browser asks before it sends their DELETE. */
+    @DeleteMapping("/login")
+    ResponseEntity<Void> logout(ServerHttpRequest request) {
+        ResponseCookie expired = ResponseCookie.from(AdminGuard.cookieName(request), "")
+                .httpOnly(true)
+                .sameSite("Strict")
+                .maxAge(Duration.ZERO)
+                .build();
+        return ResponseEntity.noContent()
+                .header("Set-Cookie", expired.toString())
+                .build();
+    }
+
+    /** Serves the address that {@code mesh page} prints for a node on the same machine. If it is outdated, the page explains that to a browser. */
     @GetMapping("/login")
     ResponseEntity<Void> loginByLink(
             @RequestParam(name = "token", defaultValue = "") String shown, ServerHttpRequest request) {
+        if (!token.mayRead(shown.strip()) && request.getHeaders().getAccept().contains(MediaType.TEXT_HTML)) {
+            return ResponseEntity.status(HttpStatus.SEE_OTHER)
+                    .location(URI.create("./#refused"))
+                    .build();
+        }
         return ResponseEntity.status(HttpStatus.SEE_OTHER)
                 .header("Set-Cookie", cookie(shown, request))
                 .location(URI.create("./"))
