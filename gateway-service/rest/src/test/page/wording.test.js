@@ -5,8 +5,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { plural, sentence } from '../../main/resources/static/format.js';
-import { eventSentence, GOSSIP_ITEMS, SENTENCES } from '../../main/resources/static/operator/event-sentences.js';
-import { FACTS, factsOf } from '../../main/resources/static/operator/layer-facts.js';
+import { eventSentence, GOSSIP_ITEMS, SENTENCES, wasCancelled } from '../../main/resources/static/operator/event-sentences.js';
+import { FACTS, factsOf, PURPOSES } from '../../main/resources/static/operator/layer-facts.js';
+import { standingOf } from '../../main/resources/static/operator/standing.js';
+import { CONTROLS, withControls } from '../../main/resources/static/ui/controls.js';
 
 const ROOT = join(import.meta.dirname, '../../../../..');
 
@@ -49,6 +51,37 @@ test('the page has a title for exactly the facts that each layer reports', () =>
   for (const [name, source] of layers) {
     assert.deepEqual(Object.keys(FACTS[name]).sort(), captures(source, /(?:putFacts|facts\.put)\(\s*"([^"]+)"/g), name);
   }
+});
+
+test('each layer has one sentence on what it does', () => {
+  for (const name of layers.keys()) assert.match(PURPOSES[name], /^The [^.]+\.$/, name);
+});
+
+test('the node still words its advice as the page expects', () => {
+  const messages = (layers.get('gateway') + sourcesIn(join(ROOT, 'apps'))).replace(/"\s+\+ "/g, '');
+  for (const [phrase] of CONTROLS) assert.ok(messages.includes(phrase), phrase);
+});
+
+test('a message names the control of a form, and keeps an option that has none', () => {
+  assert.deepEqual([
+    'It was not moved. --allow-missing (allowMissing over REST) moves the label anyway.',
+    'Otherwise, repeat the command with --retry 0123abcd (retry over REST).',
+    'It is pinned; use --force (force=true over REST) to delete it.',
+  ].map(withControls), ['It was not moved. The box below moves the label anyway.', 'Otherwise, tick the box below.', 'It is pinned; use --force to delete it.']);
+});
+
+test('the page knows every sentence with which a fetch is cancelled', () => {
+  const sentences = captures(layers.get('state') ?? '', /"([^"\n]*fetch was cancelled[^"\n]*)"/g);
+  assert.ok(sentences.length > 0 && sentences.every(wasCancelled), sentences.join());
+  assert.equal(wasCancelled('No holder answered.'), false);
+});
+
+test('the distance to trust leaves out what other nodes have added', () => {
+  const stranger = { verdict: 'unscored', score: 0.05, vouchedScore: 0.04, tier: 4, banned: false };
+  assert.equal(standingOf(stranger, 0.05).detail, 'must earn 0.040 more to reach 0.050');
+  assert.match(standingOf({ ...stranger, verdict: 'trusted' }, 0.05).detail ?? '', /from the start/);
+  assert.equal(standingOf({ ...stranger, tier: 5 }, 0.05).progress, undefined);
+  assert.deepEqual(standingOf(stranger, NaN), { summary: 'unknown' });
 });
 
 test('each event is a sentence, and reads only attributes that its definition names', () => {

@@ -1,5 +1,7 @@
 // The node's REST API. Paths are relative, so that the page works below any path of a proxy.
 
+import { withControls } from './ui/controls.js';
+
 const ROOT = 'api/v1/';
 const PAGE_HEADER = 'X-Mesh-Page';
 const NO_ANSWER = 'The node does not answer. Check that it is running, and try again.';
@@ -16,9 +18,10 @@ export class ApiError extends Error {
    * @param {{code?: string, detail?: string} | null} problem
    */
   constructor(status, problem) {
-    super(problem?.detail ?? `The node, or a proxy in front of it, answered with HTTP ${status}.`);
+    super(withControls(problem?.detail ?? `The node, or a proxy in front of it, answered with HTTP ${status}.`));
     this.status = status;
     this.code = problem?.code ?? '';
+    this.detail = problem?.detail ?? '';
   }
 }
 

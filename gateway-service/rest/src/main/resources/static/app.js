@@ -1,25 +1,23 @@
 // The page's frame. The URL's fragment names the view, or brings a token that is removed at once.
 
-import { ApiError, send } from './api.js';
+import { ApiError, isAdmin, send } from './api.js';
 import { nameNodes } from './format.js';
 import { FriendsView } from './friends/friends-view.js';
-import { Health } from './health.js';
+import { Health, outageOf, STATUS_TIMEOUT_MILLIS } from './health.js';
 import { html, render, useEffect, useLayoutEffect, useRef, useState } from './libraries.js';
-import { Login, signInFromFragment } from './login.js';
+import { Login, signInFromFragment, signOut } from './login.js';
 import { MirrorsView } from './mirrors/mirrors-view.js';
 import { NamesView } from './names/names-view.js';
 import { OperatorView } from './operator/operator-view.js';
 import { usePoll } from './polling.js';
 import { ReleasesView } from './releases/releases-view.js';
 import { ShareView } from './share/share-view.js';
-
-// A frozen node accepts the request and never answers, whereas a busy layer delays the status by ten seconds at most.
-const STATUS_TIMEOUT_MILLIS = 15_000;
+import { Action } from './ui/action.js';
 
 const VIEWS = [
-  { hash: '#share', title: 'Share', View: ShareView },
+  { hash: '#share', title: 'Share', View: ShareView, adminOnly: true },
   { hash: '#releases', title: 'Releases', View: ReleasesView },
-  { hash: '#names', title: 'Names', View: NamesView },
+  { hash: '#names', title: 'Names', View: NamesView, adminOnly: true },
   { hash: '#mirrors', title: 'Mirrors', View: MirrorsView },
   { hash: '#friends', title: 'Friends', View: FriendsView },
   { hash: '#operator', title: 'Operator', View: OperatorView },
@@ -40,24 +38,30 @@ function useView(status) {
   return { view, part };
 }
 
+/** @returns {{status?: Api.Status, answeredAtMillis?: number, outage?: import('./health.js').Outage, signedOut?: boolean} | undefined} */
 function useConnection() {
-  const status = useRef(/** @type {Api.Status | undefined} */ (undefined));
+  const last = useRef({});
   return usePoll(async () => {
     try {
       const signal = AbortSignal.timeout(STATUS_TIMEOUT_MILLIS);
-      status.current = await send('GET', 'status', undefined, signal);
-      nameNodes((await send('GET', 'peer-names', undefined, signal)).items);
-      return { state: 'up', status: status.current };
+      const [status, names] = await Promise.all(['status', 'peer-names'].map(path => send('GET', path, undefined, signal)));
+      nameNodes(names.items);
+      return last.current = { status, answeredAtMillis: Date.now() };
     } catch (error) {
-      return { state: error instanceof ApiError && error.status === 401 ? 'signed-out' : 'down', status: status.current };
+      return error instanceof ApiError && error.status === 401 ? { signedOut: true } : { ...last.current, outage: outageOf(error) };
     }
   }, 'status');
 }
 
+const ReadOnlyNote = () => html`
+  <p id="read-only" class="note">
+    This session is read-only, so the page offers no changes. Run <code>mesh page</code> on the node’s machine to sign in with the admin token.
+  </p>`;
+
 function App() {
-  const { state, status } = useConnection() ?? {};
+  const { status, answeredAtMillis, outage, signedOut } = useConnection() ?? {};
   const { view, part } = useView(status);
-  if (state === 'signed-out') return html`<${Login} />`;
+  if (signedOut) return html`<${Login} />`;
   const sharing = view.View === ShareView;
   // The first view stays mounted, so that its upload and downloads go on behind the others.
   return html`
@@ -66,11 +70,15 @@ function App() {
       <nav aria-label="Views">
         ${VIEWS.map(each => html`<a href=${each.hash} aria-current=${each === view ? 'page' : null}>${each.title}</a>`)}
       </nav>
+      <${Action} readOnly label="Sign out" work=${signOut} />
     </header>
     <main>
-      <${Health} status=${status} down=${state === 'down'} />
-      <div hidden=${!sharing}>${status && html`<${ShareView} />`}</div>
-      ${status && !sharing && html`<${view.View} status=${status} part=${part} />`}
+      <${Health} status=${status} outage=${outage} answeredAtMillis=${answeredAtMillis} />
+      ${status && !isAdmin() && !view.adminOnly && html`<${ReadOnlyNote} />`}
+      <div id="view" class=${outage ? 'stale' : ''}>
+        <div hidden=${!sharing}>${status && html`<${ShareView} />`}</div>
+        ${status && !sharing && html`<${view.View} status=${status} part=${part} answers=${!outage} />`}
+      </div>
     </main>`;
 }
 

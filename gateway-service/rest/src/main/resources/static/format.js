@@ -1,7 +1,6 @@
 // Numbers and times as people read them.
 
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'];
-const DAY_MILLIS = 86_400_000;
 
 /** @param {number} bytes */
 export function size(bytes) {
@@ -49,15 +48,6 @@ export const withNames = text =>
 
 /** @param {number} millis */
 export const time = millis => new Date(millis).toLocaleTimeString('en-GB');
-
-/**
- * "4 March", with the time if it is near.
- * @param {number} millis
- */
-export function day(millis) {
-  const near = Math.abs(millis - Date.now()) < 2 * DAY_MILLIS;
-  return new Date(millis).toLocaleString('en-GB', { day: 'numeric', month: 'long', ...near && { hour: '2-digit', minute: '2-digit' } });
-}
 
 /** @param {string[]} names become "a, b and c" */
 export const joined = names => new Intl.ListFormat('en-GB').format(names);

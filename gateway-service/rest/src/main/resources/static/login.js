@@ -1,7 +1,10 @@
 import { ApiError } from './api.js';
 import { html } from './libraries.js';
+import { closeDialog, showDialog } from './ui/dialog.js';
 import { Field } from './ui/field.js';
 import { Form } from './ui/form.js';
+
+const OUTDATED = 'Its token is outdated or incomplete, or belongs to another node. Run “mesh page” to get a new address.';
 
 /**
  * Sends the token in the body, because a URL would reach the browser's history and a proxy's log.
@@ -13,12 +16,29 @@ async function signIn({ token }) {
   if (!answer.ok) throw new ApiError(answer.status, await answer.json().catch(() => null));
 }
 
-/** Uses and removes a token in the URL's fragment, which browsers never send. If the token is wrong, the page asks for another. */
+/** Reloads the page, so that no link stays in its memory. */
+export async function signOut() {
+  const answer = await fetch('login', { method: 'DELETE' }).catch(() => undefined);
+  if (!answer?.ok) throw new Error('The node does not answer, so you are still signed in. Try again, or delete this site’s cookies.');
+  location.reload();
+}
+
+/** @param {string} reason */
+const explainRefusal = reason => void showDialog('That address did not sign you in', html`<p>${reason}</p>`, { id: 'notice' });
+
+/** Uses and removes a token in the URL's fragment, which browsers never send. The node redirects an outdated address to #refused. */
 export async function signInFromFragment() {
-  const token = new URLSearchParams(location.hash.slice(1)).get('token');
-  if (token === null) return;
+  const fields = new URLSearchParams(location.hash.slice(1));
+  const token = fields.get('token');
+  if (token === null && !fields.has('refused')) return;
   history.replaceState(null, '', location.pathname);
-  await signIn({ token }).catch(() => undefined);
+  if (token === null) {
+    explainRefusal(OUTDATED);
+    return;
+  }
+  await signIn({ token }).then(
+    () => closeDialog('notice'),
+    error => explainRefusal(error.status === 401 ? OUTDATED : 'The node does not answer. Open the address again when it runs.'));
 }
 
 export const Login = () => html`

@@ -9,10 +9,10 @@ import { SecretText } from '../ui/secret-text.js';
 async function invite() {
   const { uri, warning } = await send('POST', 'invitations');
   showDialog('An invitation to this node', html`
-    <p>Your friend pastes it under Friends on their own page.</p>
-    <${SecretText} text=${uri} noun="invitation" />
+    ${warning && html`<p class="note warn">${warning}</p>`}
     <${KeyNeeded} noun="invitation" />
-    ${warning && html`<p class="note warn">${warning}</p>`}`);
+    <p>Your friend pastes it under Friends on their own page.</p>
+    <${SecretText} text=${uri} noun="invitation" />`);
 }
 
 export const Invite = () => html`

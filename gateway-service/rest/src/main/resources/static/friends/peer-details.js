@@ -18,10 +18,10 @@ async function explain({ onionAddress: address, channel, bytesIn, bytesOut }) {
   showDialog(`Node ${brief(address)}`, html`
     <${Facts} of=${{
       address,
-      link: `${link.sentence} ${link.remedy}`,
+      link: banned ? 'You have banned this node.' : `${link.sentence} ${link.remedy}`,
       'discovered through': channel,
       traffic: `${size(bytesIn ?? 0)} in, ${size(bytesOut ?? 0)} out`,
-      trust: `${trust.verdict}, ${trust.score.toFixed(2)}`,
+      trust: `${trust.verdict}, ${trust.score.toFixed(3)}`,
     }} />
     ${trust.reasons.map(reason => html`<p>${reason}</p>`)}
     <${Form} id="node-name" label="Save name" work=${rename}>

@@ -1,4 +1,4 @@
-import { send } from '../api.js';
+import { ApiError, send } from '../api.js';
 import { html } from '../libraries.js';
 import { Action } from '../ui/action.js';
 import { closeDialog, showDialog } from '../ui/dialog.js';
@@ -7,11 +7,14 @@ const LOOPBACK_HOSTS = ['127.0.0.1', 'localhost', '[::1]'];
 
 /**
  * Opens a site, or the listing of a folder, in a tab and an origin of its own.
- * @param {{target: string, about: string}} props
+ * @param {{target: string, otherwise?: string | null, about: string}} props otherwise is opened if the node refuses the target
  */
-export function OpenSite({ target, about }) {
+export function OpenSite({ target, otherwise, about }) {
   async function openSite() {
-    const { url } = await send('POST', 'sites', { target });
+    const { url } = await send('POST', 'sites', { target }).catch(error => {
+      if (!otherwise || !(error instanceof ApiError)) throw error;
+      return send('POST', 'sites', { target: otherwise });
+    });
     const local = LOOPBACK_HOSTS.includes(location.hostname);
     // After a slow lookup the click no longer counts, and the browser would block the tab.
     if (local && navigator.userActivation.isActive) {

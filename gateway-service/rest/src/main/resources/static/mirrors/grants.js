@@ -2,6 +2,7 @@ import { send } from '../api.js';
 import { brief, plural, size } from '../format.js';
 import { html } from '../libraries.js';
 import { ConfirmedAction } from '../ui/confirmed-action.js';
+import { withControls } from '../ui/controls.js';
 import { showDialog } from '../ui/dialog.js';
 import { Field } from '../ui/field.js';
 import { Form } from '../ui/form.js';
@@ -22,7 +23,7 @@ async function makeTicket({ note, gigabytes, address, traffic }) {
   const webBytes = String(Math.round(Number(traffic) * GIGABYTE));
   const made = await send('POST', `mirror/tickets?${new URLSearchParams({ quotaBytes: String(quotaBytes), note, address, webBytes })}`);
   showDialog(`A ticket for ${note || 'a friend'}`, html`
-    ${made.warning && html`<p class="state warn">${made.warning}</p>`}
+    ${made.warning && html`<p class="state warn">${withControls(made.warning)}</p>`}
     <p>It is shown only once. Whoever has it can store ${size(quotaBytes)} here, by pasting it under Mirrors on their own page.</p>
     <${SecretText} text=${made.ticket} noun="ticket" />
     ${made.address && html`<p class="quiet">The ticket and the links made with it point to ${made.address}. Your firewall must allow that TCP port.</p>`}`);
@@ -50,7 +51,7 @@ export const Grants = ({ grants }) => html`
   <${Panel} id="grants" title="Be a friend’s mirror" hint="You cannot read what you store, which may be a legal risk where you live.">
     <${Form} label="Create ticket" work=${makeTicket}>
       <${Field} label="For whom (optional)" name="note" maxlength="200" />
-      <${Field} label="Public address (optional)" name="address" maxlength="200" />
+      <${Field} label="Public address (optional)" name="address" placeholder="host or host:port" maxlength="200" />
       <${Field} label="Space in GB" name="gigabytes" type="number" min="0.001" max="1000000" step="any" defaultValue="5" short required />
       <${Field} label="Monthly GB for browsers (optional)" name="traffic" type="number" min="0" max="1000000" step="any" />
     <//>

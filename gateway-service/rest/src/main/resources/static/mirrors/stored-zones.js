@@ -1,5 +1,5 @@
 import { send } from '../api.js';
-import { brief, day, size } from '../format.js';
+import { brief, date, size } from '../format.js';
 import { html } from '../libraries.js';
 import { useList } from '../polling.js';
 import { ConfirmedAction } from '../ui/confirmed-action.js';
@@ -14,7 +14,7 @@ export function StoredZones({ grants = [] }) {
   function row({ zoneId, grantId, state, bytes, missingBytes, expiresAtMillis, failure }) {
     const grant = grants.find(each => each.grantId === grantId);
     const detail = state === 'complete'
-      ? html`<p class="state good">Stored until ${day(expiresAtMillis)}</p>`
+      ? html`<p class="state good">Stored until ${date(expiresAtMillis)}</p>`
       : html`<p class="state warn">${size(missingBytes)} still to come. ${failure}</p>`;
     return html`
       <${Item} key=${zoneId} icon="folder" title="Share ${brief(zoneId)}" detail=${detail}

@@ -16,7 +16,7 @@ export function NameForm({ link }) {
       if (!(error instanceof ApiError && error.code === 'name-taken')) throw error;
       // The name of an own zone cannot be replaced.
       const used = (await list('names')).items.find(each => each.name === name.toLowerCase());
-      if (!used) throw error;
+      if (!used || (await list('zones')).items.some(zone => zone.name === used.name)) throw error;
       const follows = await followsBy(used.name);
       const consequence = [
         'This name is in use. If you replace it, your node forgets the link that it refers to now.',

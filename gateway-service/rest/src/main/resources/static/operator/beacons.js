@@ -17,7 +17,7 @@ export function Beacons() {
   const beacons = useAnswer('beacons');
   const interval = beacons?.intervalMillis ? `This node sends a beacon about every ${plural(beacons.intervalMillis / 1000, 'second')}. ` : '';
   return html`
-    <${Panel} title="Beacons" hint=${interval + (beacons?.reason ?? '')}>
+    <${Panel} title="Beacons" hint="A beacon is a small signed message with which a node announces itself on the local network. ${interval}${beacons?.reason ?? ''}">
       <${Table} id="beacons" label="Beacons" columns=${['Node and capabilities', 'Sent', 'Storage', 'Claimed score']} items=${beacons?.heard} first=${12}
         row=${row} empty="No beacon has been heard. Nodes outside the local network are found through invitations and peers." />
     <//>`;

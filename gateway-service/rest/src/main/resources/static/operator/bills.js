@@ -1,5 +1,5 @@
 import { isAdmin, send } from '../api.js';
-import { brief, count } from '../format.js';
+import { brief, count, date } from '../format.js';
 import { html } from '../libraries.js';
 import { Action } from '../ui/action.js';
 import { closeDialog, showDialog } from '../ui/dialog.js';
@@ -16,7 +16,7 @@ function showBill({ billId, incoming, peer, madeAtMillis, units, amount, currenc
   const settle = () => (incoming ? send('POST', `${path}/payment`) : send('PUT', `${path}/paid`)).then(() => closeDialog());
   showDialog(incoming ? 'A bill from a peer' : 'A bill of this node', html`
     <${Facts} of=${{
-      bill: billId, [incoming ? 'from' : 'to']: peer, made: new Date(madeAtMillis).toLocaleString(),
+      bill: billId, [incoming ? 'from' : 'to']: peer, made: date(madeAtMillis),
       units: count(units), amount: count(amount), currency, method, state,
     }} />
     <h3>${incoming ? 'How to pay, in the peer’s words' : 'How to pay'}</h3>

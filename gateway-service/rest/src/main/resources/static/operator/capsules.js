@@ -71,6 +71,7 @@ export function Capsules({ status, transfers }) {
       <td class="name">
         <bdi>${capsule.name}</bdi> <bdi class="title">${capsule.version}</bdi>
         <p class="quiet"><code title=${capsule.capsuleId}>${brief(capsule.capsuleId)}</code> <span>${capsule.withdrawn ? 'withdrawn' : capsule.visibility}, known since ${date(capsule.storedAtMillis)}</span></p>
+        <p class="quiet" title=${capsule.publisher}>published by ${capsule.publisher === status.onionAddress ? 'this node' : brief(capsule.publisher)}</p>
       </td>
       <td>${size(capsule.length)}</td>
       <td>${capsule.holders.length}</td>

@@ -24,7 +24,7 @@ export function Circuits({ topology, known }) {
   }
   return html`
     <${Picture} topology=${topology} known=${known} selected=${paths.includes(chosen) ? chosen.split(',') : undefined} />
-    <${Panel} title="Circuits from this node">
+    <${Panel} title="Circuits from this node" hint="This node sends its requests along these paths, so that the far end does not see who asks.">
       <${Table} id="circuits" label="Circuits" columns=${['Path', 'Circuits', 'State', '']} items=${paths} first=${8} row=${row}
         empty="This node has no circuit now. It builds some when it needs them." />
     <//>`;

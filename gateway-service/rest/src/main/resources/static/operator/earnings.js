@@ -1,4 +1,4 @@
-import { count, sum } from '../format.js';
+import { count, date, sum } from '../format.js';
 import { html } from '../libraries.js';
 
 const HOUR_MILLIS = 3_600_000;
@@ -51,7 +51,7 @@ export function Earnings({ hours, total }) {
   const { bars, barHours, fromMillis } = barsOf(hours);
   const { shapes, top, bottom } = stack(bars);
   const margin = Math.max(1, top + bottom) / 40;
-  const since = new Date(fromMillis).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
+  const since = date(fromMillis);
   return html`
     ${hours.length === 0 ? html`<p class="quiet">This node has earned and spent nothing in the last 30 days.</p>` : html`
       <svg class="chart" viewBox="0 ${-top - margin} ${bars.length} ${top + bottom + 2 * margin}" preserveAspectRatio="none"

@@ -1,32 +1,35 @@
-import { apiUrl } from '../api.js';
 import { time } from '../format.js';
 import { html, useEffect, useState } from '../libraries.js';
 import { Panel } from '../ui/panel.js';
-import { eventSentence, isRoutine } from './event-sentences.js';
-
-const MAX_EVENTS = 60;
+import { EMPTY_FEED, eventKey, followEvents } from './event-feed.js';
+import { eventSentence } from './event-sentences.js';
 
 /** @param {Api.NodeEvent} event */
-const row = event => html`<li key=${`${event.id} ${event.type} ${event.atMillis}`}><span class="quiet">${time(event.atMillis)}</span><p title=${event.type}>${eventSentence(event)}</p></li>`;
+const row = event => html`<li key=${eventKey(event)}><span class="quiet">${time(event.atMillis)}</span><p title=${event.type}>${eventSentence(event)}</p></li>`;
 
-export function Events() {
-  // The notable events have a list of their own, so that routine ones cannot displace them.
-  const [all, setAll] = useState(/** @type {Api.NodeEvent[]} */ ([]));
-  const [notable, setNotable] = useState(all);
-  const [showsAll, setShowsAll] = useState(false);
-  const [live, setLive] = useState(false);
+function useVisible() {
+  const [visible, setVisible] = useState(!document.hidden);
   useEffect(() => {
-    const source = new EventSource(apiUrl('events'));
-    source.onopen = () => setLive(true);
-    source.onerror = () => setLive(false);
-    source.onmessage = ({ data }) => {
-      const event = JSON.parse(data);
-      const add = (/** @type {Api.NodeEvent[]} */ earlier) => [event, ...earlier].slice(0, MAX_EVENTS);
-      setAll(add);
-      if (!isRoutine(event)) setNotable(add);
-    };
-    return () => source.close();
+    const update = () => setVisible(!document.hidden);
+    document.addEventListener('visibilitychange', update);
+    update();
+    return () => document.removeEventListener('visibilitychange', update);
   }, []);
+  return visible;
+}
+
+/**
+ * The stream of a frozen node stays open, so the page ends it, and opens another when the node answers again.
+ * A hidden tab gives the stream up, because the browser may suspend that tab.
+ * @param {{answers: boolean}} props
+ */
+export function Events({ answers }) {
+  const [feed, setFeed] = useState(EMPTY_FEED);
+  const [showsAll, setShowsAll] = useState(false);
+  const follows = useVisible() && answers;
+  useEffect(() => follows ? followEvents(feed, setFeed) : undefined, [follows]);
+  const { all, notable } = feed;
+  const live = follows && feed.live;
   const toggle = html`<button type="button" onClick=${() => setShowsAll(!showsAll)}>${showsAll ? 'Hide' : 'Show'} routine events</button>`;
   const shown = showsAll ? all : notable;
   return html`

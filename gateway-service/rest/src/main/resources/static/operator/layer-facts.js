@@ -1,4 +1,4 @@
-// Names each fact of each layer. wording.test.js compares this table with the facts that the layers report.
+// Says what each layer does, and names its facts. wording.test.js compares this table with the facts that the layers report.
 
 import { capitalised, count, size, words } from '../format.js';
 
@@ -6,6 +6,16 @@ import { capitalised, count, size, words } from '../format.js';
 
 /** @param {string} value */
 const plain = value => /^\d{1,15}$/.test(value) ? count(Number(value)) : value || 'none';
+
+/** @type {Record<string, string>} */
+export const PURPOSES = {
+  gateway: 'The gateway holds this node’s key and all its connections, so the other layers reach other nodes only through it.',
+  discovery: 'The discovery layer finds other nodes, and decides which of them this node connects to.',
+  trust: 'The trust layer scores how each peer has behaved, so that routing and gossip can prefer the reliable ones.',
+  routing: 'The routing layer builds circuits, which are encrypted paths through other nodes on which each relay knows only its two neighbours.',
+  gossip: 'The gossip layer verifies news, such as that of a new capsule, and spreads it to all nodes.',
+  state: 'The state layer stores and fetches capsules, which are signed files, and compares its records with its peers’ so that none goes missing.',
+};
 
 /** @type {Record<string, Record<string, Wording>>} */
 export const FACTS = {
@@ -37,6 +47,7 @@ export const FACTS = {
     contradictions: ['Contradictions'],
     'evidence root': ['Evidence hash'],
     ring: ['Proof ring', value => value.replace('cold: ', '')],
+    'trusted from': ['Score needed for trust', value => Number(value).toFixed(3)],
     'score watchers': ['Subscribers'],
   },
   routing: {
@@ -64,7 +75,7 @@ export const FACTS = {
     running: ['Running capsules'],
     receipts: ['Receipts'],
     cache: ['Cache'],
-    root: ['State hash'],
+    root: ['State root'],
     'peers that agree': ['Peers that agree'],
   },
 };

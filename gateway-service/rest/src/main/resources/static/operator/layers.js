@@ -1,4 +1,5 @@
 import { capitalised } from '../format.js';
+import { layerFault } from '../health.js';
 import { html } from '../libraries.js';
 import { Panel } from '../ui/panel.js';
 import { factsOf } from './layer-facts.js';
@@ -6,15 +7,22 @@ import { factsOf } from './layer-facts.js';
 /** @param {[string, string]} fact */
 const fact = ([title, value]) => html`<div><dt>${title}</dt><dd>${value}</dd></div>`;
 
-/** @param {Api.Layer} layer */
-function row({ name, state, facts, findings }) {
-  const answers = state === 'up' && !findings.some(finding => finding.code === 'GATEWAY-LAYER-BUSY');
+/**
+ * @param {Api.Layer} layer
+ * @param {boolean} nodeAnswers
+ */
+function row(layer, nodeAnswers) {
+  const fault = layerFault(layer);
+  const up = nodeAnswers && !fault;
   return html`
-    <li key=${name} class=${answers ? 'up' : 'down'}>
-      <h3 class="state ${answers ? 'good' : 'bad'}">${capitalised(name)}</h3>
-      ${answers ? html`<dl>${Object.entries(factsOf({ name, facts })).map(fact)}</dl>` : html`<p>This layer does not answer.</p>`}
+    <li key=${layer.name} class=${up ? 'up' : 'down'}>
+      <h3 class="state ${up ? 'good' : 'bad'}">${capitalised(layer.name)}</h3>
+      ${up
+        ? html`<dl>${Object.entries(factsOf(layer)).map(fact)}</dl>`
+        : html`<p>${nodeAnswers ? `This layer is ${fault}.` : 'Its state is unknown, because the node does not answer.'}</p>`}
     </li>`;
 }
 
-/** @param {{layers: Api.Layer[]}} props */
-export const Layers = ({ layers }) => html`<${Panel} title=${layers.length > 1 ? 'Layers' : 'This layer'}><ul id="layers">${layers.map(row)}</ul><//>`;
+/** @param {{layers: Api.Layer[], answers: boolean}} props */
+export const Layers = ({ layers, answers }) => html`
+  <${Panel} title=${layers.length > 1 ? 'Layers' : 'This layer'}><ul id="layers">${layers.map(layer => row(layer, answers))}</ul><//>`;

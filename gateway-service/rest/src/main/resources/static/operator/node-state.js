@@ -9,7 +9,7 @@ export const NodeState = ({ status: { onionAddress, anonymity, realm, cycle, lin
     <${Facts} id="state" of=${{
       address: html`<span id="self" class="whole">${onionAddress}</span>`,
       realm,
-      root: state?.root,
+      'state root': state?.root,
       capsules: state?.manifests,
       receipts: state?.receipts,
       running: state?.running,

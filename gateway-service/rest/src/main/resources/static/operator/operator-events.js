@@ -1,5 +1,5 @@
 import { send } from '../api.js';
-import { nameOf } from '../format.js';
+import { date, nameOf } from '../format.js';
 import { html } from '../libraries.js';
 import { useList } from '../polling.js';
 import { Field } from '../ui/field.js';
@@ -13,7 +13,7 @@ const sendEvent = ({ text }) => send('POST', 'operator-events', { text }).then((
 /** @param {Api.OperatorEvent} event */
 const row = ({ eventId, issuer, own, atMillis, type, text, attributes }) => html`
   <tr key=${eventId}><td>
-    <div class="quiet" title=${issuer}>${new Date(atMillis).toLocaleString()} · ${own ? 'this node' : nameOf(issuer) ?? issuer.slice(0, 16)} · <bdi>${type}</bdi></div>
+    <div class="quiet" title=${issuer}>${date(atMillis)} · ${own ? 'this node' : nameOf(issuer) ?? issuer.slice(0, 16)} · <bdi>${type}</bdi></div>
     <p>${text}</p>
     ${Object.entries(attributes).map(([name, value]) => html`<div class="quiet">[${name}=${value}]</div>`)}
   </td></tr>`;

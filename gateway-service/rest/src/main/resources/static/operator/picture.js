@@ -1,6 +1,6 @@
 import { brief } from '../format.js';
 import { html, useMemo, useRef } from '../libraries.js';
-import { place } from './placement.js';
+import { MAX_ON_SPRINGS, place } from './placement.js';
 
 /** @import { Places } from './placement.js' */
 
@@ -61,16 +61,17 @@ function edgeLine(edge, places) {
 /**
  * @param {Api.Node} node
  * @param {Places} places
+ * @param {boolean} chosen is true for the nodes of the highlighted path
  */
-function nodeMark({ onionAddress, self, linked, trust }, places) {
+function nodeMark({ onionAddress, self, linked, trust }, places, chosen) {
   const at = places.get(onionAddress);
-  const note = self ? 'this node' : trust && trust.score >= 0.005 ? `trust ${trust.score.toFixed(2)}` : '';
+  const note = self ? 'this node' : trust && trust.score >= 0.0005 ? `trust ${trust.score.toFixed(3)}` : '';
   return at && html`
-    <g key=${onionAddress} class="node ${trust?.verdict ?? 'unscored'} ${self ? 'self' : linked ? '' : 'far'}" transform="translate(${at.x} ${at.y})">
+    <g key=${onionAddress} class="node ${trust?.verdict ?? 'unscored'} ${self ? 'self' : linked ? '' : 'far'} ${chosen ? 'chosen' : ''}" transform="translate(${at.x} ${at.y})">
       <title>${onionAddress}</title>
       <circle r=${self ? 22 : 17} />
-      <text y="42">${brief(onionAddress)}</text>
-      <text y="58" class="caption">${note}</text>
+      <text y="22" dy="1em">${brief(onionAddress)}</text>
+      <text y="22" dy="2.3em" class="caption">${note}</text>
     </g>`;
 }
 
@@ -81,7 +82,7 @@ function nodeMark({ onionAddress, self, linked, trust }, places) {
 function frame(places) {
   const heights = [...places.values()].map(point => point.y);
   const flat = places.size <= 2 && heights.every(y => Math.abs(y) < 70);
-  return flat ? '-500 -100 1000 240' : '-500 -340 1000 720';
+  return flat ? '-545 -100 1090 280' : '-545 -335 1090 745';
 }
 
 /** @param {{topology: Api.Topology, known: number, selected?: string[]}} props selected is a path to highlight */
@@ -89,24 +90,29 @@ export function Picture({ topology, known, selected }) {
   const { self, nodes, edges, circuits, transfers } = topology;
   const before = useRef(/** @type {Places} */ (new Map()));
   const places = before.current = useMemo(() => place(topology, before.current), [topology]);
+  const crowded = places.size > MAX_ON_SPRINGS;
   const legs = useActiveLegs(transfers);
   const idle = circuits.filter(circuit => !legs.some(leg => leg.path.join() === circuit.path.join()));
   return html`
-    <section>
-      <svg id="mesh" viewBox=${frame(places)} role="img" aria-label="The mesh as this node sees it">
+    <section id="map">
+      <svg id="mesh" class=${crowded ? 'crowded' : ''} viewBox=${frame(places)} role="img" aria-label="The mesh as this node sees it">
         <g>${edges.map(edge => edgeLine(edge, places))}</g>
         <g>${idle.map(({ state, path }) => html`
           <path class="circuit ${state === 'building' ? state : 'idle'}" d=${curve([self, ...path], places)} />`)}</g>
         <g>${legs.map(leg => legLine(curve([self, ...leg.path], places)))}</g>
         ${selected && html`<path class="circuit selected" d=${curve([self, ...selected], places)} />`}
-        <g>${nodes.map(node => nodeMark(node, places))}</g>
+        <g>${nodes.map(node => nodeMark(node, places, !!selected?.includes(node.onionAddress)))}</g>
       </svg>
       <ul class="legend">
-        ${['trusted', 'unscored', 'distrusted'].map(verdict => html`<li><i class="dot ${verdict}" />${verdict}</li>`)}
-        <li><i class="line other" />link both ends signed</li>
+        ${['trusted', 'unscored', 'distrusted'].map(verdict => html`<li><i class="dot ${verdict}" />${verdict === 'unscored' ? 'not trusted yet' : verdict}</li>`)}
+        <li><i class="dot other far" />faded: not connected to this node</li>
+        <li><i class="line other" />connection that both ends confirm</li>
+        <li><i class="line other dashed" />connection that only one end reports</li>
         <li><i class="line own" />circuit from here</li>
+        <li><i class="line own dashed" />circuit being built</li>
         <li><i class="dot served" />capsule on its way</li>
         ${known > places.size && html`<li>${places.size} of ${known} nodes are drawn; “mesh peers” lists all</li>`}
+        ${crowded && html`<li class="when-small">at this size, only this node and a chosen circuit have labels</li>`}
       </ul>
     </section>`;
 }

@@ -4,7 +4,7 @@
 /** @typedef {Map<string, Point>} Places by onion address */
 
 // Springs push more nodes than this into the corners.
-const MAX_ON_SPRINGS = 8;
+export const MAX_ON_SPRINGS = 8;
 const SPRING_ROUNDS = 60;
 const OUTER_RING = { capacity: 20, x: 440, y: 300 };
 const RINGS = [{ capacity: 16, x: 270, y: 205 }, OUTER_RING];

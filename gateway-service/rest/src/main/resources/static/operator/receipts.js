@@ -45,7 +45,7 @@ async function showReceipt(id) {
 /** @param {Api.Receipt} receipt */
 const row = ({ receiptId, kind, capsuleId, prover, cycle }) => html`
   <tr key=${receiptId}>
-    <td>${kind}</td><td>${brief(capsuleId)}</td><td>${prover ? brief(prover) : 'one of a ring'}</td><td>${cycle}</td>
+    <td>${kind}<p class="quiet state good">verified</p></td><td>${brief(capsuleId)}</td><td>${prover ? brief(prover) : 'one of a ring'}</td><td>${cycle}</td>
     <td class="actions"><${Action} readOnly label="Show" about="receipt ${brief(receiptId)}" work=${() => showReceipt(receiptId)} /></td>
   </tr>`;
 
@@ -53,7 +53,7 @@ export function Receipts() {
   const { items, ...paging } = useList('receipts');
   const newestFirst = items?.toSorted((a, b) => b.cycle - a.cycle || a.receiptId.localeCompare(b.receiptId));
   return html`
-    <${Panel} title="Receipts">
+    <${Panel} title="Receipts" hint="A receipt proves that a node has stated something, such as that it published a capsule. This node stores a receipt only after it has verified the proof.">
       <${Table} id="receipts" label="Receipts" columns=${['Kind', 'Capsule', 'Made by', 'Cycle', '']} items=${newestFirst} ...${paging}
         first=${12} row=${row} empty="None so far." />
     <//>`;

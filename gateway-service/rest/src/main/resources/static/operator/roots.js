@@ -14,8 +14,8 @@ const row = ({ onionAddress, root, agrees, heardAtMillis, difference }) => html`
 
 /** @param {{state?: Api.Roots | null}} props */
 export const Roots = ({ state }) => state && html`
-  <${Panel} title="Merkle roots"
-    hint="This node’s root is ${brief(state.root)}. Roots differ for a while after each publication, until the nodes have fetched what they lack.">
-    <${Table} id="roots" label="Merkle roots" columns=${['Peer', 'Root', 'Reported', 'State']} first=${6} row=${row}
+  <${Panel} title="State roots"
+    hint="A state root is one hash over a node’s records of capsules and receipts, so nodes with the same root know the same. This node’s is ${brief(state.root)}. Roots differ for a while after each publication, until the nodes have fetched what they lack.">
+    <${Table} id="roots" label="State roots" columns=${['Peer', 'State root', 'Reported', 'State']} first=${6} row=${row}
       items=${state.peers.toSorted((a, b) => Number(a.agrees) - Number(b.agrees))} empty="No peer has reported its root." />
   <//>`;

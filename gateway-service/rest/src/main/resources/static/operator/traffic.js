@@ -5,6 +5,7 @@ import { useAnswer } from '../polling.js';
 import { Action } from '../ui/action.js';
 import { Panel } from '../ui/panel.js';
 import { Table } from '../ui/table.js';
+import { wasCancelled } from './event-sentences.js';
 
 const SAMPLE_MILLIS = 5000;
 const USES = [['own', 'own circuits'], ['relayed', 'relayed for others'], ['served', 'seeded and served'], ['other', 'upkeep']];
@@ -60,7 +61,7 @@ function row(transfer) {
       <td><code>${brief(capsuleId)}</code></td>
       <td>${size(doneBytes)} of ${size(totalBytes)}<div class="quiet">${exchange(transfer)}</div></td>
       <td>${failure ?? `${size(rate)}/s`}</td>
-      <td class="actions">${state === 'running' ? html`<${Action} label="Cancel" about=${brief(capsuleId)} work=${cancel} />` : state}</td>
+      <td class="actions">${state === 'running' ? html`<${Action} label="Cancel" about=${brief(capsuleId)} work=${cancel} />` : wasCancelled(failure) ? 'cancelled' : state}</td>
     </tr>`;
 }
 

@@ -37,15 +37,10 @@ export const showForm = (title, form) => void showDialog(title, form, { id: DIAL
 function overrideOf(error) {
   if (!(error instanceof ApiError)) return undefined;
   if (error.code === 'release-shrunk') return { name: 'allowShrink', label: 'Release it, although servers will delete the missing files.' };
-  const value = error.code === 'release-failed' && /--retry ([0-9a-f]+)/.exec(error.message)?.[1];
+  if (error.detail.includes('--allow-missing')) return { name: 'allowMissing', label: 'Move the label, although no node is known to offer the release.' };
+  const value = error.code === 'release-failed' && /--retry ([0-9a-f]+)/.exec(error.detail)?.[1];
   return value ? { name: 'retry', value, label: 'Release it, although it has failed or was undone before.' } : undefined;
 }
-
-/**
- * The node's sentence names the command's option, for which the form has a checkbox.
- * @param {Error} error
- */
-const withoutOption = ({ message }) => new Error(message.replace(/--[^.(]*\(\w+ over REST\)/, 'the box below').replace('repeat the command with', 'tick'));
 
 /**
  * Offers an override only after its guard has refused, and only for what it has refused.
@@ -145,7 +140,7 @@ export function DialogForm({ label, work, subject = '', ready = true, onInput, o
   return html`
     <form class=${dragging ? 'stack step dragging' : 'stack'} ref=${form} onSubmit=${submit} onInput=${() => onInput?.(new FormData(form.current))}>
       <fieldset class="stack" disabled=${busy}>${children}</fieldset>
-      <${Failure} error=${error && overrideOf(error) ? withoutOption(error) : error} />
+      <${Failure} error=${error} />
       <${Overrides} key=${subject} error=${error} />
       ${cancelled && html`<p class="note" role="status"><strong>Cancelled</strong>${step.ifCancelled ?? 'Nothing has changed.'}</p>`}
       ${late && html`<p class="note warn" role="alert"><strong>It is too late to cancel</strong>The node has the request already. The page will tell you the result.</p>`}

@@ -1,5 +1,6 @@
 import { send } from '../api.js';
 import { date, joined, sentence } from '../format.js';
+import { OpenSite } from '../get/open-site.js';
 import { html } from '../libraries.js';
 import { Action } from '../ui/action.js';
 import { ConfirmedAction } from '../ui/confirmed-action.js';
@@ -47,10 +48,18 @@ export function stopConsequence({ name, action, listen, require, hasLink, option
   ];
 }
 
+/**
+ * The label of a follow with a link of its own may mean nothing on this node, or another zone. A web program answers only at its address.
+ * @param {Api.Follow} follow
+ */
+const openButton = ({ name, action, running, hasLink, address }) => action === 'start' && running && html`
+  <${OpenSite} target=${hasLink ? running.capsuleId : name} otherwise=${address} about=${name} />`;
+
 /** @param {{follow: Api.Follow, follows: Api.Follow[], onChange: () => void}} props */
 function actions({ follow, follows, onChange }) {
   const { name, state, declared, jobId, waitsFor } = follow;
   return !jobId && html`
+    ${openButton(follow)}
     ${waitsFor && html`<${Action} label="Confirm" about=${name} work=${() => send('POST', `follows/${name}/confirm`)} />`}
     <${Action} label=${state === 'failed' ? 'Retry' : 'Check'} about=${name} work=${() => send('POST', `follows/${name}/check`)} />
     ${!declared && html`

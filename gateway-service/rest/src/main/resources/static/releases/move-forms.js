@@ -67,9 +67,7 @@ export function UndoForm({ name, revision, revisions, onMoved }) {
       ${hasFailed(revision.capsuleId, revisions) && html`
         <p class="note bad">That release has failed on your servers.</p>
         <${Choice} name="failed" required label="Go back to it although it has failed" />`}
-      ${!revision.held && html`
-        <p class="note warn">This node has no copy of that release, so servers must get it elsewhere.</p>
-        <${Choice} name="allowMissing" label="Go back even if no node is known to offer it" />`}
+      ${!revision.held && html`<p class="note warn">This node has no copy of that release, so servers must get it elsewhere.</p>`}
       <${ApprovalsField} />
     <//>`;
 }
@@ -83,7 +81,7 @@ export function PromoteForm({ name, revision, rollouts, onMoved }) {
 
   /** @type {(fields: FormData, work: Work) => Promise<string>} */
   async function promote(fields, { commit }) {
-    const overrides = { allowShrink: fields.has('allowShrink'), retry: textOf(fields, 'retry') || undefined };
+    const overrides = { allowShrink: fields.has('allowShrink'), allowMissing: fields.has('allowMissing'), retry: textOf(fields, 'retry') || undefined };
     const body = { from: name, capsuleId: revision.capsuleId, ...overrides, approvals: await readApprovals(fields) };
     commit('Preparing the update and moving the label…');
     return reportMove(await send('POST', `rollouts/${labelOf(fields)}/promote`, body), onMoved);

@@ -4,6 +4,7 @@ import { html, useState } from '../libraries.js';
 import { useOutcome } from '../polling.js';
 import { ConfirmedAction } from '../ui/confirmed-action.js';
 import { Failure } from '../ui/failure.js';
+import { withControls } from '../ui/controls.js';
 import { Field } from '../ui/field.js';
 import { Panel } from '../ui/panel.js';
 import { Table } from '../ui/table.js';
@@ -74,7 +75,7 @@ function Reports({ status: { name, servers }, search, onSearch }) {
  */
 export function progressOf({ servers, current, state, overflow, storesAsked, storesRead, summary, missing, unaccepted }) {
   const unexplained = state === 'pending' && current > 0 && current === servers.length;
-  if (overflow || unexplained || missing?.length > 0 || storesRead < storesAsked) return summary;
+  if (overflow || unexplained || missing?.length > 0 || storesRead < storesAsked) return withControls(summary);
   if (servers.length === 0 && unaccepted.length > 0) return 'No accepted server has reported.';
   if (servers.length === 0) return 'No server has reported. A server appears here if it follows the label and chooses to report its progress.';
   return `This release runs on ${count(current)} of ${plural(servers.length, 'reporting server')}.`;

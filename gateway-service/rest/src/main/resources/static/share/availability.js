@@ -1,4 +1,4 @@
-import { day, plural, size } from '../format.js';
+import { date, plural, size } from '../format.js';
 import { html } from '../libraries.js';
 
 /** @param {Api.Zone} zone */
@@ -6,7 +6,7 @@ export const hasEnded = zone => zone.state === 'withdrawn' || zone.state === 'ex
 
 /** @param {Api.Zone} zone */
 function describe({ state, name, mirrors, expiresAtMillis, sentBytes, totalBytes }) {
-  const until = `until ${day(expiresAtMillis)}`;
+  const until = `until ${date(expiresAtMillis)}`;
   switch (state) {
     case 'mirrored':
       if (mirrors.length === 0) return ['warn', 'No mirror has a copy any more'];
@@ -17,7 +17,7 @@ function describe({ state, name, mirrors, expiresAtMillis, sentBytes, totalBytes
     case 'unavailable': return ['bad', 'Not online yet: neither this node nor a mirror serves it'];
     case 'labels': return ['', `No files; its labels last ${until}`];
     case 'withdrawn': return ['warn', 'Not yet withdrawn everywhere'];
-    case 'expired': return ['', `Expired on ${day(expiresAtMillis)}`];
+    case 'expired': return ['', `Expired on ${date(expiresAtMillis)}`];
     default: return ['', state];
   }
 }

@@ -1,5 +1,5 @@
 import { get, send } from '../api.js';
-import { contentSize, day, plural, size } from '../format.js';
+import { contentSize, date, plural, size } from '../format.js';
 import { html } from '../libraries.js';
 import { usePoll } from '../polling.js';
 import { ConfirmedAction } from '../ui/confirmed-action.js';
@@ -18,7 +18,7 @@ export function History({ zoneId }) {
   /** @param {Api.KeptVersion} kept */
   const row = kept => html`
     <${Item} key=${kept.version} icon="folder" title="Version ${kept.version}" aside=${contentSize(kept)}
-      detail="${kept.current ? 'Current, shared' : 'Shared'} on ${day(kept.sharedAtMillis)}">
+      detail="${kept.current ? 'Current, shared' : 'Shared'} on ${date(kept.sharedAtMillis)}">
       ${!kept.current && html`
         <${ConfirmedAction} label="Restore" about="version ${kept.version}" work=${() => send('POST', `zones/${zoneId}/history/${kept.version}/restore`)}
           consequence="Everyone who has the link gets these files again. Your own folder stays as it is." />`}

@@ -31,8 +31,8 @@ async function invite({ zoneId }) {
   /** @type {Api.Zone} */
   const zone = await send('POST', `zones/${zoneId}/invite`);
   showDialog('A link for people outside your mesh', html`
-    <${CurrentLink} zone=${zone} inviting />
-    ${zone.link.includes('invite=') && html`<p class="quiet">It reveals this node’s id and addresses, and new readers can connect with it for seven days.</p>`}`);
+    ${zone.link.includes('invite=') && html`<p class="note warn">It reveals this node’s id and addresses, and new readers can connect with it for seven days.</p>`}
+    <${CurrentLink} zone=${zone} inviting />`);
 }
 
 /** @param {Api.Zone} zone */
@@ -83,6 +83,7 @@ export const showLink = (title, zone) => void showDialog(title, html`<${CurrentL
 
 /** @param {{zone: Api.Zone, inviting?: boolean, children?: unknown}} props children: more buttons */
 export const ShareLink = ({ zone, inviting, children }) => html`
+  ${inviting && html`<${Readers} reach=${zone.reach} />`}
   <${SecretText} text=${zone.link} noun="link">
     ${!inviting && zone.reach === 'mesh' && html`<${Action} label="Invite outsiders" work=${() => invite(zone)} />`}
     ${isOnWeb(zone)
@@ -93,7 +94,7 @@ export const ShareLink = ({ zone, inviting, children }) => html`
   <div class="quiet">
     ${isOnWeb(zone)
       ? html`<p class="state good">Anybody who has the link can open it in a browser.</p><p class="state warn">${webWarning(zone.link)}</p><${KeyBypassed} />`
-      : html`<${Readers} reach=${zone.reach} />`}
+      : !inviting && html`<${Readers} reach=${zone.reach} />`}
     <${Availability} zone=${zone} />
     ${zone.state === 'placing' && html`<p>The link gives these files once that is done. Keep the node running; you may close this page.</p>`}
     ${zone.state === 'local' && html`

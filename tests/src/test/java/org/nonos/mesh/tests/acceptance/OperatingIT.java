@@ -210,6 +210,9 @@ class OperatingIT {
         assertThat(first.mesh("peers", "name", TestMesh.address(first), "ZÜRICH 2")
                         .refused())
                 .contains("Another node has that name");
+        assertThat(first.mesh("peers", "name", other, TestMesh.address(first).substring(0, 8))
+                        .refused())
+                .contains("address begins like that name");
         assertThat(first.mesh("peers", "name", other, "two\nlines").refused()).contains("1 to 32 letters");
         assertThat(new PeerNames(first.folder().resolve("gateway")).all().values())
                 .containsExactly("Zürich 2");
@@ -255,7 +258,7 @@ class OperatingIT {
                 "skipped without Chromium, nginx and zbar-tools");
         TestMesh.fetch(second, publish(first, 300_000, "for the page"));
         int port = FreePorts.tcp();
-        Process nginx = nginx(port);
+        Process nginx = nginx(port, second.client().url().toString());
         try (Browser browser = Browser.start(
                 Browser.program().get(),
                 Files.createTempDirectory(Path.of("target").toAbsolutePath(), "browser"),
@@ -295,13 +298,26 @@ class OperatingIT {
             PageIT.shows(browser, "document.documentElement.scrollWidth <= 390", "true");
             browser.screenshot(Path.of("target", "page-telephone.png"));
             assertThat(browser.complaints()).isEmpty();
+
+            user.press("#parts", "Overview");
+            PageIT.shows(browser, "document.getElementById('live').textContent", "live");
+            nginx.destroy();
+            nginx.waitFor();
+            // As during a restart of the node, nothing listens behind the proxy.
+            nginx = nginx(port, "http://127.0.0.1:" + FreePorts.tcp() + "/");
+            user.sees("#health", "HTTP 502");
+            user.sees("#live", "not connected");
+            nginx.destroy();
+            nginx.waitFor();
+            nginx = nginx(port, second.client().url().toString());
+            PageIT.shows(browser, "document.getElementById('live').textContent", "live");
         } finally {
             nginx.destroy();
             nginx.waitFor();
         }
     }
 
-    private Process nginx(int port) throws IOException {
+    private Process nginx(int port, String nodeUrl) throws IOException {
         Typed.other(
                         "openssl",
                         "req",
@@ -316,8 +332,8 @@ class OperatingIT {
                         "-out",
                         folder.resolve("certificate"))
                 .done();
-        String documented = Files.readString(Path.of("../packaging/nginx.conf"))
-                .replace("http://127.0.0.1:8640/", second.client().url().toString());
+        String documented =
+                Files.readString(Path.of("../packaging/nginx.conf")).replace("http://127.0.0.1:8640/", nodeUrl);
         Files.writeString(
                 folder.resolve("conf"),
                 "daemon off; master_process off; pid pid; events {} http { access_log off; server { listen 127.0.0.1:%d ssl; ssl_certificate certificate; ssl_certificate_key key; %s } }"

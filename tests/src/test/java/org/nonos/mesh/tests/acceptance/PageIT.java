@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
@@ -68,6 +69,7 @@ class PageIT {
             shows(browser, "document.querySelectorAll('svg .node').length", "5");
             shows(browser, "document.querySelectorAll('svg .edge').length >= 10", "true");
             shows(browser, "document.getElementById('capsules').textContent.includes('on-its-way')", "true");
+            user.sees("#capsules", "published by");
             assertThat(browser.evaluate("location.href")).doesNotContain("token");
 
             browser.evaluate("[...document.querySelectorAll('#capsules tr')]"
@@ -157,6 +159,11 @@ class PageIT {
 
     private static void namesANode(PageUser user) {
         user.press("#parts", "Trust");
+        user.sees("#layers", "Score needed for trust");
+        shows(
+                user.browser(),
+                "/trusted( yet)?, \\d\\.\\d{3}/.test(document.getElementById('peers').innerText)",
+                "true");
         user.press("#peers", "Why");
         user.submit("#node-name input", "berlin");
         user.sees("#peers", "berlin");
@@ -175,6 +182,9 @@ class PageIT {
         for (String part : List.of("Overview", "Gateway", "Discovery", "Trust", "Routing", "Gossip", "State")) {
             user.press("#parts", part);
             user.sees("main", LAYER_TEXTS.getOrDefault(part, "Java heap"));
+            if (!part.equals("Overview")) {
+                user.sees("#purpose", "The " + part.toLowerCase(Locale.ROOT));
+            }
             user.review("operator-" + part);
             fitsATelephone(user.browser());
         }
@@ -329,6 +339,55 @@ class PageIT {
             shows(browser, "document.querySelector('input[type=file]') !== null", "true");
             assertThat(browser.evaluate("location.href")).isEqualTo(page.toString());
             assertThatNoUrlHadAToken(browser);
+        }
+    }
+
+    @Test
+    void aWrongAddressIsExplainedAndASessionCanBeEnded(TestMesh mesh) throws Exception {
+        String program = Browser.program().orElse("");
+        Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium with chromedriver.");
+        NodeClient client = mesh.node(1).client();
+        try (Browser browser = Browser.start(program, Files.createTempDirectory(profile, "leaver"))) {
+            PageUser user = new PageUser(browser);
+            for (String wrong : List.of("login?token=wrong", "#token=wrong")) {
+                browser.open(client.url() + wrong);
+                user.sees("#notice", "did not sign you in", "outdated");
+                user.press("#notice", "Close");
+                shows(browser, "document.getElementById('notice')", "null");
+            }
+            browser.open(client.loginUrl());
+            user.sees("#share-panel", "Drop files");
+            user.press("header", "Sign out");
+            user.sees("#login", "needs the node’s token");
+            assertThat(browser.resolve("fetch('api/v1/status').then(it => it.status)"))
+                    .isEqualTo("401");
+        }
+    }
+
+    @Test
+    void sevenWindowsStayLiveAndASilentNodeIsUnmistakable(TestMesh mesh) throws Exception {
+        String program = Browser.program().orElse("");
+        Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium with chromedriver.");
+        try (Browser browser = Browser.start(program, Files.createTempDirectory(profile, "watcher"))) {
+            PageUser user = new PageUser(browser);
+            browser.open(mesh.node(1).client().loginUrl() + "#operator");
+            shows(browser, "document.getElementById('live').textContent", "live");
+            browser.evaluate("void (window.others = [1, 2, 3, 4, 5, 6].map(() => open(location.href, '', 'popup')))");
+            shows(
+                    browser,
+                    "[window, ...others].every(it => it.document.getElementById('live')?.textContent === 'live')",
+                    "true");
+            assertThat(browser.resolve("fetch('api/v1/status').then(it => it.status)"))
+                    .isEqualTo("200");
+            browser.evaluate("others.forEach(it => it.close())");
+
+            // Each request for the status now times out at once, as it does after 15 seconds with a frozen node.
+            browser.evaluate("window.timeout = AbortSignal.timeout;"
+                    + " void (AbortSignal.timeout = () => AbortSignal.abort(new DOMException('', 'TimeoutError')))");
+            user.sees("#health.alarm", "The node does not answer", "frozen");
+            shows(browser, "document.querySelectorAll('#layers .up, #live.good').length", "0");
+            browser.evaluate("void (AbortSignal.timeout = timeout)");
+            shows(browser, "document.querySelectorAll('#layers .up, #live.good').length", "7");
         }
     }
 

@@ -101,6 +101,14 @@ class PageReleasesIT {
         user.submit("[name=listen]", String.valueOf(port));
         user.sees("#follow", "Up to date", MARKUP, String.valueOf(port));
         awaitServed("one");
+
+        // The dialog of a slow lookup has the same address as the tab of a quick one.
+        browser.evaluate("void (window.open = url => { window.opened = url; })");
+        user.press("#follow", "Open " + LABEL);
+        String url = "(window.opened ?? document.querySelector('#details a')?.href)";
+        PageIT.shows(browser, url + "?.includes('.localhost:')", "true");
+        browser.open(browser.evaluate(url));
+        user.sees("body", "one");
     }
 
     private void theReadOnlyTokenSeesTheFollowButChangesNothing() throws IOException {

@@ -197,8 +197,16 @@ class PageSharingIT {
     void aFriendBecomesAMirror() throws IOException {
         visit(friend);
         user.press("nav", "Mirrors");
+        user.submit("[name=address]", "http://127.0.0.1:1/x y");
+        user.sees("#grants [role=alert]", "no path or blank");
+        browser.evaluate("document.querySelector('#grants form').reset()");
         user.submit("[name=note]", "<em>Alice");
-        user.sees("dialog", "A ticket for <em>Alice", "its address is private", "point to 127.0.0.1");
+        user.sees(
+                "dialog",
+                "A ticket for <em>Alice",
+                "its address is private",
+                "in the field “Public address”",
+                "point to 127.0.0.1");
         user.review("ticket");
         String ticket = user.text("dialog code");
         visit(owner);
@@ -243,7 +251,7 @@ class PageSharingIT {
                         "This node")
                 .forEach((view, words) -> {
                     user.press("nav", view);
-                    user.sees("main", words);
+                    user.sees("main", words, "read-only");
                     PageIT.shows(
                             browser,
                             "document.querySelectorAll('form:not([role=search]), input:not([type=search]), .primary, .danger').length",
