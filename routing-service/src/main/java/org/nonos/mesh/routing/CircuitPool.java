@@ -134,7 +134,7 @@ final class CircuitPool {
     }
 
     private boolean isOld(OriginCircuit circuit, Clocks clocks) {
-        return circuit.ageMillis(clocks.steadyMillis()) >= softLifeMillis();
+        return circuit.hopStops || circuit.ageMillis(clocks.steadyMillis()) >= softLifeMillis();
     }
 
     // Back from the user
@@ -185,6 +185,16 @@ final class CircuitPool {
         if (circuit != null) {
             evidence.withheld(circuit.path, withheld.hop(), clocks);
             out.add(new RoutingEffect.Refused("fare-withheld"));
+        }
+    }
+
+    /** Brings the circuit's soft end forward to now. */
+    void hopStops(RoutingInput.CircuitDraining draining, Clocks clocks, Effects<RoutingEffect> out) {
+        OriginCircuit circuit = byHandle.get(draining.handle());
+        if (circuit != null) {
+            evidence.stops(circuit.path, draining.hop(), clocks);
+            circuit.hopStops = true;
+            age(circuit, clocks, out);
         }
     }
 

@@ -32,6 +32,9 @@ final class OriginCircuit {
     /** When a short circuit has to make way for a longer path. */
     long replaceAtMillis = Long.MAX_VALUE;
 
+    /** Whether one of its hops has said that it will stop. */
+    boolean hopStops;
+
     /** Whether it has been counted for its relays. */
     boolean hasHeld;
 

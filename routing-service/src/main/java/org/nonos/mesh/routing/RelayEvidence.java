@@ -127,6 +127,13 @@ final class RelayEvidence {
                 .forEach(node -> suspects.withheld(node, clocks.steadyMillis()));
     }
 
+    /** New circuits avoid a hop that is about to stop, and nothing counts against it. */
+    void stops(Path path, int hop, Clocks clocks) {
+        if (hop >= 0 && hop < path.hops().size()) {
+            suspects.add(path.hops().get(hop), clocks.steadyMillis());
+        }
+    }
+
     void closed(OriginCircuit circuit, CircuitEnd end, Clocks clocks) {
         if (!circuit.isIdle() && !end.isOwnDoing() && !circuit.path.isDirect()) {
             guards.diedInUse(circuit.firstHop());

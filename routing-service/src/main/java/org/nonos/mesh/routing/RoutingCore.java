@@ -341,6 +341,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 }
             }
             case RoutingInput.FareWithheld withheld -> pool.withheld(withheld, clocks, out);
+            case RoutingInput.CircuitDraining draining -> pool.hopStops(draining, clocks, out);
             case RoutingInput.Stance(FeeStance stance) -> {
                 market.stance(stance);
                 rollSide.lowestFare(stance.lowestFare());

@@ -168,6 +168,9 @@ public sealed interface RoutingInput {
     /** That hop, counted from 0, has not confirmed its share, so it or the one before it keeps the fare. */
     record FareWithheld(long handle, int hop) implements RoutingInput {}
 
+    /** That hop, counted from 0, will stop within seconds. */
+    record CircuitDraining(long handle, int hop) implements RoutingInput {}
+
     /** From trust. */
     record Stance(FeeStance stance) implements RoutingInput {}
 

@@ -47,6 +47,8 @@ public final class HostCore implements LayerCore<HostInput, HostEffect> {
                                 now));
             }
             case HostInput.Withdraw(String id) -> withdraw(id, out);
+            case HostInput.Draining(long stream) ->
+                services.values().forEach(service -> service.draining(stream, now, out));
             case VerifiedRelays verified -> nodes.knowVerified(verified.nodes());
             case ReachableNodes(List<NodeId> others) -> {
                 nodes.know(others);

@@ -4,7 +4,13 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 
 /** What {@link HostCore} hears. */
 public sealed interface HostInput
-        permits HostInput.Expose, HostInput.Withdraw, HostInput.Tick, ReachableNodes, VerifiedRelays, StreamEvent {
+        permits HostInput.Expose,
+                HostInput.Withdraw,
+                HostInput.Draining,
+                HostInput.Tick,
+                ReachableNodes,
+                VerifiedRelays,
+                StreamEvent {
 
     /**
      * Host this service. One of the same id ends first, with its introduction points.
@@ -21,6 +27,9 @@ public sealed interface HostInput
 
     /** Host it no longer. Connections that stand go on. */
     record Withdraw(String id) implements HostInput {}
+
+    /** The circuit of this stream to an introduction point will end within seconds. */
+    record Draining(long stream) implements HostInput {}
 
     /** A few times a second. */
     record Tick() implements HostInput {}

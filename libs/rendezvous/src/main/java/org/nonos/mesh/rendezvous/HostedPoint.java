@@ -32,6 +32,7 @@ final class HostedPoint {
     private RequestTable<HostEffect>.@Nullable Request establishing;
     private RequestTable<HostEffect>.@Nullable Request established;
     private long renewAtMicros;
+    private long drainingStream = -1;
     private long overdueAtMicros;
 
     /** @param settled told once for each {@link #establish}, whatever came of it */
@@ -110,8 +111,29 @@ final class HostedPoint {
         out.add(new HostEffect.Setback("a stream to the introduction point " + node + " failed", failure));
         if (establishing != null && !establishing.isOpen()) {
             establishing = null;
+            if (established != null && drains()) {
+                // Probably the point itself stops, so the service needs another.
+                established.close(out);
+            }
             settled.accept(now, out);
         }
+    }
+
+    /** Returns whether the stream is one of this point's two, and remembers that it must be replaced. */
+    boolean noteDraining(long stream) {
+        boolean own = isStream(established, stream) || isStream(establishing, stream);
+        if (own) {
+            drainingStream = stream;
+        }
+        return own;
+    }
+
+    private boolean drains() {
+        return isStream(established, drainingStream);
+    }
+
+    private static boolean isStream(RequestTable<HostEffect>.@Nullable Request request, long stream) {
+        return request != null && request.isOpen() && request.stream() == stream;
     }
 
     boolean isEstablishing() {
@@ -128,7 +150,7 @@ final class HostedPoint {
     }
 
     boolean isOld(Clocks now) {
-        return now.steadyMicros() >= renewAtMicros;
+        return drains() || now.steadyMicros() >= renewAtMicros;
     }
 
     NodeId node() {

@@ -65,6 +65,15 @@ final class HostedService {
         }
     }
 
+    /** The point does not wait for its turn, because one relay may carry the streams to all three. */
+    void draining(long stream, Clocks now, Effects<HostEffect> out) {
+        for (HostedPoint point : points) {
+            if (point.noteDraining(stream) && !point.isEstablishing()) {
+                point.establish(newCircuit.apply(point.node()), now, out);
+            }
+        }
+    }
+
     /** Continues the round that is under way, if there is one. */
     void beginRound(Clocks now, Effects<HostEffect> out) {
         if (points.stream().noneMatch(HostedPoint::isEstablishing)) {

@@ -41,6 +41,10 @@ final class RequestTable<E> {
             this.failed = failed;
         }
 
+        long stream() {
+            return stream;
+        }
+
         /** Moves the deadline. */
         void until(long steadyMicros) {
             untilMicros = steadyMicros;

@@ -161,6 +161,9 @@ final class PlaneClient implements AutoCloseable {
             case WITHHELD ->
                 core.accept(new RoutingInput.FareWithheld(
                         message.getWithheld().getHandle(), message.getWithheld().getHop()));
+            case DRAINING ->
+                core.accept(new RoutingInput.CircuitDraining(
+                        message.getDraining().getHandle(), message.getDraining().getHop()));
             case LINK_WANTED ->
                 core.accept(new RoutingInput.LinkWanted(
                         NodeId.of(message.getLinkWanted().toByteArray())));

@@ -79,6 +79,9 @@ abstract sealed class Circuit {
 
         boolean awaitsAnswer = true;
         boolean ready;
+        /** Is the first hop that has said that it will stop, counted from 0, or -1 if none has. */
+        int stoppingHop = -1;
+
         int earlyCells;
         long askedAtMillis;
         /** When its hops' keys are changed next. */
@@ -103,6 +106,10 @@ abstract sealed class Circuit {
 
         void begin(CircuitPort port) {
             first = port;
+        }
+
+        boolean drains() {
+            return stoppingHop >= 0;
         }
 
         @Override

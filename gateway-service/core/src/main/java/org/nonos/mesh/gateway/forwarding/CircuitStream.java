@@ -19,6 +19,9 @@ final class CircuitStream {
     /** Pieces that the local reader has not taken yet; the shell has their bytes. */
     final MemoryAccount reading;
 
+    /** Names the service of this node that the other end has asked for. It is empty at the origin. */
+    String service = "";
+
     boolean connected;
     /** May send before CONNECTED. */
     boolean optimistic;

@@ -71,6 +71,9 @@ final class CircuitStreams {
         CircuitStream stream = add(origin, open.stream(), origin.lastStream + 1);
         circuits.circuitAlarm.after(stream.openedAtMillis + circuits.limits.streamConnectTimeoutMillis());
         circuits.sendTo(origin, new RelayMessage.Begin(stream.number, open.service()));
+        if (origin.drains()) {
+            circuits.emit(new ForwardingEffect.StreamDraining(stream.ref));
+        }
         // A further stream may exceed the last hop's limit, and DATA for it would then close the circuit.
         stream.optimistic = origin.streams.size() == 1;
         if (stream.optimistic) {
@@ -94,6 +97,7 @@ final class CircuitStreams {
         }
         // Negative numbers are ours, positive ones the shell's.
         CircuitStream stream = add(circuit, --lastServed, number);
+        stream.service = service;
         stream.connected = true;
         circuits.sendTo(circuit, new RelayMessage.Connected(number));
         circuits.emit(new ForwardingEffect.ServeStream(stream.ref, service));

@@ -254,7 +254,8 @@ final class Circuits {
         origin.early.clear();
         endPort(origin.streamPort(), reason, null);
         endStreams(origin, "the circuit closed: " + word);
-        emit(new ForwardingEffect.CircuitClosed(origin.handle, end, origin.layers.hops()));
+        emit(new ForwardingEffect.CircuitClosed(
+                origin.handle, end, origin.drains() ? origin.stoppingHop : origin.layers.hops()));
     }
 
     void closeRelayed(Relayed circuit, DestroyReason reason, @Nullable NodeId goneLink) {

@@ -102,6 +102,7 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
             case ForwardingInput.RefuseLink(NodeId peer) -> relays.linkRefused(peer);
             case ForwardingInput.ExpectBriefLink(NodeId peer) -> relays.expectBriefLink(peer);
             case ForwardingInput.Relaying(boolean allowed) -> relays.allowRelaying(allowed);
+            case ForwardingInput.Drain() -> relays.drain();
             case ForwardingInput.Stance(FeeStance stance) -> fares.links.stance(stance);
             case ForwardingInput.Credit(CreditLimit limit) -> fares.links.limit(limit);
             case ForwardingInput.Tick() -> tick();
@@ -216,6 +217,14 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
 
     public int relayedCircuits() {
         return circuits.relayed.size();
+    }
+
+    /**
+     * Returns whether a circuit of another node passes through this node, or uses the given stream service here, and has carried a cell within the
+     * last {@code quietMillis}.
+     */
+    public boolean isRelaying(String service, long quietMillis) {
+        return relays.isRelaying(service, quietMillis);
     }
 
     public int openStreams() {

@@ -37,6 +37,9 @@ public sealed interface ForwardingEffect {
     /** To routing: that hop, counted from 0, has not confirmed its share, so it or the one before it keeps the fare. */
     record FareWithheld(long handle, int hop) implements ForwardingEffect {}
 
+    /** Tells routing that the hop, counted from 0, is about to stop. */
+    record CircuitDraining(long handle, int hop) implements ForwardingEffect {}
+
     /** To trust. */
     record Counted(FareCount count) implements ForwardingEffect {}
 
@@ -50,6 +53,9 @@ public sealed interface ForwardingEffect {
     record ServeStream(long stream, String service) implements ForwardingEffect {}
 
     record StreamConnected(long stream) implements ForwardingEffect {}
+
+    /** The stream's circuit will end within seconds. The stream still works. */
+    record StreamDraining(long stream) implements ForwardingEffect {}
 
     /** Leave to send this many more pieces. */
     record StreamWritable(long stream, int pieces) implements ForwardingEffect {}

@@ -69,6 +69,9 @@ public sealed interface ForwardingInput {
     /** Says whether this node extends the circuits of others. Circuits that exist are not affected. */
     record Relaying(boolean allowed) implements ForwardingInput {}
 
+    /** This node is about to stop. It takes no more circuits of others, and asks the origins of the present ones to move their streams. */
+    record Drain() implements ForwardingInput {}
+
     /** From trust; with {@link FeeStance#OFF} all credit limits are void. */
     record Stance(FeeStance stance) implements ForwardingInput {}
 

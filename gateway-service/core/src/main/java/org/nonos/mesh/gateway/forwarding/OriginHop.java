@@ -16,6 +16,9 @@ final class OriginHop {
 
     long askedAtMillis;
 
+    /** Whether the hop has sent DRAIN, which it may do once. */
+    boolean stops;
+
     OriginHop(HopRatchet ratchet) {
         this.ratchet = ratchet;
     }

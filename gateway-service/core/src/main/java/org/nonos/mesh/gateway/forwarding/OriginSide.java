@@ -189,7 +189,8 @@ final class OriginSide {
             case RelayMessage.Cycled cycled -> hopCycles.answered(origin, hop, cycled);
             case RelayMessage.Renewed(byte[] reply) -> hopCycles.renewed(origin, hop, reply);
             case RelayMessage.Fared fared -> fares.confirmed(origin, hop, fared);
-            // Beyond its keys and its fare, only the last hop has anything to say to us.
+            case RelayMessage.Drain() -> drain(origin, hop);
+            // Beyond its keys, its fare and its stop, only the last hop has anything to say to us.
             case RelayMessage ignored when hop != origin.layers.hops() - 1 -> circuits.protocol(origin);
             case RelayMessage.Connected(int number) -> streams.connected(origin, number);
             case RelayMessage.Extended(byte[] reply) ->
@@ -205,6 +206,30 @@ final class OriginSide {
             case RelayMessage.Xon(int number) -> streams.stopped(origin, number, false);
             case RelayMessage.Sendme(byte[] tag) -> streams.acknowledged(origin, tag);
             default -> circuits.protocol(origin);
+        }
+    }
+
+    private void drain(Origin origin, int hop) {
+        OriginHop stopping = origin.hops.get(hop);
+        if (stopping.stops) {
+            circuits.protocol(origin);
+            return;
+        }
+        stopping.stops = true;
+        circuits.emit(new ForwardingEffect.CircuitDraining(origin.handle, hop));
+        if (!origin.drains()) {
+            origin.stoppingHop = hop;
+            origin.streams.values().forEach(stream -> circuits.emit(new ForwardingEffect.StreamDraining(stream.ref)));
+            closeOnceUnused(origin);
+        }
+    }
+
+    /** The stopping hop waits for this. */
+    private void closeOnceUnused(Origin origin) {
+        if (origin.streams.isEmpty() && origin.streamPort().waiting() == 0) {
+            circuits.closeOrigin(origin, DestroyReason.FINISHED, CircuitEnd.DESTROYED_SHUTTING_DOWN);
+        } else {
+            circuits.circuitAlarm.after(circuits.nowMillis);
         }
     }
 
@@ -225,6 +250,9 @@ final class OriginSide {
             } else {
                 streams.tick(origin);
                 hopCycles.tick(origin);
+                if (origin.drains()) {
+                    closeOnceUnused(origin);
+                }
                 if (origin.awaitsAnswer) {
                     circuits.awaitHop(origin.askedAtMillis);
                 }

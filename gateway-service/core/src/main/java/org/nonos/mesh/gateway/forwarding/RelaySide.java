@@ -26,6 +26,7 @@ final class RelaySide {
     private final OnDemandLinks onDemand;
     private boolean routingAttached;
     private boolean relaying = true;
+    private boolean draining;
     private long lastRequest;
 
     RelaySide(
@@ -50,9 +51,38 @@ final class RelaySide {
         relaying = allowed;
     }
 
+    // How this node stops
+
+    void drain() {
+        if (draining) {
+            return;
+        }
+        draining = true;
+        for (Relayed circuit : List.copyOf(circuits.relayed)) {
+            if (circuit.keys == null) {
+                circuits.closeRelayed(circuit, DestroyReason.SHUTTING_DOWN, null);
+            } else {
+                // The origin gets a full quiet period to answer, however long the circuit has been idle.
+                circuit.usedAtMillis = circuits.nowMillis;
+                circuits.sendTo(circuit, new RelayMessage.Drain());
+            }
+        }
+    }
+
+    boolean isRelaying(String service, long quietMillis) {
+        return circuits.relayed.stream()
+                .filter(circuit -> circuits.nowMillis - circuit.usedAtMillis < quietMillis)
+                .anyMatch(circuit -> circuit.next != null
+                        || circuit.streams.values().stream().anyMatch(stream -> stream.service.equals(service)));
+    }
+
     // How they begin
 
     void create(PlaneLink link, long circuitId, ControlBody.Create create) {
+        if (draining) {
+            circuits.control(link, ControlBody.destroyCell(circuitId, DestroyReason.SHUTTING_DOWN));
+            return;
+        }
         if (!routingAttached || !link.creates.take(1, circuits.nowMillis)) {
             circuits.refused(routingAttached ? "create-rate" : "create-without-routing");
             circuits.control(link, ControlBody.destroyCell(circuitId, DestroyReason.RESOURCE_LIMIT));

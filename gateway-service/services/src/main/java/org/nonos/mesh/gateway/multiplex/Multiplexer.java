@@ -21,6 +21,9 @@ public final class Multiplexer {
     public static final int MAX_CHANNELS = 64;
     private static final long MAX_ID = 0xffff_ffffL;
 
+    /** A RESET of this channel, which never exists, asks the client to open no more. Release 0.6.0 skips it. */
+    private static final long NO_CHANNEL = 0;
+
     /** Called from within the multiplexer's methods. */
     public interface Listener {
 
@@ -28,6 +31,9 @@ public final class Multiplexer {
         void opened(MultiplexChannel channel);
 
         void changed(MultiplexChannel channel);
+
+        /** The service has asked the client to take further connections to another rendezvous. */
+        default void sentAway() {}
     }
 
     private final boolean client;
@@ -38,6 +44,7 @@ public final class Multiplexer {
     private final MultiplexChannel first;
     private long lastId;
     private int unacknowledged;
+    private boolean sendsAway;
 
     public Multiplexer(boolean client, Listener listener) {
         this.client = client;
@@ -58,6 +65,11 @@ public final class Multiplexer {
         MultiplexChannel channel = add(port);
         channel.open();
         return Optional.of(channel);
+    }
+
+    /** Lets the service ask its client to open no more channels here. */
+    public void sendAway() {
+        sendsAway = true;
     }
 
     private MultiplexChannel add(int port) {
@@ -85,6 +97,9 @@ public final class Multiplexer {
             }
             return allowed;
         }
+        if (client && frame.kind() == Kind.RESET && frame.channel() == NO_CHANNEL) {
+            listener.sentAway();
+        }
         // It may have crossed this end's RESET.
         MultiplexChannel channel = channels.get(frame.channel());
         if (channel != null) {
@@ -109,13 +124,18 @@ public final class Multiplexer {
     }
 
     private boolean maySendFrame() {
-        return !turns.isEmpty() && window.hasRoom();
+        return (sendsAway || !turns.isEmpty()) && window.hasRoom();
     }
 
     /** The text of the next record, if {@link #hasRecord}. */
     public byte[] nextRecord(long nowMicros) {
         List<Frame> frames = new ArrayList<>();
         int room = SealedRecords.MAX_TEXT_BYTES - MultiplexRecord.HEAD_BYTES - MultiplexRecord.FRAME_HEAD_BYTES;
+        if (sendsAway && window.hasRoom()) {
+            sendsAway = false;
+            frames.add(new Frame(Kind.RESET, NO_CHANNEL, new byte[0]));
+            room -= MultiplexRecord.FRAME_HEAD_BYTES;
+        }
         while (maySendFrame() && room >= Short.BYTES && frames.size() < MultiplexRecord.MAX_FRAMES) {
             MultiplexChannel channel = turns.removeFirst();
             frames.add(channel.nextFrame(room));

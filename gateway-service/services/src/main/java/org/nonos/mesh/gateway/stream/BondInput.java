@@ -15,6 +15,9 @@ public sealed interface BondInput {
      */
     record LegRefused(boolean refused) implements BondInput {}
 
+    /** The leg's circuit drains, perhaps earlier than {@link LegUp} has said. */
+    record LegDrains(int leg) implements BondInput {}
+
     /** It broke: what it had taken may be lost. */
     record LegDown(int leg) implements BondInput {}
 

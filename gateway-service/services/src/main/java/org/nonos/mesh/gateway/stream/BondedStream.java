@@ -95,6 +95,12 @@ public final class BondedStream {
                 }
             }
             case BondInput.LegDown(int number) -> succession.down(legs.get(number), nowMicros);
+            case BondInput.LegDrains(int number) -> {
+                StreamLeg leg = legs.get(number);
+                if (leg != null) {
+                    succession.drain(leg);
+                }
+            }
             case BondInput.LegEnded(int number) -> succession.ended(legs.get(number), nowMicros);
             case BondInput.LegSent(int number, int bytes) -> {
                 StreamLeg leg = legs.get(number);

@@ -32,10 +32,16 @@ class MultiplexerTest {
     private final class End implements Multiplexer.Listener {
         final Multiplexer multiplexer;
         final List<MultiplexChannel> accepted = new ArrayList<>();
+        int sentAway;
         private long busyUntilMicros;
 
         End(boolean isClient) {
             multiplexer = new Multiplexer(isClient, this);
+        }
+
+        @Override
+        public void sentAway() {
+            sentAway++;
         }
 
         @Override
@@ -89,6 +95,16 @@ class MultiplexerTest {
         double trips = roundTripsUntil(channel::isReadable);
         assertThat(channel.read()).containsExactly(42);
         return trips;
+    }
+
+    @Test
+    void aClientThatIsSentAwayKeepsItsChannels() {
+        MultiplexChannel channel = open(ECHO_PORT);
+        roundTripsUntil(channel::isAnswered);
+        service.multiplexer.sendAway();
+
+        assertThat(echo(channel)).isOne();
+        assertThat(client.sentAway).isOne();
     }
 
     @Test

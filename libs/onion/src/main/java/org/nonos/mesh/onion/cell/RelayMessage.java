@@ -202,6 +202,14 @@ public sealed interface RelayMessage {
         }
     }
 
+    /** Any hop tells the origin that its node will stop within seconds, so the circuit's streams should move. It must be a payload's last message. */
+    record Drain() implements RelayMessage {
+        @Override
+        public int stream() {
+            return 0;
+        }
+    }
+
     /** Traffic that means nothing; to be ignored. */
     record Drop() implements RelayMessage {
         @Override

@@ -12,7 +12,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * Writes messages into the payload of a cell and reads them back. A message type of zero, or fewer than
- * {@link #HEAD_BYTES} bytes left, ends the list; senders fill what is left with zeros, receivers do not look at it. The
+ * {@link #HEAD_BYTES} bytes left, ends the list; senders fill what is left with zeros, receivers look only for a DRAIN in it. The
  * filler needs no randomness: it is enciphered with the rest.
  */
 public final class RelayPayload {
@@ -38,6 +38,9 @@ public final class RelayPayload {
     private static final int DIAL = 16;
     private static final int DIALLED = 17;
     private static final int FARED = 18;
+
+    /** DRAIN stands behind the zero that ends the list, where release 0.6.0 does not look. That release refuses unknown types. */
+    private static final byte[] DRAIN = {0, 19, 0, 0, 0, 0};
 
     /** Number and 32 bytes. */
     private static final int CYCLE_BYTES = 8 + 32;
@@ -66,6 +69,7 @@ public final class RelayPayload {
                     case RelayMessage.Dialled dialled -> dialled.record().length;
                     case RelayMessage.Fared ignored -> 3;
                     case RelayMessage.Drop ignored -> 0;
+                    case RelayMessage.Drain ignored -> DRAIN.length - HEAD_BYTES;
                 };
     }
 
@@ -107,6 +111,10 @@ public final class RelayPayload {
         while (reader.remaining() >= HEAD_BYTES) {
             int type = reader.u8();
             if (type == 0) {
+                int at = Cell.CELL_BYTES - reader.remaining() - 1;
+                if (Arrays.equals(cell, at, Math.min(at + DRAIN.length, cell.length), DRAIN, 0, DRAIN.length)) {
+                    messages.add(new RelayMessage.Drain());
+                }
                 break;
             }
             int stream = reader.u16();
@@ -219,6 +227,10 @@ public final class RelayPayload {
                     (byte) terms.fare(), (byte) terms.shares(), (byte) (nextRefused ? 1 : 0)
                 });
             case RelayMessage.Drop ignored -> put(cell, at, DROP, stream);
+            case RelayMessage.Drain ignored -> {
+                System.arraycopy(DRAIN, 0, cell, at, DRAIN.length);
+                yield at + DRAIN.length;
+            }
         };
     }
 

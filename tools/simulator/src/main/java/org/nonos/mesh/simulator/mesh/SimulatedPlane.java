@@ -138,6 +138,8 @@ final class SimulatedPlane {
                         it.handle(), it.bytesIn(), it.bytesOut(), it.openStreams(), it.paidHops(), it.spentUnits()));
             case ForwardingEffect.FareWithheld(long handle, int hop) ->
                 routing.accept(new RoutingInput.FareWithheld(handle, hop));
+            case ForwardingEffect.CircuitDraining(long handle, int hop) ->
+                routing.accept(new RoutingInput.CircuitDraining(handle, hop));
             case ForwardingEffect.Counted(FareCount count) -> trust.accept(count);
             case ForwardingEffect.ServeStream(long stream, String service) ->
                 streams.put(stream, new SimulatedStream(stream, this::tell, server.apply(stream, service)));
@@ -152,6 +154,7 @@ final class SimulatedPlane {
                 Optional.ofNullable(links.get(peer)).ifPresent(link -> link.close(reason));
             case ForwardingEffect.CircuitReady _,
                     ForwardingEffect.StreamConnected _,
+                    ForwardingEffect.StreamDraining _,
                     ForwardingEffect.KeepQueueShort _,
                     ForwardingEffect.Penalise _,
                     ForwardingEffect.Refused _ -> {}

@@ -17,6 +17,12 @@ public interface ByteStream {
         return Carrier.UNKNOWN;
     }
 
+    /**
+     * Sets the one listener that is told when a hop of the stream's circuit is about to stop, or at once if that has happened. The listener
+     * runs on a thread of its own.
+     */
+    default void onDrain(Runnable listener) {}
+
     /** Says that the other end has fallen silent. The stream goes on, but its circuit takes no new streams. */
     default void markSilent() {}
 

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -298,6 +299,11 @@ public final class ForwardingLoop implements LinkListener, AutoCloseable {
     @Override
     public void writable(Link link) {
         submit(new ForwardingInput.LinkWritable(link.peer()));
+    }
+
+    /** Answers as {@link ForwardingCore#isRelaying} does, after all inputs that were submitted before. A closed loop never answers. */
+    public CompletableFuture<Boolean> isRelaying(String service, long quietMillis) {
+        return CompletableFuture.supplyAsync(() -> core.isRelaying(service, quietMillis), this::execute);
     }
 
     public Counts counts() {

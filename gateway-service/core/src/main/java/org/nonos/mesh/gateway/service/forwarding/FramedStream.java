@@ -79,6 +79,11 @@ public final class FramedStream implements ByteStream {
     }
 
     @Override
+    public void onDrain(Runnable listener) {
+        stream.onDrain(listener);
+    }
+
+    @Override
     public void markSilent() {
         stream.markSilent();
     }

@@ -33,6 +33,8 @@ public final class MeshStream implements StreamSide, ByteStream {
     private @Nullable Receiver receiver;
 
     private volatile Runnable whenSilent = () -> {};
+    private @Nullable Runnable whenDraining;
+    private boolean draining;
     private int leave;
     private int waiters;
     private boolean connected;
@@ -77,6 +79,25 @@ public final class MeshStream implements StreamSide, ByteStream {
     @Override
     public void markSilent() {
         whenSilent.run();
+    }
+
+    @Override
+    public synchronized void onDrain(Runnable listener) {
+        whenDraining = listener;
+        tellOfDrain();
+    }
+
+    @Override
+    public synchronized void draining() {
+        carrier.drainNow();
+        draining = true;
+        tellOfDrain();
+    }
+
+    private void tellOfDrain() {
+        if (draining && whenDraining != null) {
+            Thread.ofVirtual().name("mesh-gateway-drain").start(whenDraining);
+        }
     }
 
     @Override

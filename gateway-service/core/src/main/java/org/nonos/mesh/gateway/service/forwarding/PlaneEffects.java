@@ -61,6 +61,12 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
                     side.connected();
                 }
             }
+            case ForwardingEffect.StreamDraining(long stream) -> {
+                StreamSide side = streams.get(stream);
+                if (side != null) {
+                    side.draining();
+                }
+            }
             case ForwardingEffect.StreamEnded(long stream, EndReason reason, String detail) -> {
                 StreamSide side = streams.get(stream);
                 if (side != null) {
@@ -76,6 +82,7 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
             case ForwardingEffect.KeepQueueShort(NodeId peer) -> links.to(peer).ifPresent(Link::keepQueueShort);
             case ForwardingEffect.Counted(FareCount count) -> outside.toTrust(count);
             case ForwardingEffect.FareWithheld withheld -> outside.toRouting(withheld);
+            case ForwardingEffect.CircuitDraining draining -> outside.toRouting(draining);
             case ForwardingEffect.AnchorClosed closed -> outside.toRouting(closed);
             case ForwardingEffect.LinkWanted wanted -> outside.toRouting(wanted);
             case ForwardingEffect.RecordWanted wanted -> outside.toRouting(wanted);

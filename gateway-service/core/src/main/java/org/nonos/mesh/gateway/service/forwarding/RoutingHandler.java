@@ -15,6 +15,7 @@ import org.nonos.mesh.gateway.service.line.LayerSubscription;
 import org.nonos.mesh.kit.gateway.FeeViews;
 import org.nonos.mesh.local.gateway.CircuitClosed;
 import org.nonos.mesh.local.gateway.CircuitDown;
+import org.nonos.mesh.local.gateway.CircuitDraining;
 import org.nonos.mesh.local.gateway.CircuitUp;
 import org.nonos.mesh.local.gateway.CircuitUse;
 import org.nonos.mesh.local.gateway.CreateIn;
@@ -143,6 +144,9 @@ public final class RoutingHandler {
                         .build();
             case ForwardingEffect.FareWithheld(long handle, int hop) ->
                 down.setWithheld(FareWithheld.newBuilder().setHandle(handle).setHop(hop))
+                        .build();
+            case ForwardingEffect.CircuitDraining(long handle, int hop) ->
+                down.setDraining(CircuitDraining.newBuilder().setHandle(handle).setHop(hop))
                         .build();
             case ForwardingEffect.LinkWanted(NodeId peer) ->
                 down.setLinkWanted(ByteString.copyFrom(peer.toArray())).build();

@@ -12,5 +12,8 @@ public interface StreamSide {
 
     void data(byte[] data);
 
+    /** Says that the stream's circuit will end within seconds. A side that cannot move goes on until then. */
+    default void draining() {}
+
     void ended(EndReason reason, String detail);
 }

@@ -7,8 +7,10 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.FramedStream;
+import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
 import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.kit.loop.LayerLoop;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.rendezvous.ExposedService;
 import org.nonos.mesh.rendezvous.HostCore;
@@ -100,7 +102,7 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
     @Override
     public void carryOut(HostEffect effect) {
         switch (effect) {
-            case RequestEffect.Open it -> streams.open(it.stream(), () -> dialer.open(it));
+            case RequestEffect.Open it -> streams.open(it.stream(), () -> open(it));
             case StreamEffect it -> streams.carryOut(it);
             // On a thread of its own: it lasts as long as the connection.
             case HostEffect.Serve it ->
@@ -111,6 +113,14 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
             case HostEffect.Setback it ->
                 LOG.debug("{}: {}", it.what(), it.why().sentence());
         }
+    }
+
+    private ByteStream open(RequestEffect.Open wanted) throws StreamFailure {
+        ByteStream stream = dialer.open(wanted);
+        if (wanted.purpose() == CircuitPurpose.SERVICE_INTRODUCTION) {
+            stream.onDrain(() -> tell(new HostInput.Draining(wanted.stream())));
+        }
+        return stream;
     }
 
     private void serve(FramedStream stream, HostEffect.Serve client) {

@@ -34,6 +34,11 @@ final class SealedStream implements ByteStream {
     }
 
     @Override
+    public void onDrain(Runnable listener) {
+        records.onDrain(listener);
+    }
+
+    @Override
     public void markSilent() {
         records.markSilent();
     }

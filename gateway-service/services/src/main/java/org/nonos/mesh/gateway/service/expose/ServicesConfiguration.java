@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetAddress;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -32,7 +33,7 @@ import reactor.core.Disposable;
 
 /** Wires exposed services and the SOCKS listener. */
 @GatewayFeature
-@EnableConfigurationProperties(ServicesProperties.class)
+@EnableConfigurationProperties({ServicesProperties.class, DrainProperties.class})
 public class ServicesConfiguration {
 
     /** After the identity: the folder is then locked and checked. */
@@ -44,6 +45,11 @@ public class ServicesConfiguration {
             SecureRandom gatewayRandom) {
         return ExposeHandler.open(
                 gatewayIdentity.folder().path(), gatewayOnionServices, properties.serviceLimits(), gatewayRandom);
+    }
+
+    @Bean
+    RelayDrain gatewayRelayDrain(ForwardingLoop gatewayForwarding, DrainProperties properties) {
+        return new RelayDrain(gatewayForwarding, Duration.ofSeconds(properties.drainSeconds()));
     }
 
     @Bean

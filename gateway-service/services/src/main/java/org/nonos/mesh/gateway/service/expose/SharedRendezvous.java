@@ -75,6 +75,7 @@ final class SharedRendezvous implements Multiplexer.Listener {
         ByteStream first = add(multiplexer.first());
         run(this::send);
         run(this::receive);
+        records.onDrain(() -> change(acceptor.isEmpty() ? this::sentAway : multiplexer::sendAway));
         return first;
     }
 
@@ -115,6 +116,15 @@ final class SharedRendezvous implements Multiplexer.Listener {
             channel.accept();
         } else {
             stream.fail(EndReason.FAILED);
+        }
+    }
+
+    /** The client leaves once its last channel has ended, so that a relay which is about to stop need not wait. */
+    @Override
+    public void sentAway() {
+        if (!retired) {
+            retired = true;
+            CoreStream.THREADS.execute(this::closeIfIdle);
         }
     }
 

@@ -127,6 +127,7 @@ final class BondRunner {
             if (delivery.lastWordIsOverdue()) {
                 step(new BondInput.Fail(EndReason.TIMEOUT));
             }
+            pumps.draining().forEach(leg -> step(new BondInput.LegDrains(leg)));
             step(new BondInput.Tick());
             if (delivery.isOver() && micros(System.nanoTime()) - overAtMicros > LINGER_MICROS) {
                 pumps.dropAll();

@@ -250,11 +250,11 @@ public final class NodeProcess {
         process.waitFor();
     }
 
-    /** SIGTERM, and SIGKILL when it does not end within ten seconds. */
+    /** SIGTERM, and SIGKILL when it does not end within twenty seconds, which leaves time to drain the relay. */
     public void stop() {
         Processes.terminate(process);
         try {
-            if (!process.waitFor(10, TimeUnit.SECONDS)) {
+            if (!process.waitFor(20, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
             }
         } catch (InterruptedException e) {

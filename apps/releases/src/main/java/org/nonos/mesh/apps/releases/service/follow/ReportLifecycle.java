@@ -7,10 +7,13 @@ import org.nonos.mesh.apps.releases.follow.FollowReporter;
 import org.nonos.mesh.apps.releases.follow.FollowTable;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
-/** Ticks the reports of sites and seeds while the follows run. */
+/** Ticks the reports of sites and seeds while the follows run. The last ones go before the relay drains, as they may pass through this node. */
+@Order(Ordered.HIGHEST_PRECEDENCE)
 final class ReportLifecycle extends PeriodicLifecycle implements ApplicationListener<ContextClosedEvent> {
     private static final Duration END_TIMEOUT = Duration.ofSeconds(3);
 
