@@ -5,10 +5,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,7 +19,6 @@ import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.Archive;
-import org.nonos.mesh.ctl.file.SqliteDriver;
 import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.run.PackagedSettings;
 import org.nonos.mesh.ctl.run.RealmKeySetting;
@@ -100,18 +95,8 @@ public final class Backup {
     }
 
     private static void addDatabases(SortedMap<String, Path> databases, Archive archive, Path copy) throws IOException {
-        if (!databases.isEmpty()) {
-            SqliteDriver.load();
-        }
         for (Map.Entry<String, Path> each : databases.entrySet()) {
-            try (Connection database = DriverManager.getConnection(
-                            "jdbc:sqlite:" + each.getValue().toUri());
-                    PreparedStatement vacuum = database.prepareStatement("VACUUM INTO ?")) {
-                vacuum.setString(1, copy.toString());
-                vacuum.execute();
-            } catch (SQLException e) {
-                throw new CtlFailure(ExitCode.FAILED, each.getValue() + " cannot be copied: " + e.getMessage());
-            }
+            DatabaseSnapshot.take(each.getValue(), copy);
             archive.add(each.getKey(), copy);
             Files.delete(copy);
         }
