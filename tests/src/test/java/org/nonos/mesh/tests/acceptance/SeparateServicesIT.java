@@ -43,6 +43,7 @@ class SeparateServicesIT {
         // These JVMs would cache an address for ever, so a service finds a new one only if it shortens the cache
         // itself.
         Files.writeString(home.resolve("security"), "networkaddress.cache.ttl=-1\n");
+        Files.writeString(home.resolve("settings"), "");
         adminPort = FreePorts.tcp();
         for (Layer layer : Layer.values()) {
             ports.put(layer, FreePorts.tcp());
@@ -81,6 +82,8 @@ class SeparateServicesIT {
         assertThat(all.text()).contains("discovery, routing, gossip, state.");
         assertThat(lines(Layer.TRUST, setLevel("trust", "info").traceId())).isEmpty();
 
+        assertSettingsCoverBothServices();
+
         int earlier = lines(Layer.GATEWAY, "The trust layer at").size();
         processes.get(Layer.TRUST).destroyForcibly().waitFor();
         startTrust("127.0.0.2");
@@ -104,6 +107,21 @@ class SeparateServicesIT {
         JsonNode line = JsonMapper.shared().readTree(lines(Layer.TRUST, "").getFirst());
         assertThat(line.at("/log/level").asString()).isEqualTo("ERROR");
         assertThat(line.path("message").asString()).contains("mesh.tracing.endpoint");
+    }
+
+    private void assertSettingsCoverBothServices() throws IOException {
+        Path node = home.resolve("node");
+        Typed shown = Typed.mesh(node, "config", "show");
+        assertThat(shown.out())
+                .contains("mesh.local.host=127.0.0.1", "mesh.local.port=" + ports.get(Layer.TRUST) + " # trust");
+        assertThat(shown.err()).contains("discovery, routing, gossip, state");
+
+        Files.writeString(home.resolve("settings"), "mesh.trust.limits.max-statments=9\n");
+        Typed checked = Typed.mesh(node, "config", "check", "--running");
+        Files.writeString(home.resolve("settings"), "");
+        assertThat(checked.refused())
+                .contains(
+                        "line 1", "did you mean mesh.trust.limits.max-statements", "the service state does not answer");
     }
 
     private RawHttp.Answer setLevel(String layer, String level) throws IOException {
@@ -134,6 +152,7 @@ class SeparateServicesIT {
                 "--logging.structured.format.console=ecs",
                 "--mesh.data-dir=" + home.resolve("node"),
                 "--mesh.realm=separate-" + adminPort,
+                "--mesh.settings-file=" + home.resolve("settings"),
                 "--mesh.local.port=" + ports.get(layer)));
         ports.forEach(
                 (other, port) -> command.add("--mesh.local.targets." + other.id() + "=" + other.id() + ":" + port));

@@ -104,6 +104,32 @@ class ChartReleasesTest {
     }
 
     @Test
+    void metricsCanHaveTheirOwnPortAndHealthCanRequirePeers() throws IOException {
+        String manifests = MeshChart.template()
+                .set("monitoring.separatePort", true)
+                .set("monitoring.minPeers", 2)
+                .set("serviceMonitor.enabled", true)
+                .call();
+
+        assertThat(manifests)
+                .containsPattern("MESH_GATEWAY_METRICSPORT\\s+value: \"8646\"")
+                .containsPattern("MESH_GATEWAY_HEALTHMINPEERS\\s+value: \"2\"")
+                .containsPattern("name: metrics\\s+containerPort: 8646")
+                .containsPattern("name: http-gateway\\s+port: 8646\\s+targetPort: metrics")
+                .containsPattern("port: 8641\\s+endPort: 8646");
+    }
+
+    @Test
+    void onlyTheBackupContainerSeesTheWholeVolume() throws IOException {
+        render(SHOP, "persistence: {liveBackup: true}");
+
+        assertThat(pod().getContainers())
+                .filteredOn(it -> it.getVolumeMounts().stream()
+                        .anyMatch(mount -> mount.getName().equals("data") && mount.getSubPath() == null))
+                .containsExactly(container("backup"));
+    }
+
+    @Test
     void aDeletedPodFinishesItsRequests() throws IOException {
         render(SHOP);
 

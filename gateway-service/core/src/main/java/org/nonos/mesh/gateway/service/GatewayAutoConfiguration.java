@@ -49,6 +49,7 @@ import org.nonos.mesh.gateway.service.traffic.MonthlyTraffic;
 import org.nonos.mesh.gateway.traffic.TrafficStage;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.RealmSpelling;
+import org.nonos.mesh.kit.boot.SettingsRule;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
@@ -100,6 +101,11 @@ public class GatewayAutoConfiguration {
                 RealmKeyFile.atStart(mesh),
                 gatewayRandom,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    }
+
+    @Bean
+    SettingsRule gatewayRealmKeyRule() {
+        return settings -> RealmKeyFile.atStart(settings.bindOrCreate("mesh", MeshProperties.class));
     }
 
     /** It depends on the gate, so that an unusable key file stops the start before the folder is touched. */

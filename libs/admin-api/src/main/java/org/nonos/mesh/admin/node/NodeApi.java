@@ -1,5 +1,6 @@
 package org.nonos.mesh.admin.node;
 
+import java.util.Map;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.NoContent;
 import org.nonos.mesh.admin.Page;
@@ -39,9 +40,19 @@ public final class NodeApi {
         return Call.get(RootsJson.class, "state");
     }
 
-    /** All settings that the gateway's process was given. */
+    /** Lists all settings that the node's services were given. */
     public static Call<Page<SettingJson>> settings() {
         return Call.page(SettingJson.class, "settings");
+    }
+
+    /** Has every service read its settings as its next start would, with these changes by key or by environment variable. */
+    public static Call<SettingsVerdictJson> checkSettings(Map<String, String> changes) {
+        return Call.post(SettingsVerdictJson.class, "settings/check").json(new SettingChangesJson(changes));
+    }
+
+    /** Replaces the token of the kind {@code admin} or {@code read}. The old token stops working at once. */
+    public static Call<NewTokenJson> replaceToken(String kind) {
+        return Call.post(NewTokenJson.class, "tokens/{kind}/replace", kind);
     }
 
     /** Byte counts of the last hour. */

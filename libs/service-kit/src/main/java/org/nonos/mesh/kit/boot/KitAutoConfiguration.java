@@ -30,6 +30,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
@@ -86,9 +87,9 @@ public class KitAutoConfiguration {
             LocalChannels channels,
             ObjectProvider<LocalService> services,
             ServiceResources resources,
-            Environment environment,
+            ConfigurableApplicationContext context,
             Tracing tracing) {
-        List<Layer> here = layersHere(environment);
+        List<Layer> here = layersHere(context.getEnvironment());
         // The layers of a process share its channels, so only the first of them reports the failed calls.
         Function<Layer, Supplier<Optional<Finding>>> failedCalls =
                 layer -> here.indexOf(layer) == 0 ? channels.failedCalls()::finding : Optional::empty;
@@ -100,6 +101,7 @@ public class KitAutoConfiguration {
                 .toList());
         if (!here.isEmpty()) {
             served.add(new LocalService(here.getFirst(), new LogLevelService(here)));
+            served.add(new LocalService(here.getFirst(), new SettingsService(context, here)));
         }
         return new LocalServer(transport, served, channels::reconnect, tracing);
     }

@@ -21,6 +21,7 @@ import org.nonos.mesh.local.logs.LogLevelRequest;
 import org.nonos.mesh.local.logs.LogsGrpc;
 import org.nonos.mesh.local.patch.PatchesGrpc;
 import org.nonos.mesh.local.routing.RoutingGrpc;
+import org.nonos.mesh.local.settings.SettingsGrpc;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.trust.TrustGrpc;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -134,6 +135,12 @@ public final class LayerCalls {
     public Mono<Void> setLogLevel(Layer layer, LogLevelRequest request) {
         return call(LogsGrpc.newStub(channel(layer)), LogsGrpc.LogsStub::setLevel, request, QUICK)
                 .then();
+    }
+
+    /** Asks the process that runs this layer about its settings. */
+    public <A, B extends Message> Mono<B> settings(
+            Layer layer, Method<SettingsGrpc.SettingsStub, A, B> method, A request) {
+        return call(SettingsGrpc.newStub(channel(layer)), method, request, QUICK);
     }
 
     /** The deadline counts from the subscription. */

@@ -26,7 +26,8 @@ import org.nonos.mesh.protocol.secret.SecretScanner;
  */
 public final class SecretGuard {
 
-    private record Searched(RealmKeys keys, KnownSecrets all, KnownSecrets unguessable) {}
+    private record Searched(
+            RealmKeys keys, List<KnownSecrets.SecretFile> tokens, KnownSecrets all, KnownSecrets unguessable) {}
 
     private final Supplier<KnownSecrets> known;
     private final Supplier<KnownSecrets> unguessable;
@@ -40,8 +41,15 @@ public final class SecretGuard {
         this.unguessable = unguessable;
     }
 
-    /** @param files that hold this node's secrets, with the kind of each; those that are missing, or pipes, are skipped */
-    public static SecretGuard of(Map<Path, String> files, Supplier<RealmKeys> realmKeys, SecureRandom random) {
+    /**
+     * @param files that hold this node's secrets, with the kind of each; those that are missing, or pipes, are skipped
+     * @param tokens returns the secrets that the operator can replace while the node runs
+     */
+    public static SecretGuard of(
+            Map<Path, String> files,
+            Supplier<RealmKeys> realmKeys,
+            Supplier<List<KnownSecrets.SecretFile>> tokens,
+            SecureRandom random) {
         List<KnownSecrets.SecretFile> secrets = new ArrayList<>();
         files.forEach((file, kind) -> {
             if (Files.isRegularFile(file) && Files.isReadable(file)) {
@@ -54,12 +62,13 @@ public final class SecretGuard {
         });
         KnownSecrets fixed = new KnownSecrets(secrets, random.nextLong());
         KnownSecrets none = new KnownSecrets(List.of(), random.nextLong());
-        AtomicReference<Searched> cached = new AtomicReference<>(new Searched(RealmKeys.NONE, fixed, none));
+        AtomicReference<Searched> cached = new AtomicReference<>(new Searched(RealmKeys.NONE, List.of(), fixed, none));
         Supplier<Searched> current = () -> cached.updateAndGet(last -> {
             RealmKeys keys = realmKeys.get();
-            return last.keys().equals(keys)
+            List<KnownSecrets.SecretFile> present = tokens.get();
+            return last.keys().equals(keys) && last.tokens().equals(present)
                     ? last
-                    : new Searched(keys, fixed.and(keys.asSecrets()), none.and(keys.asSecrets()));
+                    : new Searched(keys, present, fixed.and(present).and(keys.asSecrets()), none.and(keys.asSecrets()));
         });
         return new SecretGuard(() -> current.get().all(), () -> current.get().unguessable());
     }

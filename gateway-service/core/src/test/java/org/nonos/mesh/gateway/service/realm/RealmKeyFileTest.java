@@ -94,7 +94,10 @@ class RealmKeyFileTest {
         String passphrase = "a passphrase of some length";
         RealmGate gate = TestKeys.gate(1);
         SecretGuard guard = SecretGuard.of(
-                Map.of(Files.writeString(file, passphrase), "the passphrase"), gate::keys, new SecureRandom());
+                Map.of(Files.writeString(file, passphrase), "the passphrase"),
+                gate::keys,
+                List::of,
+                new SecureRandom());
         String content = "KEY=" + TestKeys.file(2);
         guard.check("It", content);
         gate.replace(TestKeys.keys(1, 2));

@@ -14,11 +14,13 @@ import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
+import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.proof.EvidenceGuard;
 import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.gateway.service.proof.ProofProperties;
 import org.nonos.mesh.gateway.service.proof.RequirementGuard;
 import org.nonos.mesh.gateway.service.web.AdminToken;
+import org.nonos.mesh.gateway.service.web.TokenFileWatch;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.local.LocalProperties;
@@ -30,7 +32,12 @@ import org.springframework.context.annotation.Import;
 
 /** The admin API as a feature: its settings and tokens, and its server where the process has one. */
 @GatewayFeature
-@EnableConfigurationProperties({AdminProperties.class, ProofProperties.class, TokenProperties.class})
+@EnableConfigurationProperties({
+    AdminProperties.class,
+    ProofProperties.class,
+    TokenProperties.class,
+    MonitoringProperties.class
+})
 @Import(GatewayWebConfiguration.class)
 public class AdminConfiguration {
 
@@ -40,6 +47,11 @@ public class AdminConfiguration {
             IdentityCustody gatewayIdentity, TokenProperties supplied, SecureRandom gatewayRandom) {
         return AdminToken.open(
                 gatewayIdentity.folder().path(), supplied.adminTokenFile(), supplied.readTokenFile(), gatewayRandom);
+    }
+
+    @Bean(initMethod = "start")
+    TokenFileWatch gatewayTokenFileWatch(AdminToken gatewayAdminToken) {
+        return new TokenFileWatch(gatewayAdminToken);
     }
 
     /** After the tokens, which are then on the disk. */
@@ -58,7 +70,7 @@ public class AdminConfiguration {
         Optional.ofNullable(properties.passphraseFile()).ifPresent(it -> files.put(it, "this node's passphrase"));
         Optional.ofNullable(local.tokenFile()).ifPresent(it -> files.put(it, "this node's local token"));
         features.forEach(feature -> files.putAll(feature.secretFiles()));
-        return SecretGuard.of(files, gatewayGate::keys, gatewayRandom);
+        return SecretGuard.of(files, gatewayGate::keys, gatewayAdminToken::asFiles, gatewayRandom);
     }
 
     @Bean
@@ -78,6 +90,18 @@ public class AdminConfiguration {
                 requirements,
                 RealmTag.of(mesh.meshRealm()),
                 gatewayIdentity.key().nodeId());
+    }
+
+    @Bean
+    FindingSource gatewayPeerCountFindings(MonitoringProperties properties, Links gatewayLinks) {
+        int wanted = properties.healthMinPeers();
+        return findings -> findings.when(
+                gatewayLinks.all().size() < wanted,
+                Finding.critical(
+                        "GATEWAY-TOO-FEW-PEERS",
+                        "This node has fewer peers than the " + wanted
+                                + " that mesh.gateway.health-min-peers requires.",
+                        "Run mesh peers members to see who is missing, and mesh doctor to find out why."));
     }
 
     @Bean

@@ -27,6 +27,7 @@ import org.nonos.mesh.gateway.service.web.EndMarkerFilter;
 import org.nonos.mesh.gateway.service.web.IdempotencyFilter;
 import org.nonos.mesh.gateway.service.web.LateDescription;
 import org.nonos.mesh.gateway.service.web.LoginController;
+import org.nonos.mesh.gateway.service.web.MetricsServer;
 import org.nonos.mesh.gateway.service.web.ProblemHandler;
 import org.nonos.mesh.gateway.service.web.PublishTokens;
 import org.nonos.mesh.gateway.service.web.ThisNode;
@@ -44,11 +45,14 @@ import org.nonos.mesh.kit.http.AllowedHosts;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.trace.Tracing;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.FullyQualifiedAnnotationBeanNameGenerator;
+import org.springframework.http.client.ReactorResourceFactory;
+import org.springframework.http.server.reactive.HttpHandler;
 import reactor.core.publisher.Mono;
 
 /** Wires the admin API. Its endpoints are found by their annotation. */
@@ -64,6 +68,14 @@ public class GatewayWebConfiguration {
     @Bean
     AdminServer gatewayAdminServer(AdminProperties properties) {
         return new AdminServer(properties.adminBind(), properties.adminPort());
+    }
+
+    @Bean
+    MetricsServer gatewayMetricsServer(
+            MonitoringProperties properties,
+            ObjectProvider<HttpHandler> admin,
+            ObjectProvider<ReactorResourceFactory> threads) {
+        return new MetricsServer(properties.metricsBind(), admin::getObject, threads::getObject);
     }
 
     @Bean

@@ -8,8 +8,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 /**
  * Tokens that the operator supplies, so that several nodes can accept the same ones.
  *
- * @param adminTokenFile a file whose content replaces the node's admin token at each start
- * @param readTokenFile a file whose content replaces the node's read token at each start
+ * @param adminTokenFile a file whose content replaces the node's admin token, at the start and whenever it changes
+ * @param readTokenFile a file whose content replaces the node's read token in the same way
  */
 @ConfigurationProperties("mesh.gateway")
 public record TokenProperties(

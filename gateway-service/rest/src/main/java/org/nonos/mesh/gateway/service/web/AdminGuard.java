@@ -45,6 +45,7 @@ public final class AdminGuard implements WebFilter, Ordered {
     /** Among the hosts, for a node behind address translation. DNS rebinding needs a name, so it stays impossible. */
     private static final String ANY_ADDRESS = "ip:*";
 
+    private static final String OUTLIVES_TOKEN = "mesh.outlives-token";
     private static final String BEARER = "Bearer ";
     private static final String CONTENT_POLICY = "default-src 'self'; object-src 'none';"
             + " img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'; form-action 'self'";
@@ -94,8 +95,25 @@ public final class AdminGuard implements WebFilter, Ordered {
         if (scoped.isPresent()) {
             return filterScoped(scoped.get(), exchange, chain);
         }
-        CallFailure refusal = judge(exchange);
-        return refusal == null ? chain.filter(exchange) : refuse(exchange, refusal);
+        AdminToken.Secret secret = token.find(shownToken(request)).orElse(null);
+        if (secret == null) {
+            return refuse(exchange, unauthorised());
+        }
+        CallFailure refusal = judge(exchange, secret.kind() == AdminToken.Kind.ADMIN);
+        if (refusal != null) {
+            return refuse(exchange, refusal);
+        }
+        // An open page follows the events for hours, so a replacement also ends the requests that have already begun.
+        Mono<Void> replaced = secret.whenReplaced()
+                .then(Mono.defer(() -> exchange.getAttributes().containsKey(OUTLIVES_TOKEN)
+                        ? Mono.never()
+                        : Mono.error(unauthorised())));
+        return Mono.firstWithSignal(replaced, chain.filter(exchange));
+    }
+
+    /** Lets the request that replaces a token deliver the new one. */
+    public static void letOutliveToken(ServerWebExchange exchange) {
+        exchange.getAttributes().put(OUTLIVES_TOKEN, true);
     }
 
     /** An upload can last for hours, so a revocation also ends the requests that have already begun. */
@@ -144,7 +162,7 @@ public final class AdminGuard implements WebFilter, Ordered {
                         + " in mesh.gateway.admin-hosts.");
     }
 
-    private static boolean isOpen(String path) {
+    static boolean isOpen(String path) {
         return OPEN.matcher(path).matches();
     }
 
@@ -152,25 +170,24 @@ public final class AdminGuard implements WebFilter, Ordered {
         return !PAGE.matcher(path).matches();
     }
 
-    private @Nullable CallFailure judge(ServerWebExchange exchange) {
-        ServerHttpRequest request = exchange.getRequest();
-        Optional<String> bearer = bearer(request);
+    private static String shownToken(ServerHttpRequest request) {
         HttpCookie cookie = request.getCookies().getFirst(cookieName(request));
-        String shown = bearer.orElse(cookie == null ? "" : cookie.getValue());
-        if (!token.mayRead(shown)) {
-            return unauthorised();
-        }
-        if (token.matches(shown)) {
+        return bearer(request).orElse(cookie == null ? "" : cookie.getValue());
+    }
+
+    private static @Nullable CallFailure judge(ServerWebExchange exchange, boolean admin) {
+        ServerHttpRequest request = exchange.getRequest();
+        if (admin) {
             Caller.markOperator(exchange);
         }
-        exchange.getResponse().getHeaders().set(ACCESS_HEADER, token.matches(shown) ? "admin" : "read-only");
-        if (!token.matches(shown) && !onlyLooks(request)) {
+        exchange.getResponse().getHeaders().set(ACCESS_HEADER, admin ? "admin" : "read-only");
+        if (!admin && !onlyLooks(request)) {
             return new CallFailure(
                     CallFailure.Kind.FORBIDDEN,
                     ErrorCodes.READ_ONLY_TOKEN,
                     "This token is read-only. To make changes, use the token in the file admin-token.");
         }
-        return bearer.isEmpty() && isForeign(request)
+        return bearer(request).isEmpty() && isForeign(request)
                 ? new CallFailure(
                         CallFailure.Kind.FORBIDDEN,
                         ErrorCodes.OTHER_ORIGIN,

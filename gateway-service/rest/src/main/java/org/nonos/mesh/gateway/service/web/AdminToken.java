@@ -7,13 +7,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.nonos.mesh.protocol.secret.SecretText;
 import org.nonos.mesh.protocol.text.SavedText;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 /** The secret that admin calls show. Made at the first start, 0600, so that this machine's operator finds it by itself. */
 public final class AdminToken {
@@ -26,12 +35,53 @@ public final class AdminToken {
     private static final int MIN_CHARS = 32;
     private static final int MAX_FILE_BYTES = 4096;
 
-    private final byte[] token;
-    private final byte[] readToken;
+    /** Says what a token allows. */
+    public enum Kind {
+        ADMIN(FILE),
+        READ("read-token");
 
-    private AdminToken(String token, String readToken) {
-        this.token = token.getBytes(StandardCharsets.US_ASCII);
-        this.readToken = readToken.getBytes(StandardCharsets.US_ASCII);
+        private final String file;
+
+        Kind(String file) {
+            this.file = file;
+        }
+    }
+
+    /** Is one value of a token, from its creation until it is replaced. */
+    static final class Secret {
+        private final Kind kind;
+        private final String text;
+        private final Sinks.Empty<Void> replaced = Sinks.empty();
+
+        private Secret(Kind kind, String text) {
+            this.kind = kind;
+            this.text = text;
+        }
+
+        Kind kind() {
+            return kind;
+        }
+
+        Mono<Void> whenReplaced() {
+            return replaced.asMono();
+        }
+
+        /** Compares in constant time for texts of one length. */
+        private boolean is(String shown) {
+            return MessageDigest.isEqual(
+                    text.getBytes(StandardCharsets.US_ASCII), shown.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private final Path folder;
+    private final Map<Kind, Path> sources = new EnumMap<>(Kind.class);
+    private final SecureRandom random;
+    private final Map<Kind, Secret> secrets = new ConcurrentHashMap<>();
+    private volatile List<KnownSecrets.SecretFile> asFiles = List.of();
+
+    private AdminToken(Path folder, SecureRandom random) {
+        this.folder = folder;
+        this.random = random;
     }
 
     /** @throws OperatorError when the file is open to others, too short, or cannot be used */
@@ -42,22 +92,76 @@ public final class AdminToken {
     /** Supplied tokens are copied into the folder, because the command line looks for them there. */
     public static AdminToken open(
             Path folder, @Nullable Path adminSource, @Nullable Path readSource, SecureRandom random) {
-        Path adminFile = folder.resolve(FILE);
-        Path readFile = folder.resolve("read-token");
-        String admin = adminSource == null ? read(adminFile, random) : supplied(adminSource);
-        String read = readSource == null ? read(readFile, random) : supplied(readSource);
-        if ((adminSource != null || readSource != null) && admin.equals(read)) {
+        AdminToken tokens = new AdminToken(folder, random);
+        if (adminSource != null) {
+            tokens.sources.put(Kind.ADMIN, adminSource);
+        }
+        if (readSource != null) {
+            tokens.sources.put(Kind.READ, readSource);
+        }
+        tokens.reload();
+        return tokens;
+    }
+
+    /**
+     * Takes the tokens that the files hold now, and makes a new one for a file that has been deleted.
+     *
+     * @return whether a token has changed
+     * @throws OperatorError if a file is unusable. Both tokens then stay as they are
+     */
+    synchronized boolean reload() {
+        String admin = inFile(Kind.ADMIN);
+        String read = inFile(Kind.READ);
+        // A folder whose own two files are equal has always started.
+        if (admin.equals(read) && !sources.isEmpty()) {
             throw new OperatorError(
                     "admin-token-bad",
                     "The read token equals the admin token, so it would allow every change. Supply two different tokens.");
         }
-        if (adminSource != null) {
-            replace(adminFile, admin);
+        boolean adminChanged = adopt(Kind.ADMIN, admin);
+        boolean readChanged = adopt(Kind.READ, read);
+        return adminChanged || readChanged;
+    }
+
+    private String inFile(Kind kind) {
+        Path source = sources.get(kind);
+        return source == null ? read(folder.resolve(kind.file), random) : supplied(source);
+    }
+
+    private boolean adopt(Kind kind, String text) {
+        Secret old = secrets.get(kind);
+        if (old != null && old.is(text)) {
+            return false;
         }
-        if (readSource != null) {
-            replace(readFile, read);
+        if (sources.containsKey(kind)) {
+            replace(folder.resolve(kind.file), text);
         }
-        return new AdminToken(admin, read);
+        secrets.put(kind, new Secret(kind, text));
+        asFiles = secrets.values().stream()
+                .map(it -> new KnownSecrets.SecretFile(
+                        Objects.requireNonNull(KnownSecrets.DATA_FOLDER_FILES.get("gateway/" + it.kind.file)),
+                        it.text.getBytes(StandardCharsets.US_ASCII)))
+                .toList();
+        if (old != null) {
+            old.replaced.emitEmpty(Sinks.EmitFailureHandler.FAIL_FAST);
+        }
+        return true;
+    }
+
+    /** Makes a new token, and returns it once it is on the disk and the old one is void. It is empty for a token that the operator supplies. */
+    public synchronized Optional<String> renew(Kind kind) {
+        if (sources.containsKey(kind)) {
+            return Optional.empty();
+        }
+        String text = SecretText.generate(random);
+        replace(folder.resolve(kind.file), text);
+        adopt(kind, text);
+        return Optional.of(text);
+    }
+
+    /** Returns the present tokens, which must never be published. The list stays the same object until a token changes. */
+    public List<KnownSecrets.SecretFile> asFiles() {
+        return asFiles;
     }
 
     /** The file's permissions are not checked, because Kubernetes mounts a Secret for the pod's group. */
@@ -117,14 +221,16 @@ public final class AdminToken {
         }
     }
 
-    /** In constant time for texts of one length. */
-    boolean matches(String shown) {
-        return MessageDigest.isEqual(token, shown.getBytes(StandardCharsets.UTF_8));
+    Optional<Secret> find(String shown) {
+        return Stream.of(Kind.values())
+                .flatMap(kind -> Stream.ofNullable(secrets.get(kind)))
+                .filter(it -> it.is(shown))
+                .findFirst();
     }
 
-    /** Whether it is this token, or the one that may only look. */
+    /** Whether it is the admin token, or the one that may only look. */
     boolean mayRead(String shown) {
-        return matches(shown) || MessageDigest.isEqual(readToken, shown.getBytes(StandardCharsets.UTF_8));
+        return find(shown).isPresent();
     }
 
     @Override

@@ -8,10 +8,14 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.gateway.service.key.SecretGuard;
+import org.nonos.mesh.protocol.realm.RealmKeys;
 
 class SuppliedTokensTest {
     private static final String ADMIN = "a".repeat(32);
@@ -32,11 +36,50 @@ class SuppliedTokensTest {
 
         AdminToken tokens = AdminToken.open(folder, admin, read, random);
 
-        assertThat(tokens.matches(ADMIN)).isTrue();
-        assertThat(tokens.mayRead(READ)).isTrue();
-        assertThat(tokens.matches(READ)).isFalse();
+        assertThat(tokens.find(ADMIN).map(AdminToken.Secret::kind)).contains(AdminToken.Kind.ADMIN);
+        assertThat(tokens.find(READ).map(AdminToken.Secret::kind)).contains(AdminToken.Kind.READ);
         assertThat(tokens.mayRead(earlier)).isFalse();
         assertThat(folder.resolve(AdminToken.FILE)).hasContent(ADMIN);
+    }
+
+    @Test
+    void aChangedFileReplacesTheTokenOfARunningNodeUnlessItIsUnusable() throws IOException {
+        Path source = Files.writeString(folder.resolve("a"), ADMIN);
+        AdminToken tokens = AdminToken.open(folder, source, null, random);
+        SecretGuard guard = SecretGuard.of(Map.of(), () -> RealmKeys.NONE, tokens::asFiles, random);
+        CompletableFuture<Void> ended =
+                tokens.find(ADMIN).orElseThrow().whenReplaced().toFuture();
+        String next = "0123456789".repeat(4);
+        try (TokenFileWatch watch = new TokenFileWatch(tokens)) {
+            Files.writeString(source, "too-short");
+            watch.poll();
+            assertThat(tokens.mayRead(ADMIN)).isTrue();
+            assertThat(ended).isNotDone();
+            guard.check("It", next);
+
+            Files.writeString(source, next);
+            watch.poll();
+        }
+
+        assertThat(tokens.mayRead(ADMIN)).isFalse();
+        assertThat(tokens.mayRead(next)).isTrue();
+        assertThat(ended).isDone();
+        assertThat(folder.resolve(AdminToken.FILE)).hasContent(next);
+        assertThatThrownBy(() -> guard.check("It", next)).hasMessageContaining("admin token");
+        assertThat(tokens.renew(AdminToken.Kind.ADMIN)).isEmpty();
+    }
+
+    @Test
+    void aDeletedTokenIsReplaced() throws IOException {
+        AdminToken tokens = AdminToken.open(folder, random);
+        Path file = folder.resolve(AdminToken.FILE);
+        String old = Files.readString(file);
+        Files.delete(file);
+
+        assertThat(tokens.reload()).isTrue();
+
+        assertThat(tokens.mayRead(old)).isFalse();
+        assertThat(tokens.mayRead(Files.readString(file))).isTrue();
     }
 
     @Test

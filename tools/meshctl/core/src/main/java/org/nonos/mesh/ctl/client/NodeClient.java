@@ -37,9 +37,9 @@ public final class NodeClient implements AutoCloseable {
     private static final Duration CPU_SAMPLE = Duration.ofSeconds(2);
 
     /** Null while the node has not written its address. */
-    private final @Nullable AdminClient admin;
+    private volatile @Nullable AdminClient admin;
 
-    private final String token;
+    private volatile String token;
     private final @Nullable Path data;
 
     public NodeClient(String url, String token) {
@@ -129,14 +129,37 @@ public final class NodeClient implements AutoCloseable {
     private <T> Answer<T> exchangeOnce(Call<T> call) {
         Polling polling = new Polling();
         while (true) {
+            String shown = token;
             try {
                 return admin().exchange(call.header(ProblemJson.COMMAND_HEADER, "1"));
             } catch (AdminException e) {
+                if (e instanceof AdminException.Refused refused && refused.status() == 401 && takeNewToken(shown)) {
+                    if (call.isRepeatable()) {
+                        continue;
+                    }
+                    // Watches and follows outlast this status, as they do a restart of the node.
+                    throw new CtlFailure(
+                            ExitCode.UNREACHABLE,
+                            "the node's admin token was replaced during this command; run it again");
+                }
                 if (!(call.isRepeatable() && e.getCause() instanceof HttpTimeoutException && isOnlySlow(polling))) {
                     throw failure(e);
                 }
             }
         }
+    }
+
+    /** Returns whether the data folder has another token than the refused one. Further calls then show the new token. */
+    private synchronized boolean takeNewToken(String refused) {
+        if (data != null && token.equals(refused)) {
+            String present = NodeTraces.read(data).token();
+            if (!present.equals(refused)) {
+                // The old client is not closed, because that would wait for the calls of other threads.
+                admin = new AdminClient(url(), present);
+                token = present;
+            }
+        }
+        return !token.equals(refused);
     }
 
     /** After a timeout: whether the node is on this machine, and still computes. */

@@ -63,8 +63,7 @@ record NodeTraces(Path data, String token, @Nullable URI address) {
                             + "; run this as the user who runs the node, or name another folder with --data");
         }
         if (!token.chars().allMatch(c -> c > ' ' && c < 127)) {
-            throw new CtlFailure(
-                    ExitCode.DENIED, file + " holds no token; delete it and restart the node to create a new one");
+            throw new CtlFailure(ExitCode.DENIED, file + " holds no token; delete it, and the node creates a new one");
         }
         return token;
     }

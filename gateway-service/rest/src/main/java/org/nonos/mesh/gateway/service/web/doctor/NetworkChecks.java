@@ -67,12 +67,17 @@ final class NetworkChecks {
                 .map(endpoint -> new CheckJson(
                         topic,
                         "The node listens on " + endpoint + ", but no peer has connected from the internet.",
-                        "If this continues, open TCP port " + links.port() + " in the firewall."))
-                .orElse(new CheckJson(
-                        topic,
-                        "The node listens only within its own network, on " + String.join(", ", own) + ".",
-                        "The node works without that. To accept connections from outside, it needs a public"
-                                + " address or a port forwarded by the router."));
+                        "If this continues, open TCP port "
+                                + Endpoint.parse(endpoint)
+                                        .asOptional()
+                                        .map(Endpoint::port)
+                                        .orElse(links.port()) + " in the firewall."))
+                .orElse(
+                        new CheckJson(
+                                topic,
+                                "The node listens only within its own network, on " + String.join(", ", own) + ".",
+                                "The node works without that. To accept connections from outside, it needs a public"
+                                        + " address or a port forwarded by the router. In a container, name the public address and port in mesh.gateway.advertised-endpoints (Compose: MESH_ADVERTISED; chart: externalLinks.endpoints)."));
     }
 
     static CheckJson router(Mapping mapping, boolean awaitsInvitation, int port) {
