@@ -15,7 +15,8 @@ x-service: &service
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   pids_limit: 512
-  stop_grace_period: 15s
+  # A stopping gateway drains its relay for up to six seconds.
+  stop_grace_period: 30s
   # Native libraries are unpacked to /tmp and run from there.
   tmpfs: ["/tmp:exec,nosuid,nodev,size=128m,mode=1777"]
   logging: &logging
@@ -68,6 +69,10 @@ services:
       MESH_GATEWAY_ADMINADDRESS: 0.0.0.0
       MESH_GATEWAY_ADMINHOSTS: gateway
       MESH_GATEWAY_ADMINNETWORKTRUSTED: "true"
+      # This port serves only metrics and health. docs/monitoring.md shows how to publish it.
+      MESH_GATEWAY_METRICSADDRESS: 0.0.0.0
+      MESH_GATEWAY_METRICSPORT: ${MESH_METRICS_PORT:-0}
+      MESH_GATEWAY_HEALTHMINPEERS: ${MESH_MIN_PEERS:-0}
       # Sites and SOCKS. Their URLs contain the port, so it is the same on the host.
       MESH_GATEWAY_SOCKSPORT: ${MESH_SITE_PORT:-40513}
       MESH_GATEWAY_SOCKSFORHOST: "true"

@@ -132,6 +132,8 @@ persistence:
   storageClass: ""
   # For a cluster without a class: an existing, empty folder for each pod, in their order, as {hostname: MACHINE, path: FOLDER}.
   local: []
+  # This adds the idle container "backup", which sees the whole volume and backs it up while the node runs.
+  liveBackup: false
   accessModes: [ReadWriteOnce]
   annotations: {}
 
@@ -200,6 +202,12 @@ probes:
   periodSeconds: 10
   timeoutSeconds: 3
 
+monitoring:
+  # The gateway then also serves its metrics and health on port 8646, and networkPolicy.metricsFrom no longer reaches the admin API.
+  separatePort: false
+  # A node with fewer peers fails /healthz and helm test. Its pod stays ready, so that it keeps its visitors.
+  minPeers: 0
+
 podDisruptionBudget:
   enabled: true
   maxUnavailable: 1
@@ -261,7 +269,8 @@ updateStrategy: {}
 podAnnotations: {}
 podLabels: {}
 priorityClassName: ""
-terminationGracePeriodSeconds: 60
+# This covers follows.drainSeconds, six seconds in which the relay drains, and 45 seconds for open requests.
+terminationGracePeriodSeconds: 70
 nodeSelector: {}
 tolerations: []
 affinity: {}

@@ -38,8 +38,6 @@ stop_clients() {
   wait "${clients[@]}"
 }
 
-visit_count() { wc -l <"$CLUSTER_LOGS/$1.visits"; }
-
 last_visit() { tail -n 1 "$CLUSTER_LOGS/$1.visits"; }
 
 # Prints the values for a sidecar that reads the site's 50 small files again and again, and logs their contents when those change.

@@ -92,8 +92,8 @@
 {{- define "mesh.reserved" -}}
 {{- $name := include "mesh.fullname" . -}}
 {{- $owners := dict (printf "host %s" .Values.ingress.host) "the admin API" (printf "host %s" (.Values.web).host) "the web mirror" -}}
-{{- range concat (untilStep 8640 8646 1) (untilStep 9640 9646 1) (list 8650 40511 40513) -}}
-{{- $_ := set $owners (printf "port %d" .) "the node" -}}
+{{- range concat (untilStep 8640 8646 1) (include "mesh.metricsPorts" . | fromYaml | values) (untilStep 9640 9646 1) (list 8650 40511 40513) -}}
+{{- $_ := set $owners (printf "port %d" (int .)) "the node" -}}
 {{- end -}}
 {{- range list "" "-peers" "-metrics" "-page" "-web" -}}
 {{- $_ := set $owners (printf "service.name %s%s" $name .) "the chart" -}}

@@ -58,6 +58,13 @@ gossip: 8644
 state: 8645
 {{- end -}}
 
+{{/* The port on which each service is scraped. They are adjacent, so that one rule of the network policy covers them. */}}
+{{- define "mesh.metricsPorts" -}}
+{{- $ports := fromYaml (include "mesh.httpPorts" .) -}}
+{{- if (.Values.monitoring).separatePort }}{{ $_ := set $ports "gateway" 8646 }}{{ end -}}
+{{- toYaml $ports -}}
+{{- end -}}
+
 {{/* Where a node sends its beacon beside multicast: the pods of this release, and what the operator named. */}}
 {{- define "mesh.unicastTargets" -}}
 {{- $own := printf "%s-peers.%s.svc:40512" (include "mesh.fullname" .) .Release.Namespace -}}
@@ -97,6 +104,13 @@ state: 8645
 {{- $name := include "mesh.fullname" .root -}}
 {{- $namespace := .root.Release.Namespace -}}
 {{- $_ := set $settings "MESH_GATEWAY_ADMINADDRESS" "0.0.0.0" -}}
+{{- if (.root.Values.monitoring).separatePort -}}
+{{- $_ := set $settings "MESH_GATEWAY_METRICSADDRESS" "0.0.0.0" -}}
+{{- $_ := set $settings "MESH_GATEWAY_METRICSPORT" (include "mesh.metricsPorts" .root | fromYaml).gateway -}}
+{{- end -}}
+{{- with (.root.Values.monitoring).minPeers -}}
+{{- $_ := set $settings "MESH_GATEWAY_HEALTHMINPEERS" (int .) -}}
+{{- end -}}
 {{- if and .root.Values.networkPolicy.enabled (eq .root.Values.service.type "ClusterIP") (or (not .root.Values.ingress.host) .root.Values.ingress.tlsSecret .root.Values.ingress.encryptedElsewhere) -}}
 {{- $_ := set $settings "MESH_GATEWAY_ADMINNETWORKTRUSTED" "true" -}}
 {{- end -}}

@@ -54,8 +54,9 @@ spec:
     {{- $prometheus := dict "namespaceSelector" dict "podSelector" (dict "matchLabels" (dict "app.kubernetes.io/name" "prometheus")) }}
     {{- with .Values.networkPolicy.metricsFrom | default (ternary (list $prometheus) list .Values.serviceMonitor.enabled) }}
     - ports:
-        - port: {{ $ports.gateway }}
-          endPort: {{ $ports.state }}
+        {{- $scraped := include "mesh.metricsPorts" $ | fromYaml }}
+        - port: {{ min $scraped.gateway $scraped.discovery }}
+          endPort: {{ max $scraped.gateway $scraped.state }}
           protocol: TCP
       from:
         {{- toYaml . | nindent 8 }}

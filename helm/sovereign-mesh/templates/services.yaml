@@ -68,10 +68,10 @@ spec:
   selector:
     {{- include "mesh.selectorLabels" . | nindent 4 }}
   ports:
-    {{- range $service, $port := fromYaml (include "mesh.httpPorts" .) }}
+    {{- range $service, $port := fromYaml (include "mesh.metricsPorts" .) }}
     - name: http-{{ $service }}
       port: {{ $port }}
-      targetPort: http-{{ $service }}
+      targetPort: {{ if and (eq $service "gateway") ($.Values.monitoring).separatePort }}metrics{{ else }}http-{{ $service }}{{ end }}
     {{- end }}
 {{- if .Values.externalLinks.enabled }}
 {{- range $ordinal := until (include "mesh.replicas" . | int) }}

@@ -138,6 +138,10 @@ spec:
             - name: beacon
               containerPort: 40512
               protocol: UDP
+            {{- if ($root.Values.monitoring).separatePort }}
+            - name: metrics
+              containerPort: {{ (include "mesh.metricsPorts" $root | fromYaml).gateway }}
+            {{- end }}
             {{- if ($root.Values.web).host }}
             - name: web
               containerPort: 8650
@@ -231,6 +235,21 @@ spec:
           volumeMounts:
             - name: runtime
               mountPath: /run/nonos-mesh-runtime
+        {{- if .Values.persistence.liveBackup }}
+        # It only waits for kubectl exec, so that no service needs to see another's data.
+        - name: backup
+          {{- include "mesh.scriptContainer" . | nindent 10 }}
+          command: [sh, -c, "trap exit TERM; sleep infinity & wait"]
+          resources:
+            requests: {cpu: 1m, memory: 8Mi}
+            limits: {memory: 192Mi}
+          volumeMounts:
+            - name: data
+              mountPath: /data
+            - name: tmp
+              mountPath: /tmp
+              subPath: backup
+        {{- end }}
         {{- with .Values.extraContainers }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
