@@ -132,6 +132,7 @@ declare namespace Api {
   interface NewReceipt { capsuleId?: string | null; kind?: string | null; anonymous?: boolean | null; evidenceId?: string | null }
   interface NewRelease { capsuleId?: string | null; retain?: number | null; allowShrink?: boolean | null; allowOlder?: boolean | null; noPatches?: boolean | null; approvals?: string[] | null; retry?: string | null }
   interface NewService { targetPort?: number | null; port?: number | null; atNode?: boolean | null; clients?: string[] | null; targetHost?: string | null; reducedAnonymity?: boolean | null }
+  interface NewToken { secret: string }
   interface News { newer: boolean; waited: boolean; metered: boolean }
   interface Node { onionAddress: string; shortName: string; linked: boolean; trust: Trust; self: boolean }
   interface NodeEvent { id: number; type: string; atMillis: number; attributes: Record<string, string>; operatorEvent?: OperatorEvent | null }
@@ -181,7 +182,9 @@ declare namespace Api {
   interface Selection { leftOut: Record<string, string> }
   interface Service { id: string; address: string; atNode: boolean; port: number; targetPort: number; clients: string[]; state: string; introductionPoints: number; directories: number; targetHost: string }
   interface Services { socks: string; items: Service[] }
-  interface Setting { key: string; value: string }
+  interface Setting { key: string; value: string; layers: string[] }
+  interface SettingChanges { changes?: Record<string, string> | null }
+  interface SettingsVerdict { problems: string[]; warnings: string[] }
   interface Signal { moved: boolean; cursor: number }
   interface Site { url: string }
   interface Source { paths: string[]; excludes: string[]; noTimes: boolean }
