@@ -98,6 +98,24 @@ class RendezvousMeshTest {
     }
 
     @Test
+    void pointsWhoseCircuitsDrainAreRenewedAtOnceWithTheirKeys() {
+        expose();
+        List<RendezvousMesh.Sent> before = mesh.sent(ServiceRequest.Establish.class);
+
+        before.forEach(
+                it -> server.host.loop.tell(new HostInput.Draining(it.stream().number())));
+        mesh.time.passMillis(1_000);
+
+        assertThat(mesh.sent(ServiceRequest.Establish.class).stream()
+                        .skip(before.size())
+                        .map(RendezvousMesh.Sent::request))
+                .containsExactlyElementsOf(
+                        before.stream().map(RendezvousMesh.Sent::request).toList());
+        assertThat(before).hasSize(3).noneMatch(it -> it.stream().isHeld());
+        assertConnects();
+    }
+
+    @Test
     void clientAndServiceAgreeOnAKeyForEachDirection() {
         expose();
         assertThat(server.reachability.getLast()).isEqualTo(new Reachability(ID, 3, DescriptorRing.DIRECTORIES));

@@ -26,6 +26,10 @@ final class WiredStream {
         this.core = core;
     }
 
+    long number() {
+        return number;
+    }
+
     void connect(WiredStream other) {
         far = other;
         other.far = this;
