@@ -28,6 +28,9 @@ public final class FullPaths {
     /** A mesh that is small only for lack of hubs can have any number of nodes. */
     private static final int MAX_SURVEYED = 64;
 
+    /** Among more nodes than are surveyed, a survey can take tens of milliseconds, and is made only this often. */
+    private static final long LARGE_SURVEY_MILLIS = 5_000;
+
     private static final byte SOME_DESTINATIONS = 1;
     private static final byte ALL_DESTINATIONS = 2;
 
@@ -39,6 +42,8 @@ public final class FullPaths {
 
     /** Is 0 until a full path has been known. The row with this node's own id holds it. */
     private byte extent;
+
+    private long surveyedAtMillis;
 
     public FullPaths(PathChooser chooser, PathPolicy policy) {
         this.chooser = chooser;
@@ -72,11 +77,17 @@ public final class FullPaths {
     public List<Write> changes(long nowMillis) {
         if (!allowShortening
                 && extent != ALL_DESTINATIONS
-                && (extent != 0 || nodes.meshSize() > PathChooser.FEW_NODES)) {
-            surveyed()
-                    .filter(node -> !destinations.contains(node) && hasFullPath(node, nowMillis))
-                    .toList()
-                    .forEach(this::remember);
+                && (extent != 0 || nodes.meshSize() > PathChooser.FEW_NODES)
+                && (nodes.meshSize() <= MAX_SURVEYED
+                        || Math.abs(nowMillis - surveyedAtMillis) >= LARGE_SURVEY_MILLIS)) {
+            surveyedAtMillis = nowMillis;
+            List<NodeId> unknown =
+                    surveyed().filter(node -> !destinations.contains(node)).toList();
+            if (!unknown.isEmpty()) {
+                unknown.stream()
+                        .filter(new PathSurvey(chooser, nowMillis)::hasFullPath)
+                        .forEach(this::remember);
+            }
         }
         List<Write> writes = List.copyOf(unsaved);
         unsaved.clear();
@@ -111,11 +122,14 @@ public final class FullPaths {
 
     /** Returns how many hops the longest path to the node would have now, counting no further than a full path. */
     public int hopsOffered(NodeId destination, CircuitPurpose purpose, long nowMillis) {
-        if (!chooser.isSmallMesh()
-                || (mayPassOrigin(purpose) ? hasAny(nowMillis) : hasFullPath(destination, nowMillis))) {
+        if (!chooser.isSmallMesh()) {
             return Path.FULL_HOPS;
         }
-        return relaysBeside(destination, nowMillis).anyMatch(Relay::linked) ? 2 : 1;
+        PathSurvey survey = new PathSurvey(chooser, nowMillis);
+        if (mayPassOrigin(purpose) ? surveyed().anyMatch(survey::hasFullPath) : survey.hasFullPath(destination)) {
+            return Path.FULL_HOPS;
+        }
+        return survey.relaysBeside(destination).stream().anyMatch(Relay::linked) ? 2 : 1;
     }
 
     /** Returns whether this node remembers any full path. */
@@ -125,7 +139,7 @@ public final class FullPaths {
 
     /** Returns whether a full path leads to any node now. */
     public boolean hasAny(long nowMillis) {
-        return !chooser.isSmallMesh() || surveyed().anyMatch(node -> hasFullPath(node, nowMillis));
+        return !chooser.isSmallMesh() || surveyed().anyMatch(new PathSurvey(chooser, nowMillis)::hasFullPath);
     }
 
     /** The peer of a reconciliation can tell who asks, whatever the path, and a direct circuit is the user's own choice. */
@@ -147,30 +161,5 @@ public final class FullPaths {
                 .filter(node -> node.hasOnionKey() && node.isPresent() && PathChooser.canServe(node))
                 .limit(MAX_SURVEYED)
                 .map(Relay::id);
-    }
-
-    /** Looks for three or four hops over edges, as {@link PathDraw} does, but draws nothing. */
-    private boolean hasFullPath(NodeId destination, long nowMillis) {
-        return leadsBack(List.of(destination), Path.FULL_HOPS, nowMillis)
-                || leadsBack(List.of(destination), Path.FULL_HOPS + 1, nowMillis);
-    }
-
-    /** Returns whether relays can be put before these hops until there are so many, and the first is a peer. */
-    private boolean leadsBack(List<NodeId> tail, int hops, long nowMillis) {
-        return relaysBeside(tail.getFirst(), nowMillis)
-                .filter(relay -> !tail.contains(relay.id()))
-                .anyMatch(relay -> tail.size() + 1 == hops
-                        ? relay.linked()
-                        : leadsBack(
-                                Stream.concat(Stream.of(relay.id()), tail.stream())
-                                        .toList(),
-                                hops,
-                                nowMillis));
-    }
-
-    private Stream<Relay> relaysBeside(NodeId node, long nowMillis) {
-        return chooser.topology().neighbours(node, nowMillis).stream()
-                .flatMap(id -> nodes.find(id).stream())
-                .filter(relay -> relay.hasOnionKey() && chooser.canRelay(relay));
     }
 }

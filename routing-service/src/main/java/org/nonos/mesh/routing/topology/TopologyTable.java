@@ -179,6 +179,9 @@ public final class TopologyTable {
     public List<Edge> edges(int most, long nowMillis) {
         List<Edge> all = new ArrayList<>();
         for (Entry entry : byIssuer.values()) {
+            if (all.size() >= most) {
+                break;
+            }
             NodeId issuer = entry.state.issuer();
             for (LinkState.Edge edge : entry.edges.values()) {
                 boolean both = counts(issuer, edge.peer(), nowMillis);

@@ -14,6 +14,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
@@ -50,6 +51,49 @@ class PathChooserTest {
             assertThat(path.destination()).isEqualTo(id(DESTINATION));
             assertThat(path.reduced()).isFalse();
             assertThat(path.anonymity()).isEqualTo("3 hops");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    void aSurveyFindsAFullPathExactlyWhereOneIsDrawn(int seed) {
+        Random random = new Random(seed);
+        for (int node = 1; node <= 12; node++) {
+            known(node, 0);
+            for (int other = 1; other < node; other++) {
+                if (random.nextInt(6) == 0) {
+                    both(node, other, 1_000);
+                }
+            }
+            if (node <= 1 + seed % 4) {
+                nodes.linkUp(id(node), "127.0.0.1:" + node);
+            }
+        }
+        publish();
+        PathChooser chooser = chooser(random);
+        PathSurvey survey = new PathSurvey(chooser, NOW);
+        for (int node = 1; node <= 12; node++) {
+            assertThat(survey.hasFullPath(id(node)))
+                    .as("node %d", node)
+                    .isEqualTo(chooser.choose(id(node), ANY, NOW)
+                            .filter(path -> !path.isShort())
+                            .isPresent());
+        }
+    }
+
+    /** Trying each chain of three edges from each of the 64 nodes would take a billion steps in these surveys. */
+    @Test
+    @Timeout(60)
+    void strangersThatAllSignEdgesWithEachOtherDoNotStallASurvey() {
+        int[] strangers = IntStream.rangeClosed(3, 66).toArray();
+        mesh(strangers);
+        IntStream.of(strangers).forEach(node -> nodes.linkDown(id(node)));
+        edges.clear();
+        mesh(1, 2);
+        PathChooser chooser = chooser(new Random(1));
+        for (int round = 0; round < 60; round++) {
+            assertThat(IntStream.of(strangers).mapToObj(PathChooserTest::id))
+                    .noneMatch(new PathSurvey(chooser, NOW)::hasFullPath);
         }
     }
 
