@@ -57,6 +57,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
     private final ScheduledExecutorService timer;
     private final Thread thread;
     private final List<Traced<E>> postponed = new ArrayList<>();
+    private final Ticks<I> ticks = new Ticks<>();
     private volatile boolean heldUp;
     private volatile boolean running = true;
 
@@ -135,7 +136,13 @@ public final class CoreLoop<I, E> implements AutoCloseable {
 
     /** Offers the input now and after every period, whatever came of it before; left out where the queue is full. */
     public void repeat(I input, long periodMillis) {
-        timer.scheduleWithFixedDelay(() -> offer(input), 0, periodMillis, TimeUnit.MILLISECONDS);
+        if (input instanceof Question) {
+            // A question is also answered while the loop waits for its store.
+            timer.scheduleWithFixedDelay(() -> offer(input), 0, periodMillis, TimeUnit.MILLISECONDS);
+        } else {
+            ticks.add(input, periodMillis, System.nanoTime());
+            offer(input);
+        }
     }
 
     public int waiting() {
@@ -174,9 +181,11 @@ public final class CoreLoop<I, E> implements AutoCloseable {
                 effects.addAll(postponed);
                 postponed.clear();
                 if (effects.isEmpty()) {
-                    inputs.add(queue.take());
+                    Optional.ofNullable(queue.poll(ticks.nanosUntilNext(System.nanoTime()), TimeUnit.NANOSECONDS))
+                            .ifPresent(inputs::add);
                 }
                 queue.drainTo(inputs, BATCH - inputs.size());
+                ticks.takeDue(System.nanoTime(), this::offer);
                 for (Traced<I> input : inputs) {
                     input.handle(it -> stepSafely(it, effects));
                 }

@@ -58,6 +58,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     private static final long TICK_MILLIS = 200;
     private static final long RETRY_MILLIS = 2_000;
     private static final long SWEEP_MILLIS = 1_000;
+    private static final long BUDGET_MILLIS = 5_000;
     private static final int MAX_UNTAKEN_EVENTS = 100_000;
 
     private final LayerLoop<StateInput, StateEffect> loop;
@@ -245,7 +246,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
         loop.repeat(new StateInput.Tick(), TICK_MILLIS);
         timer.execute(this::beginAdvertising);
         timer.scheduleWithFixedDelay(servedStreams::closeIdle, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
-        timer.scheduleWithFixedDelay(budget::check, 0, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(budget::check, 0, BUDGET_MILLIS, TimeUnit.MILLISECONDS);
         keeper.start();
         sources.start();
         return this;

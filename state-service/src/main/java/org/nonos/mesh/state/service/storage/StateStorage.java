@@ -71,11 +71,6 @@ public record StateStorage(DataFolder folder, Store records, ContentStore conten
         return IndexRepair.ifNeeded(records.lastDamage(), records);
     }
 
-    /** Gives the core everything back; answers with how many entries were damaged and left out. */
-    public int restore(StateCore core) {
-        return restore(core, () -> {});
-    }
-
     /** Gives the core its stored entries, and runs {@code progress} after each. Returns the number of damaged entries that were left out. */
     public int restore(StateCore core, Runnable progress) {
         int refused = 0;

@@ -59,7 +59,7 @@ public final class Publishing implements AutoCloseable {
                 storage.records(),
                 new Random(1),
                 System.currentTimeMillis());
-        int damaged = storage.restore(protocol);
+        int damaged = storage.restore(protocol, () -> {});
         if (damaged > 0) {
             throw new IllegalStateException(damaged + " records are damaged");
         }

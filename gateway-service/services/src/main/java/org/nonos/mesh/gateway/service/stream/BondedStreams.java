@@ -7,9 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -45,8 +47,11 @@ public final class BondedStreams implements AutoCloseable {
     private final Set<StreamEnd> all = ConcurrentHashMap.newKeySet();
     private final Map<Bytes32, Served> served = new ConcurrentHashMap<>();
     private final AtomicLong reservedBytes = new AtomicLong();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("mesh-gateway-bonds").daemon(true).factory());
+    private final AtomicBoolean ticking = new AtomicBoolean();
+    private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(
+            1,
+            Thread.ofPlatform().name("mesh-gateway-bonds").daemon(true).factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
 
     private record Served(byte[] secret, StreamEnd end) {
 
@@ -61,7 +66,6 @@ public final class BondedStreams implements AutoCloseable {
         this.limits = limits;
         this.random = random;
         this.refusals = refusals;
-        timer.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     // This node opens
@@ -232,7 +236,15 @@ public final class BondedStreams implements AutoCloseable {
         int window = window();
         StreamEnd end = new StreamEnd(opener, limits, window, counts, whenOver);
         all.add(end);
+        tickSoon();
         return end;
+    }
+
+    /** The timer runs only while there are streams, so that an idle node can sleep. */
+    private void tickSoon() {
+        if (!all.isEmpty() && ticking.compareAndSet(false, true)) {
+            timer.schedule(this::tick, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        }
     }
 
     private synchronized int window() {
@@ -244,6 +256,8 @@ public final class BondedStreams implements AutoCloseable {
 
     private void tick() {
         all.removeIf(this::isGone);
+        ticking.set(false);
+        tickSoon();
     }
 
     private boolean isGone(StreamEnd end) {
