@@ -22,6 +22,9 @@ public final class HeapDefaults implements EnvironmentPostProcessor, Ordered {
     /** They also fit a process with one layer, which gets 230 MiB under Compose and Helm. */
     private static final long FULL_SERVICE_BYTES = 200L << 20;
 
+    /** An idle node takes 30 MiB, and a million capsules as much again. Neither shrinks with the tables. */
+    private static final long FIXED_NODE_BYTES = 64L << 20;
+
     /** Below this share, some totals would be smaller than the default limits of their parts. */
     private static final double LEAST_SHARE = 1.0 / 8;
 
@@ -33,6 +36,7 @@ public final class HeapDefaults implements EnvironmentPostProcessor, Ordered {
             "mesh.gossip.limits.seen-per-lane", 16_384L,
             "mesh.gossip.limits.recent-bytes-per-lane", 4L << 20,
             "mesh.gossip.limits.pending-bytes", 32L << 20,
+            "mesh.gossip.limits.pending-bytes-per-peer", 4L << 20,
             "mesh.gossip.limits.queue-bytes", 32L << 20);
 
     /** Names for each total the limit of a part, which must not exceed it. */
@@ -50,7 +54,11 @@ public final class HeapDefaults implements EnvironmentPostProcessor, Ordered {
         long layers = Stream.of(Layer.values())
                 .filter(layer -> MeshApplication.runsHere(environment, layer))
                 .count();
-        double share = Math.max(LEAST_SHARE, (double) heapBytes / (layers > 1 ? FULL_NODE_BYTES : FULL_SERVICE_BYTES));
+        double share = Math.max(
+                LEAST_SHARE,
+                layers > 1
+                        ? (double) (heapBytes - FIXED_NODE_BYTES) / (FULL_NODE_BYTES - FIXED_NODE_BYTES)
+                        : (double) heapBytes / FULL_SERVICE_BYTES);
         if (share >= 1) {
             return;
         }

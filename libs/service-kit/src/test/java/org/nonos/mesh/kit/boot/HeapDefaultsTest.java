@@ -20,11 +20,11 @@ class HeapDefaultsTest {
     }
 
     @Test
-    void theSmallestDocumentedHeapGetsAQuarter() {
+    void theSmallestDocumentedHeapKeepsRoomForTheNodeAndItsCapsules() {
         StandardEnvironment node = withHeap(120, Map.of());
 
-        assertThat(node.getProperty(RECORDS)).isEqualTo("1024");
-        assertThat(node.getProperty("mesh.trust.limits.max-statements")).isEqualTo("32768");
+        assertThat(node.getProperty(RECORDS)).isEqualTo("551");
+        assertThat(node.getProperty("mesh.trust.limits.max-statements")).isEqualTo("17644");
     }
 
     @Test
