@@ -8,6 +8,9 @@ final class GossipLead {
     static final long FIRST_PAUSE_MILLIS = 10_000;
     static final long MAX_PAUSE_MILLIS = 60_000;
 
+    /** In a large mesh each reconciliation builds a circuit, whose relays dial further links. */
+    private static final long MIN_PAUSE_AMONG_MANY_MILLIS = 30_000;
+
     /** Gossip leads while it brings more than this many records for each one that reconciliations bring. */
     private static final int GOSSIPED_PER_LEARNED = 4;
 
@@ -72,7 +75,8 @@ final class GossipLead {
 
     /** Among many peers, the first one waits too, because all nodes of the mesh would begin theirs at once. */
     long notBeforeAmongManyMillis() {
-        long pausedUntilMillis = Math.max(reconciledMillis, streamBeganMillis) + pauseMillis;
+        long pausedUntilMillis =
+                Math.max(reconciledMillis, streamBeganMillis) + Math.max(pauseMillis, MIN_PAUSE_AMONG_MANY_MILLIS);
         return lead > -GOSSIPED_PER_LEARNED * RECORDS_UNDER_WAY
                 ? Math.min(gossipedMillis + STREAM_GAP_MILLIS, pausedUntilMillis)
                 : Long.MIN_VALUE;

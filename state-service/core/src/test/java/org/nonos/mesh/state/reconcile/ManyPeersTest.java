@@ -86,9 +86,21 @@ class ManyPeersTest {
     @ParameterizedTest(name = "within {0} ms")
     @ValueSource(ints = {6_000, 10_000, 20_000})
     void aStreamThatGossipCarriesSlowlyCausesFewReconciliations(int delayMillis) {
+        assertThat(reconciliationsDuringStream(80, delayMillis)).isLessThanOrEqualTo(5L * left.size());
+        mesh.run(MINUTE);
+        assertThat(left).allMatch(node -> node.roots().receipts() == 80);
+    }
+
+    @Test
+    void theFirstHalfMinuteOfAStreamCausesNoReconciliation() {
+        assertThat(reconciliationsDuringStream(12, 10_000)).isZero();
+    }
+
+    /** Gossip delivers a new receipt every 2.4 s, to each node after a random part of the delay. */
+    private long reconciliationsDuringStream(int receipts, int delayMillis) {
         mesh.gossip = false;
         long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now());
-        for (int i = 0; i < 80; i++) {
+        for (int i = 0; i < receipts; i++) {
             byte[] receipt = FakeReceipts.published(
                             left.getFirst().id(), Hashes.sha256(new byte[i]), cycle, cycle + 100)
                     .encoded();
@@ -98,13 +110,10 @@ class ManyPeersTest {
             mesh.run(2_400);
         }
 
-        long reconciliations = left.stream()
+        return left.stream()
                 .flatMap(node -> node.seen.stream())
                 .filter(new StateEffect.Counted(StateEffect.Happening.RECONCILED, 1)::equals)
                 .count();
-        assertThat(reconciliations).isLessThanOrEqualTo(5L * left.size());
-        mesh.run(MINUTE);
-        assertThat(left).allMatch(node -> node.roots().receipts() == 80);
     }
 
     @Test
