@@ -3,6 +3,8 @@ package org.nonos.mesh.gateway.service.web.mesh;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.admin.peer.EdgeJson;
 import org.nonos.mesh.admin.peer.NodeJson;
@@ -96,20 +98,17 @@ final class ShowTopology {
     /** A link that stands is drawn even before both ends have signed for it. */
     private List<EdgeJson> withOwnLinks(List<EdgeJson> signed, List<PeerJson> peers) {
         List<EdgeJson> edges = new ArrayList<>(signed);
+        String own = self.onionAddress();
+        Set<String> drawn = signed.stream()
+                .filter(edge -> edge.a().equals(own) || edge.b().equals(own))
+                .map(edge -> edge.a().equals(own) ? edge.b() : edge.a())
+                .collect(Collectors.toSet());
         for (PeerJson peer : peers) {
-            boolean known = signed.stream().anyMatch(edge -> joins(edge, peer.onionAddress()));
-            if (peer.linked() && !known) {
+            if (peer.linked() && !drawn.contains(peer.onionAddress())) {
                 Double rtt = peer.rttMillis();
-                edges.add(new EdgeJson(
-                        self.onionAddress(), peer.onionAddress(), false, rtt == null ? 0 : (int) (rtt * 1000)));
+                edges.add(new EdgeJson(own, peer.onionAddress(), false, rtt == null ? 0 : (int) (rtt * 1000)));
             }
         }
         return edges;
-    }
-
-    private boolean joins(EdgeJson edge, String peer) {
-        String own = self.onionAddress();
-        return (edge.a().equals(own) && edge.b().equals(peer))
-                || (edge.b().equals(own) && edge.a().equals(peer));
     }
 }
