@@ -14,6 +14,7 @@ import contextlib
 import itertools
 import math
 import os
+import re
 import shutil
 import subprocess
 import tempfile
@@ -222,12 +223,24 @@ async def large_round(nodes: list[Node], name: str, per_second: float) -> None:
     alive = {(await node.call("GET", "status"))["onionAddress"] for node in nodes}
     row(f"{name}: until each has its links", await seconds_until(all_linked))
     row(f"{name}: links", f"{median(links):.0f}, at most {max(links)}")
+    reconciled = await reconciliations(nodes)
     capsules = await spread("capsules", "capsule-learned", "capsuleId", send_capsule)
     receipts = receipts_about(capsules)
     await spread("named receipts", "receipt-verified", "receiptId", receipts)
     await spread("operator events", "operator-event", "eventId", send_event)
     row(f"{name}: until all have one root", await seconds_until(one_root))
+    each = (await reconciliations(nodes) - reconciled) / len(nodes)
+    row(f"{name}: reconciliations of each node meanwhile", f"{each:.1f}")
+    await all_linked()
+    row(f"{name}: links afterwards", f"{median(links):.0f}, at most {max(links)}")
     row(f"{name}: a fetch of 5 MB", await fetch(nodes[0], nodes[-1]))
+
+
+async def reconciliations(nodes: list[Node]) -> float:
+    """Returns how many reconciliations have ended or failed at all nodes together."""
+    pattern = r'(?m)^mesh_state_events_total\{event="reconcile(?:d|-failed)".* (\S+)$'
+    counts = [re.findall(pattern, await node.metrics()) for node in nodes]
+    return sum(map(float, itertools.chain(*counts)))
 
 
 async def fetch(publisher: Node, reader: Node) -> str:

@@ -76,6 +76,14 @@ class Node:
         with contextlib.closing(connection):
             return await connection.call(method, path, body)
 
+    async def metrics(self) -> str:
+        connection = await self.connect()
+        with contextlib.closing(connection):
+            connection.writer.write(
+                b"GET /actuator/prometheus HTTP/1.0\r\nHost: 127.0.0.1\r\n\r\n"
+            )
+            return (await connection.reader.read()).decode()
+
     async def until_linked(self, peers: int) -> None:
         async with asyncio.timeout(START_SECONDS):
             while True:

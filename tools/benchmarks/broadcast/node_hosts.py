@@ -58,8 +58,12 @@ def unpack(folder: Path) -> Path:
 
 
 async def launch(jar: Path, nodes: list[Node], log: Path) -> Host:
-    files = ["access-options", "default-options", "control-options"]
-    words = [f"@{ROOT / 'docker' / it}" for it in files]
+    files = ["access-options", "default-options", "compiler-options"]
+    words = ["-XX:+UnlockDiagnosticVMOptions"]
+    words += [f"@{ROOT / 'docker' / it}" for it in files]
+    # The manifest of the node's jar opens these packages only for "java -jar".
+    opened = ["com.sun.crypto.provider", "sun.nio.ch"]
+    words += [f"--add-opens=java.base/{it}=ALL-UNNAMED" for it in opened]
     # Each node would otherwise collect the garbage of the whole JVM once a minute.
     words += ["-XX:+DisableExplicitGC", f"-Xmx{512 + HEAP_MIB_PER_NODE * len(nodes)}m"]
     words += ["-cp", str(jar), str(Path(__file__).with_name("NodeHost.java"))]

@@ -1,6 +1,7 @@
 package org.nonos.mesh.benchmarks;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.benchmarks.air.Fountains;
@@ -11,6 +12,7 @@ import org.nonos.mesh.benchmarks.groth16.BesideSnarkjs;
 import org.nonos.mesh.benchmarks.groth16.Bn254BesideSnarkjs;
 import org.nonos.mesh.benchmarks.micro.Micro;
 import org.nonos.mesh.benchmarks.node.CircuitBuild;
+import org.nonos.mesh.benchmarks.node.FullTables;
 import org.nonos.mesh.benchmarks.node.LargeShares;
 import org.nonos.mesh.benchmarks.node.LegLoss;
 import org.nonos.mesh.benchmarks.node.StartUp;
@@ -18,6 +20,7 @@ import org.nonos.mesh.benchmarks.node.Transfer;
 import org.nonos.mesh.benchmarks.onion.FareCost;
 import org.nonos.mesh.benchmarks.onion.HeldCircuits;
 import org.nonos.mesh.benchmarks.onion.Rotation;
+import org.nonos.mesh.benchmarks.state.FilledStore;
 import org.nonos.mesh.benchmarks.state.Growth;
 import org.nonos.mesh.benchmarks.state.Reconcile;
 import picocli.CommandLine;
@@ -46,6 +49,7 @@ public final class Benchmarks implements Callable<Integer> {
             "rotation",
             "reconcile",
             "growth",
+            "full-tables",
             "runs",
             "programs",
             "fountain",
@@ -60,7 +64,7 @@ public final class Benchmarks implements Callable<Integer> {
             paramLabel = "NAME",
             description =
                     "transfer, legs, circuits, held, startup, flood, groth16, bn254, micro, or all of these; rotation,"
-                            + " reconcile, growth, runs, programs, fountain, fares, large-shares")
+                            + " reconcile, growth, full-tables, runs, programs, fountain, fares, large-shares")
     Set<String> names = Set.of();
 
     @Option(
@@ -78,7 +82,7 @@ public final class Benchmarks implements Callable<Integer> {
     @Option(
             names = "--records",
             defaultValue = "1000000",
-            description = "receipts in reconcile, and capsules in growth (default: 1000000)")
+            description = "receipts in reconcile, and capsules in growth and full-tables (default: 1000000)")
     int records = 1_000_000;
 
     @Option(
@@ -88,9 +92,15 @@ public final class Benchmarks implements Callable<Integer> {
     int sources = 1;
 
     @Option(
+            names = "--round-trip-millis",
+            defaultValue = "0",
+            description = "in growth: the delay of the line between the newcomer and its one source (default: 0)")
+    int roundTripMillis;
+
+    @Option(
             names = "--stores",
             description =
-                    "in growth: the folder for the filled stores, which can be used again for fourteen hours (default: target/growth)")
+                    "in growth and full-tables: the folder for the filled stores, which can be used again for fourteen hours (default: target/growth)")
     Path stores = Path.of("target", "growth");
 
     @Option(names = "--minutes", defaultValue = "11", description = "how long rotation runs (default: 11)")
@@ -165,7 +175,11 @@ public final class Benchmarks implements Callable<Integer> {
             tables.append(BesideNode.run());
         }
         if (names.contains("growth")) {
-            tables.append(Growth.run(records, sources, stores).markdown());
+            tables.append(Growth.run(records, sources, Duration.ofMillis(roundTripMillis), stores)
+                    .markdown());
+        }
+        if (names.contains("full-tables")) {
+            tables.append(FullTables.run(FilledStore.in(stores, records)).markdown());
         }
         if (all || names.contains("bn254")) {
             tables.append(Bn254BesideSnarkjs.run().markdown());

@@ -25,6 +25,11 @@ public final class ProcessFigures {
         return field(Path.of("/proc", String.valueOf(pid), "status"), "VmHWM:");
     }
 
+    /** Returns the resident memory that the system cannot drop, because no file backs it. */
+    public static long anonymousBytes(long pid) {
+        return field(Path.of("/proc", String.valueOf(pid), "status"), "RssAnon:");
+    }
+
     /** Proportional memory: shared pages count by their share, so that processes can be added up. */
     public static long proportionalBytes(long pid) {
         return field(Path.of("/proc", String.valueOf(pid), "smaps_rollup"), "Pss:");

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalProperties;
@@ -21,13 +22,17 @@ public final class LocalApi implements AutoCloseable {
 
     /** @param node started with {@link #arguments} of the same port */
     public LocalApi(DemoNode node, int port) throws IOException {
-        Path token = node.folder().resolve("local-token");
+        this(node.folder().resolve("local-token"), _ -> port);
+    }
+
+    LocalApi(Path token, ToIntFunction<Layer> ports) throws IOException {
         Map<String, String> targets = new TreeMap<>();
         for (Layer layer : Layer.values()) {
-            targets.put(layer.id(), "127.0.0.1:" + port);
+            targets.put(layer.id(), "127.0.0.1:" + ports.applyAsInt(layer));
         }
         LocalProperties properties = new LocalProperties("network", "127.0.0.1", 0, targets, null);
-        transport = LocalTransport.Network.create(properties, port, LocalToken.fromFile(token, false));
+        transport = LocalTransport.Network.create(
+                properties, ports.applyAsInt(Layer.GATEWAY), LocalToken.fromFile(token, false));
         channels = new LocalChannels(transport);
     }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.nonos.mesh.benchmarks.Jars;
 import org.nonos.mesh.ctl.run.FreePorts;
@@ -26,7 +27,6 @@ final class SixProcesses implements AutoCloseable {
     private static final String HOST = "127.0.0.1:";
 
     private final Path home;
-    private final String realm = "benchmark-" + UUID.randomUUID();
     private final Map<Layer, Integer> localPorts = new EnumMap<>(Layer.class);
     private final Map<Layer, Integer> httpPorts = new EnumMap<>(Layer.class);
     private final List<Process> processes = new ArrayList<>();
@@ -48,33 +48,41 @@ final class SixProcesses implements AutoCloseable {
     }
 
     void start() throws IOException {
+        String realm = "--mesh.realm=benchmark-" + UUID.randomUUID();
+        start(_ -> List.of("-Xmx256m"), _ -> List.of(realm));
+    }
+
+    void start(Function<Layer, List<String>> jvmOptions, Function<Layer, List<String>> settings) throws IOException {
         int linkPort = FreePorts.tcp();
         int beaconPort = FreePorts.udp();
         for (Layer layer : Layer.values()) {
             List<String> command = new ArrayList<>(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     Jars.options("access-options"),
-                    Jars.options("default-options"),
-                    "-Xmx256m",
+                    Jars.options("default-options")));
+            command.addAll(jvmOptions.apply(layer));
+            command.addAll(List.of(
                     "-jar",
                     Jars.service(layer).toString(),
-                    "--mesh.data-dir=" + home.resolve("node"),
-                    "--mesh.realm=" + realm,
+                    "--mesh.data-dir=" + folder(),
                     "--mesh.local.mode=network",
                     "--mesh.local.port=" + localPorts.get(layer),
                     "--mesh.local.token-file=" + home.resolve("local-token"),
                     (layer == Layer.GATEWAY ? "--mesh.gateway.admin-port=" : "--server.port=") + httpPorts.get(layer)));
+            command.addAll(settings.apply(layer));
             localPorts.forEach((other, port) -> command.add("--mesh.local.targets." + other.id() + "=" + HOST + port));
             if (layer == Layer.GATEWAY) {
                 command.add("--mesh.gateway.loopback=true");
+                command.add("--mesh.gateway.port-mapping=false");
                 command.add("--mesh.gateway.link-port=" + linkPort);
                 command.add("--mesh.gateway.socks-port=0");
                 command.add("--mesh.gateway.beacon-port=" + beaconPort);
             }
-            processes.add(new ProcessBuilder(command)
+            ProcessBuilder service = new ProcessBuilder(command)
                     .redirectErrorStream(true)
-                    .redirectOutput(home.resolve(layer.id() + ".log").toFile())
-                    .start());
+                    .redirectOutput(home.resolve(layer.id() + ".log").toFile());
+            service.environment().put("MALLOC_ARENA_MAX", "2");
+            processes.add(service.start());
         }
     }
 
@@ -99,17 +107,33 @@ final class SixProcesses implements AutoCloseable {
         }
     }
 
+    Path folder() {
+        return home.resolve("node");
+    }
+
+    LocalApi localApi() throws IOException {
+        return new LocalApi(home.resolve("local-token"), localPorts::get);
+    }
+
+    /** Returns the ids in the order of the layers. */
     List<Long> pids() {
         return processes.stream().map(Process::pid).toList();
     }
 
-    @Override
-    public void close() throws IOException {
+    /** Returns whether all processes have ended by themselves. */
+    boolean stop() {
         processes.forEach(Process::destroy);
         boolean tidy = true;
         for (Process process : processes) {
             tidy &= ended(process);
         }
+        processes.clear();
+        return tidy;
+    }
+
+    @Override
+    public void close() throws IOException {
+        boolean tidy = stop();
         http.close();
         if (tidy) {
             try (Stream<Path> all = Files.walk(home)) {

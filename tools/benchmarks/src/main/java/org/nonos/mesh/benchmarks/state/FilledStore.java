@@ -1,6 +1,9 @@
 package org.nonos.mesh.benchmarks.state;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,9 +39,9 @@ import org.nonos.mesh.state.receipt.ReceiptChecker;
 import org.nonos.mesh.state.receipt.ReceiptProofs;
 
 /** Writes valid manifests, receipts and holder records of forty publishers into a state layer's store, as gossip would have. */
-final class FilledStore {
+public final class FilledStore {
 
-    static final String REALM = "growth-benchmark";
+    public static final String REALM = "growth-benchmark";
     static final int PUBLISHERS = 40;
 
     private static final ProofCycles CYCLES = ProofCycles.ofSeconds(60);
@@ -78,8 +81,23 @@ final class FilledStore {
         return new IdentityKey(Hashes.sha256(new byte[] {(byte) number}).toArray());
     }
 
-    /** The receipts stay valid for fourteen hours. */
-    static void write(Path file, int capsules) {
+    /** Returns a store with that many capsules, which is made unless the folder has it. Its receipts stay valid for fourteen hours. */
+    public static Path in(Path stores, int capsules) throws IOException {
+        Path filled = Files.createDirectories(stores).resolve("state-" + capsules + ".db");
+        if (Files.notExists(filled)) {
+            Path unfinished = Files.createTempFile(stores, "state-", ".db");
+            write(unfinished, capsules);
+            Files.move(unfinished, filled);
+        }
+        return filled;
+    }
+
+    /** Gives the store to a stopped node that has run once. */
+    public static void copy(Path filled, Path dataFolder) throws IOException {
+        Files.copy(filled, dataFolder.resolve("state/state.db"), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private static void write(Path file, int capsules) {
         RealmTag realm = RealmTag.of(new Realm(REALM));
         ReceiptIssuer.Systems systems =
                 new ReceiptIssuer.Systems(new ChaumPedersen(), new Triptych(new RingTable(), TriptychLimits.DEFAULTS));

@@ -3,8 +3,8 @@ package org.nonos.mesh.benchmarks.state;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +16,7 @@ import org.nonos.mesh.benchmarks.flood.Scrape;
 import org.nonos.mesh.benchmarks.node.Waiting;
 import org.nonos.mesh.ctl.demo.DemoMesh;
 import org.nonos.mesh.ctl.demo.DemoNode;
+import org.nonos.mesh.ctl.run.FreePorts;
 import tools.jackson.databind.JsonNode;
 
 /** Measures what many known capsules cost a real node with default settings, and how fast a newcomer learns of them on loopback. */
@@ -37,24 +38,27 @@ public final class Growth {
 
     /**
      * @param sources is the number of nodes from which a newcomer catches up: 0, 1 or 2
+     * @param roundTrip delays the line to the first source; unless it is zero, the newcomer finds only that source
      * @param stores is a folder in which the filled store is kept for further runs
      */
-    public static Report run(int capsules, int sources, Path stores) throws IOException, InterruptedException {
-        Path filled = Files.createDirectories(stores).resolve("state-" + capsules + ".db");
-        if (Files.notExists(filled)) {
-            Path unfinished = Files.createTempFile(stores, "state-", ".db");
-            FilledStore.write(unfinished, capsules);
-            Files.move(unfinished, filled);
-        }
+    public static Report run(int capsules, int sources, Duration roundTrip, Path stores)
+            throws IOException, InterruptedException {
+        Path filled = FilledStore.in(stores, capsules);
         Growth growth = new Growth(capsules);
         growth.row(
                 "disk for each capsule, bytes",
                 String.format(Locale.ROOT, "%.0f", Files.size(filled) / (double) capsules));
-        try (DemoMesh mesh = new DemoMesh(
-                Files.createTempDirectory("mesh-benchmark-"),
-                NEWCOMER,
-                true,
-                _ -> List.of("--mesh.realm=" + FilledStore.REALM))) {
+        int linkPort = FreePorts.tcp();
+        try (DelayedLine line = new DelayedLine(linkPort, roundTrip);
+                DemoMesh mesh = new DemoMesh(Files.createTempDirectory("mesh-benchmark-"), NEWCOMER, true, number -> {
+                    List<String> settings = new ArrayList<>(List.of("--mesh.realm=" + FilledStore.REALM));
+                    if (number == 1 && roundTrip.isPositive()) {
+                        settings.add("--mesh.gateway.beacon-enabled=false");
+                        settings.add("--mesh.gateway.link-port=" + linkPort);
+                        settings.add("--mesh.gateway.advertised-endpoints=127.0.0.1:" + line.port());
+                    }
+                    return settings;
+                })) {
             growth.measure(mesh, filled, sources);
         }
         return growth.report;
@@ -66,7 +70,7 @@ public final class Growth {
         first.stop();
         Start empty = start(first);
         first.stop();
-        copy(filled, first);
+        FilledStore.copy(filled, first.folder());
         Start full = start(first);
         row(
                 "CPU of a start for each capsule, ms",
@@ -79,17 +83,13 @@ public final class Growth {
             start(mesh.node(2));
             mesh.node(2).stop();
             first.stop();
-            copy(filled, mesh.node(2));
+            FilledStore.copy(filled, mesh.node(2).folder());
             start(mesh.node(2));
             start(first);
         }
         if (sources > 0) {
             catchUp(first, mesh.node(NEWCOMER), sources);
         }
-    }
-
-    private static void copy(Path filled, DemoNode stopped) throws IOException {
-        Files.copy(filled, stopped.folder().resolve("state/state.db"), StandardCopyOption.REPLACE_EXISTING);
     }
 
     private static Start start(DemoNode node) throws IOException, InterruptedException {
@@ -145,6 +145,14 @@ public final class Growth {
     private void catchUp(DemoNode source, DemoNode newcomer, int sources) throws IOException, InterruptedException {
         JsonNode wanted = source.client().get("state");
         start(newcomer);
+        newcomer.client()
+                .post(
+                        "invitations/accept",
+                        source.client()
+                                .post("invitations", "{}")
+                                .asObject()
+                                .retain("uri")
+                                .toString());
         double cpuBefore = cpuMillis(newcomer);
         double sourceCpuBefore = cpuMillis(source);
         long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
@@ -174,6 +182,9 @@ public final class Growth {
         row(
                 "a newcomer's capsules a second, " + from,
                 String.format(Locale.ROOT, "%.0f", timed / ((System.nanoTime() - begun) / 1e9)));
+        row(
+                "its link's round trip, ms",
+                newcomer.client().get("peers").findPath("rttMillis").asString());
         row(
                 "its bytes for each capsule",
                 String.format(
