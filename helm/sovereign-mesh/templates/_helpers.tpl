@@ -123,6 +123,7 @@ state: 8645
 {{- $hosts = concat $hosts (list $host $qualified (printf "%s.svc" $qualified) (printf "%s.svc.%s" $qualified $.root.Values.clusterDomain)) -}}
 {{- end -}}
 {{- $_ := set $settings "MESH_GATEWAY_ADMINHOSTS" (join "," (compact $hosts)) -}}
+{{- $_ := set $settings "MESH_GATEWAY_REPLICA" "true" -}}
 {{- $_ := set $settings "MESH_GATEWAY_RUNTIMESOCKET" "/run/nonos-mesh-runtime/socket" -}}
 {{- with include "mesh.mirrorBytes" .root | int64 -}}
 {{- $_ := set $settings "MESH_GATEWAY_ZONES_OPENQUOTABYTES" (toString .) -}}

@@ -124,6 +124,15 @@ groups:
           remedy: "Run mesh peers members on that node to see why. If the member is gone for good, run mesh peers retire."
           runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshmembermissing"
 
+      - alert: MeshMemberDiffers
+        expr: max by (namespace, node, member) (mesh_gateway_member_since_seconds{reason="roots-differ"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The state of node {{ $labels.node }} keeps differing from that of the member {{ $labels.member }}."
+          remedy: "Run mesh status on both nodes, and check their state layers, clocks and disks. A node that is still catching up needs no help."
+          runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshmemberdiffers"
+
       - alert: MeshDialsFail
         expr: |
           sum by (namespace, node) (rate(mesh_discovery_dials_failed_total[15m]))

@@ -67,6 +67,23 @@ tests:
               remedy: "Run mesh peers members on that node to see why. If the member is gone for good, run mesh peers retire."
               runbook_url: docs/reference/alerts.md#meshmembermissing
 
+  - name: a member whose roots keep differing, and one whose roots agree again
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_member_since_seconds{node="a", member="b", state="linked", reason="roots-differ"}'
+        values: '1800000000x15'
+      - series: 'mesh_gateway_member_since_seconds{node="a", member="c", state="linked", reason="roots-differ"}'
+        values: '1800000000x8 stale'
+    alert_rule_test:
+      - eval_time: 11m
+        alertname: MeshMemberDiffers
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a, member: b}
+            exp_annotations:
+              summary: "The state of node a keeps differing from that of the member b."
+              remedy: "Run mesh status on both nodes, and check their state layers, clocks and disks. A node that is still catching up needs no help."
+              runbook_url: docs/reference/alerts.md#meshmemberdiffers
+
   - name: dials that fail, few that fail, none at all
     interval: 1m
     input_series:

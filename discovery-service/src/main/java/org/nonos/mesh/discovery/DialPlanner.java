@@ -160,6 +160,10 @@ final class DialPlanner {
         histories.keySet().forEach(node -> retry(node, nowMillis));
     }
 
+    boolean isInvited(NodeId node) {
+        return invited.contains(node);
+    }
+
     boolean isPending(NodeId node) {
         return pending.containsKey(node);
     }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.discovery.DiscoveryEffect.Count;
@@ -30,6 +31,7 @@ final class Dialler {
     private final RememberedPeers remembered;
     private final RandomGenerator random;
     private final Set<String> named = Collections.newSetFromMap(new NewestMap<>(MOST_NAMES));
+    private Set<NodeId> retired = Set.of();
     private boolean replan;
     private long lastPlanMillis = Long.MIN_VALUE / 2;
 
@@ -43,6 +45,24 @@ final class Dialler {
     /** The operator has given these, so their host names may be looked up. */
     void named(List<Endpoint> endpoints) {
         endpoints.stream().filter(it -> !RollLine.isAddress(it)).forEach(it -> named.add(it.text()));
+    }
+
+    /** Replaces the set of retired members. */
+    void retire(Set<NodeId> nodes) {
+        for (NodeId node : nodes) {
+            if (!retired.contains(node) && dials.link(node) == null) {
+                dials.forget(node);
+                Optional.ofNullable(table.get(node)).ifPresent(KnownNode::markAbsent);
+            }
+        }
+        retired = Set.copyOf(nodes);
+        replan();
+    }
+
+    /** Returns whether there has been no sign of the node since its link ended. A failed dial then says nothing about this node's network. */
+    boolean hasLeft(NodeId peer) {
+        KnownNode node = table.get(peer);
+        return (node == null || node.isAbsent()) && !dials.isInvited(peer);
     }
 
     /** Something has changed about whom to dial. */
@@ -68,7 +88,9 @@ final class Dialler {
             if (endpoints.isEmpty() && table.get(peer) == null) {
                 dials.failed(peer, nowMillis);
             } else {
-                out.add(new Count(Tally.DIAL));
+                if (!hasLeft(peer)) {
+                    out.add(new Count(Tally.DIAL));
+                }
                 out.add(new Dial(
                         peer,
                         endpoints,
@@ -96,6 +118,7 @@ final class Dialler {
                 candidates.add(new DialPlanner.Candidate(peer.node(), "remembered", true));
             }
         }
+        candidates.removeIf(it -> retired.contains(it.node()) && hasLeft(it.node()));
         return candidates;
     }
 

@@ -108,9 +108,12 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
             }
             case DiscoveryInput.LinkDown it -> contacts.linkDown(it.peer(), now, out);
             case DiscoveryInput.DialFailed it -> {
+                // The gateway also reports the dials of routing, and its own.
+                if (dials.isPending(it.peer()) && !dialler.hasLeft(it.peer())) {
+                    out.add(new Count(Tally.DIAL_FAILED));
+                }
                 contacts.dialFailed(it.peer(), now);
                 clocks.dialFailed(it.peer(), it.reason(), now);
-                out.add(new Count(Tally.DIAL_FAILED));
             }
             case DiscoveryInput.Advertise it -> {
                 if (self.advertise(it) && attached) {
@@ -123,6 +126,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
             case DiscoveryInput.Scored it -> self.scored(it.score());
             case DiscoveryInput.Priced it -> self.priced(it.lowestFare());
             case DiscoveryInput.LayersFailed it -> self.withdrawOffersOf(it.failed());
+            case DiscoveryInput.Retired it -> dialler.retire(it.nodes());
             case DiscoveryInput.SavingTraffic it -> self.saveTraffic(it.saving());
             case DiscoveryInput.OpenMirror it -> self.openMirror(it.open());
             case DiscoveryInput.AskStatus it -> out.add(new DiscoveryEffect.StatusAnswer(it.ask(), status(now)));

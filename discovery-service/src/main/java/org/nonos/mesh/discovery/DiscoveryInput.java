@@ -95,6 +95,9 @@ public sealed interface DiscoveryInput {
     /** Gives all layers of this node that are away, so that the node offers nothing that needs them. */
     record LayersFailed(Set<Layer> failed) implements DiscoveryInput {}
 
+    /** Gives all members that are retired. Discovery dials such a node again only after a sign of life, or for an invitation. */
+    record Retired(Set<NodeId> nodes) implements DiscoveryInput {}
+
     /** Asks for an invitation's text. A refusal's detail is a sentence for the operator, here and below. */
     record Invite(Ask<Decoded<String>> ask) implements OfChannel {}
 

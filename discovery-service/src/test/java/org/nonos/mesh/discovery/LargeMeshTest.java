@@ -202,11 +202,9 @@ class LargeMeshTest {
         Node node = nodes.getLast();
         domain.move(node, 1);
         domain.run(HOUR);
-        node.other.clear();
+        node.dialled = 0;
         domain.run(HOUR);
-        assertThat(node.others(DiscoveryEffect.Count.class))
-                .filteredOn(count -> count.tally() == DiscoveryEffect.Tally.DIAL)
-                .hasSizeBetween(100, 121);
+        assertThat(node.dialled).isBetween(100L, 121L);
         domain.move(node, 0);
         domain.run(5 * MINUTE);
         assertThat(node.links).hasSizeGreaterThanOrEqualTo(8);

@@ -62,6 +62,7 @@ final class SimulatedDomain {
         final SimulatedDisk disk = new SimulatedDisk(0);
         private final SimulatedLoop<DiscoveryInput, DiscoveryEffect> loop;
         int island;
+        long dialled;
         boolean behindNat;
 
         Node(DiscoverySettings settings, DiscoveryMemory memory, IdentityKey key) {
@@ -214,6 +215,7 @@ final class SimulatedDomain {
 
     private void dial(Node from, DiscoveryEffect.Dial it) {
         dials++;
+        from.dialled++;
         time.afterMillis(5, () -> {
             Node to = nodes.get(it.peer());
             boolean reached = linksPossible

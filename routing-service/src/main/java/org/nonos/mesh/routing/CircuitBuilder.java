@@ -229,7 +229,8 @@ final class CircuitBuilder {
             // silent.
             boolean answers = failedAt.equals(nodes.own().id())
                     || (hop > 0 && circuit.hopsDone > 0 && failedAt.equals(circuit.hop(0)));
-            evidence.failed(circuit.path, circuit.purpose(), failedAt, ownDoing || answers, clocks, out);
+            boolean outOfService = failure.code().equals(CircuitEnd.EXTEND_FAILED_SHUTTING_DOWN.code());
+            evidence.failed(circuit.path, circuit.purpose(), failedAt, ownDoing || answers, outOfService, clocks, out);
             if (hop == 1 && circuit.hopsDone == 1 && !ownDoing) {
                 vanguards.failedAsSecondHop(failedAt, clocks.steadyMillis());
             }

@@ -50,12 +50,14 @@ final class RelayEvidence {
     /**
      * @param hop which did not answer as it should
      * @param ownDoing whether none had a part in it
+     * @param outOfService whether the hop has said that it takes no circuits at present
      */
     void failed(
             Path path,
             CircuitPurpose purpose,
             NodeId hop,
             boolean ownDoing,
+            boolean outOfService,
             Clocks clocks,
             Effects<RoutingEffect> out) {
         suspects.add(hop, clocks.steadyMillis());
@@ -73,7 +75,11 @@ final class RelayEvidence {
                 blocking.failedBehind(path, clocks.wallMillis());
             }
         }
-        out.add(new RoutingEffect.Observe(hop, 0, 1, "circuit-failed-at-hop"));
+        // A destination that is out of service has promised nothing. A relay gets no such excuse, or it could choose
+        // its circuits.
+        if (!(outOfService && hop.equals(path.destination()))) {
+            out.add(new RoutingEffect.Observe(hop, 0, 1, "circuit-failed-at-hop"));
+        }
     }
 
     /** A visitor chooses the rendezvous point of a hidden service, and must not be able to move the host to another guard. */

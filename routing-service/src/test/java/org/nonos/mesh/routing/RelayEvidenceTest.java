@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.path.BlockingGuards;
@@ -50,5 +51,19 @@ class RelayEvidenceTest {
                 .extracting(Relay::id)
                 .hasSameElementsAs(hops.subList(0, 2));
         assertThat(told).isEmpty();
+    }
+
+    @Test
+    void onlyADestinationIsExcusedForBeingOutOfService() {
+        List<NodeId> hops = List.of(MiniMesh.id(1), MiniMesh.id(2), MiniMesh.id(3));
+        Path path = new Path(hops, false, "3 hops");
+        List<RoutingEffect> told = new ArrayList<>();
+
+        evidence.failed(path, CircuitPurpose.GENERAL, hops.get(2), false, true, Clocks.at(0), told::add);
+        assertThat(told).isEmpty();
+
+        evidence.failed(path, CircuitPurpose.GENERAL, hops.get(1), false, true, Clocks.at(0), told::add);
+        evidence.failed(path, CircuitPurpose.GENERAL, hops.get(2), false, false, Clocks.at(0), told::add);
+        assertThat(told).map(it -> ((RoutingEffect.Observe) it).subject()).isEqualTo(hops.subList(1, 3));
     }
 }

@@ -24,7 +24,7 @@ final class DiscoveryFindings {
     static final Finding NO_LINKS = Finding.warning(
             "DISCOVERY-NO-LINKS",
             "Other nodes are known, but this node is not connected to any of them.",
-            "Check that the TCP port for links, by default 40511, is open between the nodes. If"
+            "Run mesh doctor NODE for the cause. The TCP port for links, by default 40511, must be open between the nodes. If"
                     + " mesh.discovery.advertised-endpoints is set, check that other nodes can reach those addresses.");
 
     static final Finding CANNOT_SIGN = Finding.critical(

@@ -91,4 +91,9 @@ final class DiscoveryGatewayListener implements GatewayListener {
     public void onFailedLayers(Set<Layer> failed) {
         core.accept(new DiscoveryInput.LayersFailed(failed));
     }
+
+    @Override
+    public void onRetired(Set<NodeId> retired) {
+        core.accept(new DiscoveryInput.Retired(retired));
+    }
 }

@@ -107,6 +107,29 @@ class GatewayLayersTest {
     }
 
     @Test
+    void aLayerWhosePulseStopsHasFailedUntilItsNextPulseAndKeepsItsLine() throws Exception {
+        try (TestGateway gateway = TestGateway.withoutHttp(temp, Map.of())) {
+            Line discovery = gateway.attach(Layer.DISCOVERY);
+            assertThat(nextFailed(discovery)).isEmpty();
+            Line routing = gateway.attach(Layer.ROUTING);
+
+            routing.send(LayerUp.newBuilder().setPulse(Empty.getDefaultInstance()));
+            assertThat(nextFailed(discovery)).containsExactly("routing");
+
+            routing.send(LayerUp.newBuilder().setPulse(Empty.getDefaultInstance()));
+            assertThat(nextFailed(discovery)).isEmpty();
+            assertThat(routing.errors).isEmpty();
+        }
+    }
+
+    private static List<String> nextFailed(Line discovery) throws Exception {
+        return discovery
+                .next(LayerDown.MessageCase.FAILED_LAYERS)
+                .getFailedLayers()
+                .getLayersList();
+    }
+
+    @Test
     void anotherAttachmentOfALayerTakesTheLineOver() throws Exception {
         try (TestGateway a = TestGateway.withoutHttp(temp, Map.of())) {
             Line first = a.attach(Layer.STATE);

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,12 @@ class MembersIT {
             assertThat(alice.mesh("peers").err()).contains("member bob has been missing", "It has banned this node.");
             await().atMost(TestMesh.LIMIT)
                     .until(() -> alice.mesh("doctor", "bob").done().contains("It has banned this node."));
+            assertThat(bob.client().list(PeerApi.list()))
+                    .singleElement()
+                    .matches(it -> it.trust().banned());
+            assertThat(bob.client().send(NodeApi.status()).layers())
+                    .anyMatch(it -> "1".equals(it.facts().get("banned")));
+            assertThat(bob.mesh("peers", "ban", bobs).refused()).contains("cannot ban itself");
             assertThat(metrics(alice))
                     .containsPattern("member_since_seconds\\{.*member=\"member-.*state=\"missing\"")
                     .doesNotContain("\"bob\"", "state=\"linked\"");
@@ -70,6 +77,39 @@ class MembersIT {
             bob.restart("--mesh.cycle-seconds=30");
             awaitState(alice, "linked");
             awaitFinding(alice, "whose cycle has another length: bob.");
+        }
+    }
+
+    @Test
+    void anInviterListsThoseWhoJoinButNotThoseWhoReadAShare() throws IOException {
+        try (TestMesh mesh =
+                TestMesh.of(3).settings("--mesh.gateway.beacon-enabled=false").start()) {
+            TestNode inviter = mesh.node(1);
+            TestNode invited = mesh.node(2);
+            TestNode reader = mesh.node(3);
+            Path file = Files.writeString(work.resolve("notes.txt"), "notes");
+            String link =
+                    inviter.mesh("share", file, "--invite", "--copies", "0").done();
+            reader.mesh(
+                            "peers",
+                            "add",
+                            TestMesh.address(inviter),
+                            "127.0.0.1:" + mesh.linkPorts().getFirst())
+                    .done();
+            reader.mesh("get", link, "-o", work.resolve("copy")).done();
+
+            String invitation = inviter.mesh("invite").done();
+            inviter.restart();
+            invited.mesh("join", invitation).done();
+            awaitState(inviter, "linked");
+            invited.stop();
+            awaitState(inviter, "stopped");
+
+            assertThat(inviter.client().list(PeerApi.members()))
+                    .singleElement()
+                    .matches(it -> it.grounds().equals(List.of("invited"))
+                            && it.state().equals("stopped"));
+            assertThat(reader.client().list(PeerApi.members())).isEmpty();
         }
     }
 

@@ -108,6 +108,7 @@ class EveryDecoderTest {
                         "FirstSeen",
                         "KeyRoster",
                         "PresenceTable",
+                        "InvitationTable",
                         "Vanguards",
                         "ProvenAddresses",
                         "FileTables",

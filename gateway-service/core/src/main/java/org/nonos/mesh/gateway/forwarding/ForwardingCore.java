@@ -86,6 +86,7 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
                 relays.routing(true);
             }
             case ForwardingInput.RoutingDetached() -> relays.routing(false);
+            case ForwardingInput.RoutingFailed(boolean failed) -> relays.routingFailed(failed);
             case ForwardingInput.CreateOrigin create -> {
                 upkeep.ownCircuitBegins(create.firstHop());
                 origins.create(create);

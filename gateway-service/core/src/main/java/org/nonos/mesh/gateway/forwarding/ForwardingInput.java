@@ -41,6 +41,9 @@ public sealed interface ForwardingInput {
 
     record RoutingDetached() implements ForwardingInput {}
 
+    /** Says whether routing would leave a handshake unanswered, even if its line still stands. */
+    record RoutingFailed(boolean failed) implements ForwardingInput {}
+
     record CreateOrigin(long handle, NodeId firstHop, byte[] handshake) implements ForwardingInput {}
 
     record ExtendOrigin(long handle, NodeId nextHop, byte[] handshake) implements ForwardingInput {}

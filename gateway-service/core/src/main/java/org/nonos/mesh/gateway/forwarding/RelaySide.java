@@ -25,6 +25,7 @@ final class RelaySide {
     private final RelayCryptography cryptography;
     private final OnDemandLinks onDemand;
     private boolean routingAttached;
+    private boolean routingFailed;
     private boolean relaying = true;
     private boolean draining;
     private long lastRequest;
@@ -45,6 +46,17 @@ final class RelaySide {
 
     void routing(boolean attached) {
         routingAttached = attached;
+    }
+
+    void routingFailed(boolean failed) {
+        routingFailed = failed;
+        if (failed) {
+            routingGone();
+        }
+    }
+
+    private boolean hasRouting() {
+        return routingAttached && !routingFailed;
     }
 
     void allowRelaying(boolean allowed) {
@@ -83,8 +95,13 @@ final class RelaySide {
             circuits.control(link, ControlBody.destroyCell(circuitId, DestroyReason.SHUTTING_DOWN));
             return;
         }
-        if (!routingAttached || !link.creates.take(1, circuits.nowMillis)) {
-            circuits.refused(routingAttached ? "create-rate" : "create-without-routing");
+        if (!hasRouting()) {
+            circuits.refused("create-without-routing");
+            circuits.control(link, ControlBody.destroyCell(circuitId, DestroyReason.SHUTTING_DOWN));
+            return;
+        }
+        if (!link.creates.take(1, circuits.nowMillis)) {
+            circuits.refused("create-rate");
             circuits.control(link, ControlBody.destroyCell(circuitId, DestroyReason.RESOURCE_LIMIT));
             return;
         }
@@ -135,7 +152,7 @@ final class RelaySide {
 
     void routingGone() {
         for (Relayed circuit : List.copyOf(circuits.requests.values())) {
-            circuits.closeRelayed(circuit, DestroyReason.RESOURCE_LIMIT, null);
+            circuits.closeRelayed(circuit, DestroyReason.SHUTTING_DOWN, null);
         }
         circuits.requests.clear();
     }
@@ -254,7 +271,7 @@ final class RelaySide {
             return;
         }
         PlaneLink link = circuits.links.get(to);
-        if (link == null && routingAttached) {
+        if (link == null && hasRouting()) {
             onDemand.await(circuit, extend);
             return;
         }

@@ -21,7 +21,7 @@ public final class KeepAlive {
     private final long intervalMillis;
     private final long patienceMillis;
     private final long restingMillis;
-    private long silenceBeforePingMillis;
+    private boolean watched;
     private long usedAtMillis;
     private long pingedAtMillis;
     private long unansweredSinceMillis = NOT_ASKED;
@@ -42,7 +42,7 @@ public final class KeepAlive {
         this.intervalMillis = limits.pingIntervalMillis();
         this.patienceMillis = silenceMillis - intervalMillis;
         this.restingMillis = (RESTING_INTERVALS + (inbound ? 2 : 0)) * intervalMillis;
-        this.silenceBeforePingMillis = restingMillis;
+
         this.usedAtMillis = nowMillis;
         this.pingedAtMillis = nowMillis;
     }
@@ -62,8 +62,9 @@ public final class KeepAlive {
             return Due.CLOSE;
         }
         boolean busy = nowMillis - usedAtMillis < BUSY_INTERVALS * intervalMillis;
-        boolean roundTripIsOld = nowMillis - pingedAtMillis >= restingMillis * (busy ? 1 : 10);
-        if (reads && !roundTripIsOld && nowMillis - heardAtMillis < (busy ? intervalMillis : silenceBeforePingMillis)) {
+        boolean roundTripIsOld = nowMillis - pingedAtMillis >= restingMillis * (busy || watched ? 1 : 10);
+        long idleMillis = watched ? WATCHED_INTERVALS * intervalMillis : restingMillis;
+        if (reads && !roundTripIsOld && nowMillis - heardAtMillis < (busy ? intervalMillis : idleMillis)) {
             return Due.NOTHING;
         }
         pingedAtMillis = nowMillis;
@@ -71,8 +72,12 @@ public final class KeepAlive {
         return Due.PING;
     }
 
-    /** Shortens the silence that an idle link may have before a ping. */
+    /** Shortens the silence that an idle link may have before a ping, and renews its round trip about once a minute. */
     public void watch() {
-        silenceBeforePingMillis = WATCHED_INTERVALS * intervalMillis;
+        watched = true;
+    }
+
+    public boolean isWatched() {
+        return watched;
     }
 }

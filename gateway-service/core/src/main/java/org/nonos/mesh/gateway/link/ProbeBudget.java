@@ -2,7 +2,7 @@ package org.nonos.mesh.gateway.link;
 
 import org.nonos.mesh.protocol.bound.TokenBucket;
 
-/** How many rate probes a node receives, and how many it sends: eight each at first, then two a day. Thread-safe. */
+/** How many rate probes a node receives, and how many it sends: eight each at first, then two a day. Members get 32 more, and then one an hour. Thread-safe. */
 public final class ProbeBudget {
 
     /** Bursts that overlap would share the line. */
@@ -13,11 +13,16 @@ public final class ProbeBudget {
 
     private final TokenBucket received = new TokenBucket(PER_SECOND, AT_FIRST, 0);
     private final TokenBucket sent = new TokenBucket(PER_SECOND, AT_FIRST, 0);
+    private final TokenBucket sentToMembers = new TokenBucket(1.0 / 3_600, 32, 0);
     private long nextBurstMillis = Long.MAX_VALUE;
 
     /** Until then no burst is sent. */
     public synchronized void open() {
         nextBurstMillis = Long.MIN_VALUE;
+    }
+
+    public synchronized boolean isOpen() {
+        return nextBurstMillis != Long.MAX_VALUE;
     }
 
     public synchronized boolean mayAsk(long nowMillis) {
@@ -29,7 +34,15 @@ public final class ProbeBudget {
     }
 
     synchronized boolean takeBurst(long nowMillis) {
-        if (nowMillis < nextBurstMillis || !sent.take(nowMillis)) {
+        return take(sent, nowMillis);
+    }
+
+    synchronized boolean takeMemberBurst(long nowMillis) {
+        return take(sentToMembers, nowMillis);
+    }
+
+    private boolean take(TokenBucket bursts, long nowMillis) {
+        if (nowMillis < nextBurstMillis || !bursts.take(nowMillis)) {
             return false;
         }
         nextBurstMillis = nowMillis + GAP_MILLIS;

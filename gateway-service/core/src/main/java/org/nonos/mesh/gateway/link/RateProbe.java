@@ -21,6 +21,9 @@ public final class RateProbe {
     /** A younger link may belong to a node that is busy starting, or serve a single circuit. */
     public static final long MIN_LINK_AGE_MILLIS = 45_000;
 
+    /** A member gets a further burst after this time. */
+    public static final long MEMBER_GAP_MILLIS = 20_000;
+
     private static final int FRAME_BYTES = 16_000;
     private static final int MAX_FRAMES = 32;
     private static final int MIN_FRAMES = 4;
@@ -34,6 +37,7 @@ public final class RateProbe {
     private long retryMillis = RETRIES.firstMillis();
     private volatile long askAtMillis = Long.MIN_VALUE;
     private long serveAtMillis = Long.MIN_VALUE;
+    private long serveMemberAtMillis = Long.MIN_VALUE;
     private long burstEndsMillis;
     private int unsent;
     private volatile int peerRate;
@@ -75,10 +79,29 @@ public final class RateProbe {
         if (nowMillis < serveAtMillis || !budget.takeBurst(nowMillis)) {
             return false;
         }
+        beginBurst(nowMillis);
+        return true;
+    }
+
+    /** Returns whether a further burst begins, which a member may ask for when its operator runs the doctor. */
+    public boolean serveMember(ProbeBudget budget, long nowMillis) {
+        if (nowMillis < serveMemberAtMillis || !budget.takeMemberBurst(nowMillis)) {
+            return false;
+        }
+        beginBurst(nowMillis);
+        return true;
+    }
+
+    private void beginBurst(long nowMillis) {
         serveAtMillis = nowMillis + AGAIN_MILLIS / 2;
+        serveMemberAtMillis = nowMillis + MEMBER_GAP_MILLIS;
         burstEndsMillis = nowMillis + MAX_BURST_MILLIS;
         unsent = MAX_FRAMES;
-        return true;
+    }
+
+    /** Returns whether a part of a burst has arrived. */
+    public boolean isArriving() {
+        return arrived > 0;
     }
 
     /** To be called whenever the socket has taken the frame before. */

@@ -8,6 +8,8 @@ public enum Ground {
     NAMED,
     /** This node has accepted its invitation. */
     INVITATION,
+    /** It has accepted an invitation of this node. */
+    INVITED,
     BAN;
 
     public String id() {

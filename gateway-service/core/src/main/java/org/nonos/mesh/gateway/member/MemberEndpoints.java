@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.member;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,5 +30,13 @@ public final class MemberEndpoints {
                 .map(Endpoint::text)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns where a missing member is dialled. If this node now has that member's address, the member may have got this node's. */
+    public static List<String> toRedial(MemberRow member, List<String> ownNow) {
+        List<String> others = Stream.concat(member.endpoints().stream(), member.ownEndpoints().stream())
+                .filter(it -> !ownNow.contains(it))
+                .toList();
+        return Collections.disjoint(member.endpoints(), ownNow) || others.isEmpty() ? member.endpoints() : others;
     }
 }

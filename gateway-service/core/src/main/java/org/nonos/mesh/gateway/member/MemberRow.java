@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.About;
 import org.nonos.mesh.protocol.link.Hello;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.wire.ByteReader;
@@ -16,7 +17,9 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
  * @param sinceMillis is the wall time at which the member got this presence
  * @param cause is how its last link has ended, or empty while it is linked or if it never was
  * @param release is empty until the member has told it
+ * @param replica says whether the member has told that it is a replica, which is retired if it stays stopped
  * @param endpoints say where the member could be dialled during its last link
+ * @param ownEndpoints say where this node could be dialled at that time
  */
 public record MemberRow(
         NodeId node,
@@ -24,22 +27,43 @@ public record MemberRow(
         long sinceMillis,
         Optional<LinkEnd> cause,
         String release,
-        List<String> endpoints) {
+        boolean replica,
+        List<String> endpoints,
+        List<String> ownEndpoints) {
     static final int MAX_ENDPOINTS = Hello.MAX_ENDPOINTS;
     private static final int MAX_TEXT_BYTES = 256;
 
     MemberRow becoming(Presence next, Optional<LinkEnd> why, long wallMillis) {
-        return new MemberRow(node, next, next == presence ? sinceMillis : wallMillis, why, release, endpoints);
+        return new MemberRow(
+                node,
+                next,
+                next == presence ? sinceMillis : wallMillis,
+                why,
+                release,
+                replica,
+                endpoints,
+                ownEndpoints);
     }
 
-    MemberRow with(String newRelease, List<String> newEndpoints) {
+    static MemberRow unlinked(NodeId node, long wallMillis) {
+        return new MemberRow(node, Presence.UNLINKED, wallMillis, Optional.empty(), "", false, List.of(), List.of());
+    }
+
+    MemberRow describedBy(About about) {
+        return new MemberRow(
+                node, presence, sinceMillis, cause, about.release(), about.replica(), endpoints, ownEndpoints);
+    }
+
+    MemberRow at(List<String> theirs, List<String> own) {
         return new MemberRow(
                 node,
                 presence,
                 sinceMillis,
                 cause,
-                newRelease,
-                newEndpoints.stream().limit(MAX_ENDPOINTS).toList());
+                release,
+                replica,
+                theirs.stream().limit(MAX_ENDPOINTS).toList(),
+                own.stream().limit(MAX_ENDPOINTS).toList());
     }
 
     /** Returns a sentence that says why the member has this presence. */
@@ -48,7 +72,10 @@ public record MemberRow(
             case LINKED -> "It is linked.";
             case STOPPED -> "It has said goodbye, because it was stopped.";
             case BANNED -> "The operator has banned it on this node.";
-            case RETIRED -> "The operator has retired it on this node.";
+            case RETIRED ->
+                cause.isEmpty()
+                        ? "The operator has retired it on this node."
+                        : "It is a replica that has stayed stopped, so it was probably scaled away.";
             case UNLINKED ->
                 cause.isEmpty()
                         ? "This node has not had a link with it."
@@ -65,6 +92,9 @@ public record MemberRow(
             case PEER_CLOSED, CONNECTION_LOST -> "Its connection has ended without a goodbye, as after a crash.";
             case SLOW_PEER -> "It has stopped taking data, so it is overloaded or the path drops packets.";
             case ADDRESS_LOST -> "This machine has lost the address from which the link ran.";
+            case LARGE_PACKETS_LOST ->
+                "It accepts connections, so no firewall is in the way, but the path to it drops large packets.";
+            case UNREACHABLE -> "None of its addresses answers.";
             case BANNED_BY_PEER -> "It has banned this node.";
             case BANNED -> "This node has banned it for a while, because it has broken the protocol.";
             default -> "Its link has ended with " + cause.code() + ".";
@@ -77,8 +107,11 @@ public record MemberRow(
                 .i64(sinceMillis)
                 .text(cause.map(LinkEnd::code).orElse(""))
                 .text(release)
-                .u8(endpoints.size());
-        endpoints.forEach(out::text);
+                .u8(replica ? 1 : 0);
+        for (List<String> texts : List.of(endpoints, ownEndpoints)) {
+            out.u8(texts.size());
+            texts.forEach(out::text);
+        }
     }
 
     /** The caller must ask the reader whether it has failed. */
@@ -94,13 +127,10 @@ public record MemberRow(
                 .filter(code -> !code.isEmpty())
                 .map(LinkEnd::ofCode);
         String release = in.text(MAX_TEXT_BYTES);
-        int count = in.u8();
-        return new MemberRow(
-                node,
-                presence,
-                sinceMillis,
-                cause,
-                release,
-                Stream.generate(() -> in.text(MAX_TEXT_BYTES)).limit(count).toList());
+        return new MemberRow(node, presence, sinceMillis, cause, release, in.u8() == 1, readTexts(in), readTexts(in));
+    }
+
+    private static List<String> readTexts(ByteReader in) {
+        return Stream.generate(() -> in.text(MAX_TEXT_BYTES)).limit(in.u8()).toList();
     }
 }

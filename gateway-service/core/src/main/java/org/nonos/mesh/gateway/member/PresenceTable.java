@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.About;
@@ -15,7 +16,7 @@ import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 
-/** Keeps each member's presence. Its size is bounded by the tables of key reports, names, pins and bans. One thread uses it at a time. */
+/** Keeps each member's presence. Its size is bounded by the tables of key reports, names, invitations and bans. One thread uses it at a time. */
 public final class PresenceTable {
     /** A dial takes five seconds to time out, so a member is reached within ten seconds after the network is back. */
     static final long REDIAL_MILLIS = 5_000;
@@ -31,6 +32,14 @@ public final class PresenceTable {
     /** The key reports are read after the start, and a name may be given again, so a row outlasts its grounds for this long. */
     static final long UNLISTED_MILLIS = 600_000;
 
+    /** A rolling restart brings a replica back sooner. One that returns later ends its retirement with its first link. */
+    static final long SCALED_AWAY_MILLIS = 600_000;
+
+    /** Gossip and reconciliation settle an ordinary difference within seconds. */
+    static final long DIFFERING_MILLIS = 120_000;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
     private final Map<NodeId, Entry> entries = new TreeMap<>();
     private final Consumer<MemberRow> changed;
     private long serial;
@@ -42,6 +51,7 @@ public final class PresenceTable {
         long changedAtMillis;
         long dialAtMillis;
         long cycleSeconds;
+        long differsSinceMillis = NEVER;
 
         Entry(MemberRow row, long steadyMillis) {
             this.row = row;
@@ -56,8 +66,20 @@ public final class PresenceTable {
      *
      * @param overdue says whether the member has been missing for long enough to tell the operator
      * @param cycleSeconds is the length of its proof cycle, or 0 if it has not told that since this node's start
+     * @param rootsDiffer says whether the member is linked, and its state has differed from this node's for minutes
      */
-    public record Listed(MemberRow row, Set<Ground> grounds, boolean overdue, long cycleSeconds) {}
+    public record Listed(MemberRow row, Set<Ground> grounds, boolean overdue, long cycleSeconds, boolean rootsDiffer) {
+        /** Returns the code of what is wrong, or an empty text. */
+        public String reason() {
+            return rootsDiffer ? "roots-differ" : row.cause().map(LinkEnd::code).orElse("");
+        }
+
+        public String explanation() {
+            return rootsDiffer
+                    ? "It is linked, but its manifests or receipts keep differing from this node's."
+                    : row.explanation();
+        }
+    }
 
     /** @param changed is told whenever a listed member gets another presence */
     public PresenceTable(Consumer<MemberRow> changed) {
@@ -68,11 +90,7 @@ public final class PresenceTable {
     public void expect(Map<NodeId, Set<Ground>> members, Clocks now) {
         members.keySet()
                 .forEach(node -> entries.computeIfAbsent(
-                        node,
-                        _ -> new Entry(
-                                new MemberRow(
-                                        node, Presence.UNLINKED, now.wallMillis(), Optional.empty(), "", List.of()),
-                                now.steadyMillis())));
+                        node, _ -> new Entry(MemberRow.unlinked(node, now.wallMillis()), now.steadyMillis())));
         entries.forEach((node, entry) -> {
             entry.grounds = members.getOrDefault(node, Set.of());
             boolean banned = entry.grounds.contains(Ground.BAN);
@@ -81,10 +99,18 @@ public final class PresenceTable {
                 become(entry, Presence.BANNED, Optional.empty(), now);
             } else if (entry.row.presence() == Presence.BANNED) {
                 expectAgain(entry, now);
+            } else if (isScaledAway(entry.row, now)) {
+                become(entry, Presence.RETIRED, entry.row.cause(), now);
             }
         });
         serial +=
                 entries.values().removeIf(entry -> now.steadyMillis() - entry.listedAtMillis > UNLISTED_MILLIS) ? 1 : 0;
+    }
+
+    private static boolean isScaledAway(MemberRow row, Clocks now) {
+        return row.replica()
+                && row.presence() == Presence.STOPPED
+                && now.wallMillis() - row.sinceMillis() >= SCALED_AWAY_MILLIS;
     }
 
     private void expectAgain(Entry entry, Clocks now) {
@@ -92,9 +118,9 @@ public final class PresenceTable {
     }
 
     /** A new link also ends a retirement, because the node is evidently in use again. */
-    public void linkUp(NodeId node, List<String> endpoints, Clocks now) {
+    public void linkUp(NodeId node, List<String> endpoints, List<String> ownEndpoints, Clocks now) {
         find(node).filter(entry -> entry.row.presence() != Presence.BANNED).ifPresent(entry -> {
-            replace(entry, entry.row.with(entry.row.release(), endpoints));
+            replace(entry, entry.row.at(endpoints, ownEndpoints));
             entry.cycleSeconds = 0;
             become(entry, Presence.LINKED, Optional.empty(), now);
         });
@@ -129,18 +155,38 @@ public final class PresenceTable {
                 || end == LinkEnd.BANNED_BY_PEER
                 || end == LinkEnd.OTHER_REALM
                 || end == LinkEnd.PINNED_KEY_CHANGED;
-        find(node)
-                .filter(entry -> refused && entry.row.presence() == Presence.MISSING)
-                .ifPresent(entry -> {
-                    become(entry, Presence.MISSING, Optional.of(end), now);
-                    entry.dialAtMillis = now.steadyMillis() + REFUSED_REDIAL_MILLIS;
-                });
+        find(node).filter(entry -> entry.row.presence() == Presence.MISSING).ifPresent(entry -> {
+            // A path that drops large packets can change at any time, so it is named only while the dials show it.
+            if (refused
+                    || end == LinkEnd.LARGE_PACKETS_LOST
+                    || entry.row.cause().equals(Optional.of(LinkEnd.LARGE_PACKETS_LOST))) {
+                become(entry, Presence.MISSING, Optional.of(end), now);
+            }
+            if (refused) {
+                entry.dialAtMillis = now.steadyMillis() + REFUSED_REDIAL_MILLIS;
+            }
+        });
+    }
+
+    /** Takes the linked peers whose state differs from this node's at this moment. */
+    public void rootsCompared(Set<NodeId> differing, Clocks now) {
+        entries.forEach((node, entry) ->
+                entry.differsSinceMillis = entry.row.presence() == Presence.LINKED && differing.contains(node)
+                        ? Math.min(entry.differsSinceMillis, now.steadyMillis())
+                        : NEVER);
+    }
+
+    public Set<NodeId> retired() {
+        return entries.values().stream()
+                .filter(entry -> entry.row.presence() == Presence.RETIRED)
+                .map(entry -> entry.row.node())
+                .collect(Collectors.toSet());
     }
 
     public void heard(NodeId node, About about) {
         find(node).ifPresent(entry -> {
             entry.cycleSeconds = about.cycleSeconds();
-            replace(entry, entry.row.with(about.release(), entry.row.endpoints()));
+            replace(entry, entry.row.describedBy(about));
         });
     }
 
@@ -183,8 +229,12 @@ public final class PresenceTable {
         replace(entry, entry.row.becoming(next, cause, now.wallMillis()));
         if (differs) {
             entry.changedAtMillis = now.steadyMillis();
-            // The first redial waits, so that a link which breaks at once is not made again in a loop.
-            entry.dialAtMillis = now.steadyMillis() + REDIAL_MILLIS;
+            entry.differsSinceMillis = NEVER;
+            // The first redial waits, so that a link which breaks at once is not made again in a loop. A timeout has
+            // waited already.
+            boolean timedOut = cause.filter(it -> it == LinkEnd.IDLE_TIMEOUT || it == LinkEnd.SLOW_PEER)
+                    .isPresent();
+            entry.dialAtMillis = now.steadyMillis() + (timedOut ? 0 : REDIAL_MILLIS);
             if (!entry.grounds.isEmpty()) {
                 changed.accept(entry.row);
             }
@@ -220,7 +270,8 @@ public final class PresenceTable {
                         entry.grounds,
                         entry.row.presence() == Presence.MISSING
                                 && now.steadyMillis() - entry.changedAtMillis >= OVERDUE_MILLIS,
-                        entry.cycleSeconds))
+                        entry.cycleSeconds,
+                        entry.differsSinceMillis <= now.steadyMillis() - DIFFERING_MILLIS))
                 .toList();
     }
 

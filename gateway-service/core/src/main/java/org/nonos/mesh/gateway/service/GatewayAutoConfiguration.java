@@ -231,7 +231,7 @@ public class GatewayAutoConfiguration {
 
     @Bean
     GatewayOutside gatewayOutside(Links gatewayLinks, LocalChannels channels, Attachments gatewayAttachments) {
-        return new GatewayOutside(gatewayLinks, channels, gatewayAttachments::counted);
+        return new GatewayOutside(gatewayLinks, channels, gatewayAttachments::counted, gatewayAttachments::hasFailed);
     }
 
     @Bean(destroyMethod = "")

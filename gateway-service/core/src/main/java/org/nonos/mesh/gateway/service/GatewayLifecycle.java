@@ -77,11 +77,13 @@ final class GatewayLifecycle implements SmartLifecycle {
         if (beacons != null) {
             beacons.start();
         }
-        ScheduledExecutorService every = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().name("mesh-gateway-quality").daemon(true).factory());
+        // The look at the pulses may hold one of the threads for seconds.
+        ScheduledExecutorService every = Executors.newScheduledThreadPool(
+                2, Thread.ofPlatform().name("mesh-gateway-quality").daemon(true).factory());
         every.scheduleAtFixedRate(
                 new PeriodicTask(() -> attachments.quality(links)), QUALITY_SECONDS, QUALITY_SECONDS, TimeUnit.SECONDS);
         every.scheduleWithFixedDelay(new PeriodicTask(circuits::sweep), SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
+        every.scheduleWithFixedDelay(new PeriodicTask(() -> attachments.checkPulses(links)), 1, 1, TimeUnit.SECONDS);
         network.start();
         every.scheduleWithFixedDelay(
                 new PeriodicTask(network::look), 0, NetworkWatch.LOOK_MILLIS, TimeUnit.MILLISECONDS);

@@ -145,7 +145,7 @@ final class GatewayStatus {
         facts.put("circuitsFromHere", String.valueOf(counts.originCircuits()));
         facts.put("circuitsRelayed", String.valueOf(counts.relayedCircuits()));
         facts.put("streams", String.valueOf(counts.streams()));
-        facts.put("banned", String.valueOf(links.admission().banned()));
+        facts.put("banned", String.valueOf(links.admission().allBanned()));
         return LayerStatus.newBuilder()
                 .setLayer(Layer.GATEWAY.id())
                 .addAllFindings(findings.toProto())

@@ -138,4 +138,18 @@ class ForwardingCoreTest {
         mesh.build(3, 1, 2, 3);
         assertThat(mesh.plane(3).relayedCircuits()).isEqualTo(2);
     }
+
+    @Test
+    void aNodeWhoseRoutingIsFrozenRefusesNewCircuitsAtOnceAndKeepsTheOthers() {
+        mesh.build(1, 1, 2);
+        mesh.put(1, new ForwardingInput.RoutingFailed(true));
+        mesh.put(0, new ForwardingInput.CreateOrigin(2, mesh.ids.get(1), mesh.material(2, 0)));
+        mesh.run();
+        assertThat(mesh.of(0, ForwardingEffect.CircuitClosed.class))
+                .containsExactly(new ForwardingEffect.CircuitClosed(2, CircuitEnd.DESTROYED_SHUTTING_DOWN, 0));
+
+        mesh.put(1, new ForwardingInput.RoutingFailed(false));
+        mesh.build(3, 1, 2);
+        assertThat(mesh.plane(1).relayedCircuits()).isEqualTo(2);
+    }
 }

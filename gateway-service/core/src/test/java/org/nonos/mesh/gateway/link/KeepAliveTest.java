@@ -41,4 +41,19 @@ class KeepAliveTest {
         }
         assertThat(now - heard).isBetween(35_000L, 40_000L);
     }
+
+    @ParameterizedTest
+    @CsvSource({"true, 55", "false, 550"})
+    void anIdleLinkOnWhichThePeerTalksIsStillPingedForItsRoundTrip(boolean watched, int seconds) {
+        KeepAlive alive = new KeepAlive(GatewayLimits.defaults(), false, -1_000_000);
+        if (watched) {
+            alive.watch();
+        }
+        assertThat(alive.look(true, false, 0, 0)).isEqualTo(KeepAlive.Due.PING);
+        long now = 5_000;
+        while (alive.look(true, false, now, now) == KeepAlive.Due.NOTHING) {
+            now += 5_000;
+        }
+        assertThat(now).isEqualTo(1_000L * seconds);
+    }
 }

@@ -40,4 +40,14 @@ class RateProbeTest {
         assertThat(LongStream.range(0, 3_600).filter(second -> new RateProbe().serve(budget, 1_000 * second)))
                 .containsExactly(0L, 2L, 4L, 6L, 8L, 10L, 12L, 14L);
     }
+
+    @Test
+    void aMemberGetsFurtherBurstsWithinABudget() {
+        assertThat(sender.serveMember(budget, 0)).as("a metered node").isFalse();
+        budget.open();
+
+        assertThat(LongStream.range(0, 3_000).filter(second -> sender.serveMember(budget, 1_000 * second)))
+                .hasSize(32)
+                .startsWith(0L, 20L, 40L);
+    }
 }

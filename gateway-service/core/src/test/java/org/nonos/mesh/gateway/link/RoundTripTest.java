@@ -14,8 +14,12 @@ class RoundTripTest {
         }
         assertThat(trip.wantsSample()).isFalse();
         assertThat(trip.micros()).isEqualTo(1_500);
-        trip.measured(400_000);
-        trip.measured(400_000);
-        assertThat(trip.micros()).isBetween(300_000, 400_000);
+        for (long second : new long[] {1_600, 400_000}) {
+            trip.measured(900_000);
+            assertThat(trip.isInDoubt()).isTrue();
+            trip.measured(second);
+            assertThat(trip.isInDoubt()).isFalse();
+            assertThat(trip.micros()).isEqualTo(second);
+        }
     }
 }

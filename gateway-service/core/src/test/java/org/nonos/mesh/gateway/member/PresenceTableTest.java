@@ -23,6 +23,7 @@ import org.nonos.mesh.protocol.link.LinkEnd;
 class PresenceTableTest {
     private static final NodeId BOB = TestIdentities.key(2).nodeId();
     private static final List<String> ADDRESS = List.of("192.0.2.1:40511");
+    private static final List<String> OWN = List.of("192.0.2.2:40511");
 
     private final List<Presence> changes = new ArrayList<>();
     private PresenceTable table = new PresenceTable(row -> changes.add(row.presence()));
@@ -31,7 +32,7 @@ class PresenceTableTest {
     @BeforeEach
     void link() {
         expect(Ground.NAMED);
-        table.linkUp(BOB, ADDRESS, now());
+        table.linkUp(BOB, ADDRESS, OWN, now());
     }
 
     private Clocks now() {
@@ -96,11 +97,12 @@ class PresenceTableTest {
 
     @Test
     void aMemberThatWasLinkedAtTheStopIsDialledAtTheStart() {
-        table.heard(BOB, new About(60, "0.7.0"));
+        table.heard(BOB, new About(60, "0.7.0", true));
         table.linkDown(BOB, LinkEnd.SHUTTING_DOWN, Goodbye.OTHER, now());
         restart();
         assertThat(table.takeDials(now()))
-                .containsExactly(new MemberRow(BOB, Presence.MISSING, 0, Optional.empty(), "0.7.0", ADDRESS));
+                .containsExactly(
+                        new MemberRow(BOB, Presence.MISSING, 0, Optional.empty(), "0.7.0", true, ADDRESS, OWN));
     }
 
     @Test
@@ -109,7 +111,7 @@ class PresenceTableTest {
         table.linkDown(BOB, LinkEnd.PEER_CLOSED, Goodbye.OTHER, now());
         restart();
         assertThat(dialsIn(60)).isZero();
-        table.linkUp(BOB, ADDRESS, now());
+        table.linkUp(BOB, ADDRESS, OWN, now());
         assertThat(changes).containsExactly(Presence.LINKED, Presence.RETIRED, Presence.LINKED);
         assertThat(table.retire(TestIdentities.key(3).nodeId(), now())).isFalse();
     }
@@ -151,5 +153,58 @@ class PresenceTableTest {
                 .containsExactly("8.8.8.8:40511", "8.8.4.4:1");
         assertThat(MemberEndpoints.of(Optional.of(new Endpoint("10.0.0.8", 5555)), true, named))
                 .containsExactly("10.0.0.8:5555", "10.0.0.7:40511", "8.8.4.4:1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, STOPPING, 599, STOPPED",
+        "true, STOPPING, 600, RETIRED",
+        "false, STOPPING, 86400, STOPPED",
+        "true, BANNED, 86400, MISSING"
+    })
+    void onlyAReplicaThatStaysStoppedIsRetired(boolean replica, Goodbye goodbye, long seconds, Presence expected) {
+        table.heard(BOB, new About(60, "0.7.0", replica));
+        table.linkDown(BOB, LinkEnd.PEER_SAID_GOODBYE, goodbye, now());
+        millis = 1_000 * seconds;
+        restart();
+
+        assertThat(bob().row().presence()).isEqualTo(expected);
+        assertThat(table.retired().contains(BOB)).isEqualTo(expected == Presence.RETIRED);
+    }
+
+    @Test
+    void rootsCountAsDifferingOnlyAfterTwoMinutesWithoutAgreement() {
+        table.rootsCompared(Set.of(BOB), now());
+        millis = 100_000;
+        table.rootsCompared(Set.of(), now());
+        table.rootsCompared(Set.of(BOB), now());
+        millis = 219_000;
+        table.rootsCompared(Set.of(BOB), now());
+        assertThat(bob().reason()).isEmpty();
+
+        millis = 220_000;
+        assertThat(bob().reason()).isEqualTo("roots-differ");
+        table.linkDown(BOB, LinkEnd.PEER_CLOSED, Goodbye.OTHER, now());
+        assertThat(bob().reason()).isEqualTo("peer-closed");
+    }
+
+    @Test
+    void aTimeoutIsFollowedByADialAtOnceAndLostPacketsAreNamedWhileTheyLast() {
+        table.linkDown(BOB, LinkEnd.IDLE_TIMEOUT, Goodbye.OTHER, now());
+        assertThat(table.takeDials(now())).hasSize(1);
+
+        table.dialFailed(BOB, LinkEnd.LARGE_PACKETS_LOST, now());
+        assertThat(bob().explanation()).contains("drops large packets");
+        assertThat(dialsIn(5)).isOne();
+        table.dialFailed(BOB, LinkEnd.UNREACHABLE, now());
+        assertThat(bob().explanation()).doesNotContain("large");
+    }
+
+    @Test
+    void aNodeThatHasGotAMembersAddressLooksForItAtItsOwnFormerOne() {
+        assertThat(MemberEndpoints.toRedial(bob().row(), OWN)).isEqualTo(ADDRESS);
+        assertThat(MemberEndpoints.toRedial(bob().row(), List.of("192.0.2.9:40511")))
+                .isEqualTo(ADDRESS);
+        assertThat(MemberEndpoints.toRedial(bob().row(), ADDRESS)).isEqualTo(OWN);
     }
 }

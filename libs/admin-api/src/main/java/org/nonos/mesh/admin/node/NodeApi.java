@@ -20,6 +20,11 @@ public final class NodeApi {
         return Call.get(DiagnosisJson.class, "doctor");
     }
 
+    /** Like {@link #diagnosis}, but first measures how fast the linked members send, which takes up to 15 seconds. */
+    public static Call<DiagnosisJson> measuredDiagnosis() {
+        return diagnosis().query("measure", true);
+    }
+
     /** Returns whether the mesh is closed, and which members hold which realm keys. */
     public static Call<RealmJson> realm() {
         return Call.get(RealmJson.class, "realm");

@@ -7,9 +7,9 @@ import java.util.List;
  *
  * @param name is empty unless the operator has given one
  * @param state is linked, unlinked, missing, stopped, banned or retired
- * @param reason is the code of the last link's end, or empty
+ * @param reason is the code of the last link's end, roots-differ for a linked member whose state keeps differing, or empty
  * @param version is empty until the member has told it
- * @param grounds are any of closed-mesh, named, invitation and ban
+ * @param grounds are any of closed-mesh, named, invitation, invited and ban
  */
 public record MemberJson(
         String onionAddress,

@@ -15,7 +15,7 @@ public enum DestroyReason {
     LINK_CLOSED(5),
     /** Nobody answered in time. */
     TIMEOUT(6),
-    /** The node is going down. */
+    /** The node is going down, or its routing layer has failed. */
     SHUTTING_DOWN(7);
 
     private static final DestroyReason[] BY_NUMBER = values();

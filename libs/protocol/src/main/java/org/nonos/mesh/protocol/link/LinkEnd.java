@@ -89,7 +89,9 @@ public enum LinkEnd {
     /** The peer has refused the connection, because it has banned this node. */
     BANNED_BY_PEER,
     /** The operator has closed the link. */
-    DROPPED;
+    DROPPED,
+    /** The peer has accepted the connection, but has never acknowledged its first full-sized packet. */
+    LARGE_PACKETS_LOST;
 
     private static final Map<String, LinkEnd> BY_CODE =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(LinkEnd::code, Function.identity()));

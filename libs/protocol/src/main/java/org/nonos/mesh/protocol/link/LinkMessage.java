@@ -26,7 +26,9 @@ public enum LinkMessage {
     /** Tells which members of a closed mesh accept which keys. */
     ROSTER(15),
     /** Carries an {@link About}. */
-    ABOUT(16);
+    ABOUT(16),
+    /** Has the hash of an invitation of the receiver that the sender has accepted. */
+    INVITED(17);
 
     private final int wireNumber;
 

@@ -9,12 +9,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.kit.loop.PeriodicTask;
 import org.nonos.mesh.local.gateway.AttachHello;
 import org.nonos.mesh.local.gateway.CircuitFrame;
 import org.nonos.mesh.local.gateway.CloseLink;
@@ -27,6 +29,7 @@ import org.nonos.mesh.local.gateway.PenalisePeer;
 import org.nonos.mesh.local.gateway.PunchPeer;
 import org.nonos.mesh.local.gateway.SendDatagram;
 import org.nonos.mesh.local.gateway.SendFrame;
+import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.protocol.fee.CreditLimit;
 import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -47,6 +50,9 @@ public final class GatewayAttachment implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayAttachment.class);
     private static final int QUEUE_LIMIT = 4_096;
     private static final Backoff RETRIES = new Backoff(100, 2_000);
+
+    /** Other nodes wait for answers of these layers, so the gateway must notice soon if their processes freeze. */
+    private static final Set<Layer> AWAITED_BY_PEERS = Set.of(Layer.ROUTING, Layer.STATE);
 
     private final Layer layer;
     private final LocalChannels channels;
@@ -178,6 +184,11 @@ public final class GatewayAttachment implements SmartLifecycle {
     public void start() {
         running = true;
         attach();
+        if (AWAITED_BY_PEERS.contains(layer) && channels.isRemote(Layer.GATEWAY)) {
+            LayerUp pulse =
+                    LayerUp.newBuilder().setPulse(Empty.getDefaultInstance()).build();
+            timer.scheduleWithFixedDelay(new PeriodicTask(() -> enqueue(pulse)), 1, 1, TimeUnit.SECONDS);
+        }
     }
 
     private void attach() {
@@ -260,6 +271,10 @@ public final class GatewayAttachment implements SmartLifecycle {
             case FAILED_LAYERS ->
                 listener.onFailedLayers(Arrays.stream(Layer.values())
                         .filter(it -> message.getFailedLayers().getLayersList().contains(it.id()))
+                        .collect(Collectors.toUnmodifiableSet()));
+            case RETIRED ->
+                listener.onRetired(message.getRetired().getNodeIdsList().stream()
+                        .map(GatewayAttachment::node)
                         .collect(Collectors.toUnmodifiableSet()));
             case SAVING_TRAFFIC -> listener.onSavingTraffic(message.getSavingTraffic());
             case FARES -> listener.onFares(FeeViews.count(message.getFares()));

@@ -51,6 +51,9 @@ public interface GatewayListener {
     /** Gives all nodes that the operator has banned. It is called just before {@link #onAttached}, and after every change. */
     default void onBans(Set<NodeId> banned) {}
 
-    /** Gives the layers that have lost the gateway and not come back. Only discovery is told. */
+    /** Gives the layers that are frozen, or have lost the gateway and not come back. Only discovery is told. */
     default void onFailedLayers(Set<Layer> failed) {}
+
+    /** Gives all members that are retired. Only discovery is told. */
+    default void onRetired(Set<NodeId> retired) {}
 }

@@ -54,7 +54,8 @@ public final class LocalChannels implements AutoCloseable {
         return channel;
     }
 
-    private boolean isRemote(Layer layer) {
+    /** Returns whether that layer runs in another process. */
+    public boolean isRemote(Layer layer) {
         return transport instanceof LocalTransport.Network && !here.contains(layer);
     }
 

@@ -39,7 +39,7 @@ public record RootsInfo(
             return "The peer agreed when it last reported, and this node has changed since.";
         }
         String cycle = Math.abs(theirs.cycle() - roots.cycle()) > 1
-                ? " Its report is from another proof cycle, so that report is old, or one of the clocks is wrong."
+                ? " Its report is from another proof cycle, so that report is old, one of the clocks is wrong, or the two nodes differ in mesh.cycle-seconds."
                 : "";
         String trees = theirs.manifests().equals(roots.manifests())
                 ? "receipts"

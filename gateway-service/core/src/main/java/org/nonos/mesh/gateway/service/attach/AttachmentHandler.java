@@ -132,6 +132,7 @@ public final class AttachmentHandler implements StreamObserver<LayerUp> {
                                         word(message.getPenalise().getReason()),
                                         Math.max(0, message.getPenalise().getWeight())));
             case STANCE, CREDIT -> parts.attachments().fromTrust(from, message);
+            case PULSE -> parts.attachments().pulse(from, parts.links());
             case EVENT -> event(message.getEvent());
             case HELLO, MESSAGE_NOT_SET -> parts.refusals().accept("empty-layer-message");
         }

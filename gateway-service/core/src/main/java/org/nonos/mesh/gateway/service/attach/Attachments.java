@@ -3,7 +3,6 @@ package org.nonos.mesh.gateway.service.attach;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +27,7 @@ import org.nonos.mesh.local.gateway.FrameIn;
 import org.nonos.mesh.local.gateway.LayerDown;
 import org.nonos.mesh.local.gateway.LayerUp;
 import org.nonos.mesh.local.gateway.LinkDown;
+import org.nonos.mesh.local.gateway.RetiredNodes;
 import org.nonos.mesh.local.gateway.Welcome;
 import org.nonos.mesh.protocol.fee.FareCount;
 import org.nonos.mesh.protocol.fee.FeeStance;
@@ -35,6 +35,8 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The attached layers, at most one line each: a new one takes the place of the old. */
 public final class Attachments implements LinkListener {
@@ -43,8 +45,15 @@ public final class Attachments implements LinkListener {
     private static final Executor AFTER_GRACE =
             CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, Thread::startVirtualThread);
 
-    /** The lock of the links guards this set. */
-    private final Set<Layer> failed = EnumSet.noneOf(Layer.class);
+    private static final Logger LOG = LoggerFactory.getLogger(Attachments.class);
+
+    /** It changes only under the lock of the links. */
+    private final Set<Layer> failed = ConcurrentHashMap.newKeySet();
+
+    /** Has the attached layers that have sent a pulse. */
+    private final Map<Layer, Pulse> pulses = new ConcurrentHashMap<>();
+
+    private volatile @Nullable LayerDown retired;
 
     private final Map<Layer, LayerSubscription<LayerDown>> attached = new ConcurrentHashMap<>();
     private final Consumer<String> refusals;
@@ -76,6 +85,8 @@ public final class Attachments implements LinkListener {
             standing.forEach(link -> attachment.must(up(link)));
             LayerSubscription<LayerDown> old = attached.put(layer, attachment);
             Optional.ofNullable(stance).ifPresent(attachment::must);
+            pulses.remove(layer);
+            Optional.ofNullable(retired).filter(_ -> layer == Layer.DISCOVERY).ifPresent(attachment::must);
             if (failed.remove(layer) || layer == Layer.DISCOVERY) {
                 tellFailed();
             }
@@ -90,6 +101,7 @@ public final class Attachments implements LinkListener {
 
     void detach(Layer layer, LayerSubscription<LayerDown> attachment, Links links) {
         if (attached.remove(layer, attachment)) {
+            pulses.remove(layer);
             if (layer == Layer.TRUST) {
                 stopFares();
             }
@@ -102,8 +114,54 @@ public final class Attachments implements LinkListener {
         attachment.gone();
     }
 
-    /** Discovery then withdraws the offers that need these layers. */
+    void pulse(Layer layer, Links links) {
+        pulses.computeIfAbsent(layer, _ -> new Pulse()).heard();
+        if (hasFailed(layer)) {
+            links.snapshot(_ -> {
+                if (isAttached(layer) && failed.remove(layer)) {
+                    LOG.info("The {} layer answers again.", layer.id());
+                    tellFailed();
+                }
+            });
+        }
+    }
+
+    /** Looks for frozen layers, and is called every second on a platform thread that it may hold up. A frozen layer keeps its line, so a false alarm ends no circuit. */
+    public void checkPulses(Links links) {
+        pulses.forEach((layer, pulse) -> {
+            pulse.awaitProcessorTime();
+            pulse.tick();
+            links.snapshot(_ -> {
+                if (pulse.hasStopped() && pulse.equals(pulses.get(layer)) && failed.add(layer)) {
+                    LOG.warn(
+                            "The {} layer is frozen. Until it answers again, this node refuses the requests that need it.",
+                            layer.id());
+                    tellFailed();
+                }
+            });
+        });
+    }
+
+    /** Returns whether the layer is frozen, or has lost its line and not come back. */
+    public boolean hasFailed(Layer layer) {
+        return failed.contains(layer);
+    }
+
+    /** Tells discovery which members it should no longer dial. */
+    public void retired(Set<NodeId> nodes, Links links) {
+        LayerDown all = LayerDown.newBuilder()
+                .setRetired(RetiredNodes.newBuilder()
+                        .addAllNodeIds(nodes.stream().map(LinkViews::bytes).toList()))
+                .build();
+        links.snapshot(_ -> {
+            retired = all;
+            Optional.ofNullable(attached.get(Layer.DISCOVERY)).ifPresent(discovery -> discovery.must(all));
+        });
+    }
+
+    /** Discovery then withdraws the offers that need these layers, and the plane refuses new circuits while routing is among them. */
     private void tellFailed() {
+        plane.accept(new ForwardingInput.RoutingFailed(hasFailed(Layer.ROUTING)));
         Optional.ofNullable(attached.get(Layer.DISCOVERY))
                 .ifPresent(discovery -> discovery.must(LayerDown.newBuilder()
                         .setFailedLayers(FailedLayers.newBuilder()

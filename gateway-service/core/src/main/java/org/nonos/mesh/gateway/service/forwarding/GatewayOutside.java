@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
 import org.nonos.mesh.gateway.service.link.Links;
@@ -24,11 +25,13 @@ public final class GatewayOutside implements ForwardingLoop.Outside {
     private final Links links;
     private final LocalChannels channels;
     private final Consumer<FareCount> trust;
+    private final Predicate<Layer> failed;
     private @Nullable ForwardingLoop loop;
     private volatile @Nullable RoutingHandler routing;
     private final List<StreamServices> services = new CopyOnWriteArrayList<>();
 
-    public GatewayOutside(Links links, LocalChannels channels, Consumer<FareCount> trust) {
+    public GatewayOutside(Links links, LocalChannels channels, Consumer<FareCount> trust, Predicate<Layer> failed) {
+        this.failed = failed;
         this.trust = trust;
         this.links = links;
         this.channels = channels;
@@ -72,7 +75,8 @@ public final class GatewayOutside implements ForwardingLoop.Outside {
     public @Nullable StreamSide serve(long stream, String service) {
         ForwardingLoop plane = Objects.requireNonNull(loop);
         if (service.equals(STATE_SERVICE)) {
-            return StateStream.open(stream, plane, channels.to(Layer.STATE));
+            // A frozen layer would let the far end wait for its timeout.
+            return failed.test(Layer.STATE) ? null : StateStream.open(stream, plane, channels.to(Layer.STATE));
         }
         for (StreamServices own : services) {
             Consumer<MeshStream> server = own.find(service);

@@ -77,6 +77,15 @@ public final class Admission {
         return penalties.weight(peer, clock.getAsLong());
     }
 
+    /** Counts the peers that are banned by the operator or for misbehaviour, each once. */
+    public synchronized int allBanned() {
+        long now = clock.getAsLong();
+        return penalties.banned(now)
+                + (int) bannedByOperator.stream()
+                        .filter(it -> !penalties.isBanned(it, now))
+                        .count();
+    }
+
     public synchronized int banned() {
         return penalties.banned(clock.getAsLong());
     }

@@ -24,7 +24,7 @@ public final class BanStore {
     private final Path file;
     private final Links links;
     private final Consumer<Set<NodeId>> layers;
-    private Set<NodeId> banned = new TreeSet<>();
+    private volatile Set<NodeId> banned = new TreeSet<>();
 
     /**
      * @param layers is given all bans at the start and after every change
@@ -52,8 +52,8 @@ public final class BanStore {
         return new OperatorError("bans-damaged", file + " must hold one onion address per line; fix or delete it");
     }
 
-    /** In the order of their ids. */
-    public synchronized List<NodeId> all() {
+    /** Returns them in the order of their ids, without waiting for the disk. */
+    public List<NodeId> all() {
         return List.copyOf(banned);
     }
 

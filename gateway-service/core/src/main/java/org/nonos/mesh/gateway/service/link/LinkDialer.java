@@ -256,4 +256,13 @@ final class LinkDialer {
         return Optional.ofNullable(failures.get(peer))
                 .filter(reason -> reason != LinkEnd.BANNED || node.admission().isBanned(peer));
     }
+
+    List<NodeId> failedWith(LinkEnd reason) {
+        synchronized (failures) {
+            return failures.entrySet().stream()
+                    .filter(it -> it.getValue() == reason)
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+    }
 }

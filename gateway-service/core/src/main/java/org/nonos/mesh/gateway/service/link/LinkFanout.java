@@ -63,4 +63,9 @@ public final class LinkFanout implements LinkListener {
     public void about(Link link, byte[] payload) {
         listeners.forEach(l -> l.about(link, payload));
     }
+
+    @Override
+    public void invited(Link link, byte[] payload) {
+        listeners.forEach(l -> l.invited(link, payload));
+    }
 }

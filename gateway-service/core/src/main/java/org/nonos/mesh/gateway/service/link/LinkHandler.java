@@ -55,6 +55,9 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     /** Cells that go on together: what one write takes, so that a relay needs no second one for a remainder. */
     private static final int MOST_CELLS_TOGETHER = ForwardingCore.BATCH_CELLS;
 
+    /** By then the kernel has repeated a lost packet at least twice, unless the round trip takes half a second. */
+    private static final long LOSS_CHECK_MILLIS = 4_000;
+
     private final LinkNode node;
     private final LinkTable table;
     private final LinkDialer dialer;
@@ -73,6 +76,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
 
     private long heardAtMillis;
     private boolean referral;
+    private boolean losesLargePackets;
 
     LinkHandler(LinkNode node, LinkTable table, LinkDialer dialer, Opening opening) {
         this.node = node;
@@ -94,6 +98,22 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         return handler;
     }
 
+    /** The small packets that open a connection have passed, and the post-quantum key share makes the next one full-sized. */
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        if (!opening.inbound()) {
+            context.executor()
+                    .schedule(
+                            () -> {
+                                losesLargePackets =
+                                        stage == Stage.TLS && NativeSockets.retransmitsInARow(context.channel()) >= 2;
+                            },
+                            LOSS_CHECK_MILLIS,
+                            TimeUnit.MILLISECONDS);
+        }
+        context.fireChannelActive();
+    }
+
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent completion && stage == Stage.TLS) {
@@ -107,6 +127,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void secured(ChannelHandlerContext context) {
+        losesLargePackets = false;
         Decoded<NodeId> proof = PeerProof.verify(shownCertificates(context), Instant.ofEpochMilli(node.wallMillis()));
         if (!(proof instanceof Decoded.Ok<NodeId>(NodeId proven))) {
             refuse(context, LinkEnd.ofCode(proof.refusalCode()));
@@ -440,6 +461,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             }
             case ROSTER -> node.listener().roster(standing, frame.payload());
             case ABOUT -> node.listener().about(standing, frame.payload());
+            case INVITED -> node.listener().invited(standing, frame.payload());
             case HELLO, IDENTITY -> node.refused("second-hello");
         }
     }
@@ -453,7 +475,8 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         passCells();
         boolean wasUp = stage == Stage.UP;
         if (!wasUp) {
-            opening.failed().accept(stage == Stage.CLOSED ? closeReason : LinkEnd.CLOSED_BEFORE_HELLO);
+            LinkEnd reason = stage == Stage.CLOSED ? closeReason : LinkEnd.CLOSED_BEFORE_HELLO;
+            opening.failed().accept(losesLargePackets ? LinkEnd.LARGE_PACKETS_LOST : reason);
         }
         stage = Stage.CLOSED;
         if (wasUp && standing != null) {

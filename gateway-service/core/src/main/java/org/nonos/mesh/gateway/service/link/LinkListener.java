@@ -36,4 +36,7 @@ public interface LinkListener {
 
     /** Takes the payload of a frame in which the peer describes itself. */
     default void about(Link link, byte[] payload) {}
+
+    /** Takes the payload of a frame in which the peer says which invitation it has accepted. */
+    default void invited(Link link, byte[] payload) {}
 }

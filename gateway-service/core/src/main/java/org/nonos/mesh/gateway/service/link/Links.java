@@ -6,9 +6,11 @@ import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -186,6 +188,35 @@ public final class Links implements AutoCloseable {
     /** Of the dials since the last link with it. */
     public Optional<LinkEnd> lastFailure(NodeId peer) {
         return dialer.lastFailure(peer);
+    }
+
+    /** Returns the nodes whose last dial has ended for that reason. */
+    public List<NodeId> failedWith(LinkEnd reason) {
+        return dialer.failedWith(reason);
+    }
+
+    /** Returns the current round trip to each peer, in milliseconds. A peer that has not answered in time gets at least that time. */
+    public CompletableFuture<Map<NodeId, Integer>> measureRoundTrips(int waitMillis) {
+        Map<NodeId, Integer> millis = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(table.standing().stream()
+                        .filter(link -> link.carrier().isEmpty())
+                        .map(link -> link.refreshRoundTrip()
+                                .thenApply(_ -> 0)
+                                .completeOnTimeout(waitMillis, waitMillis, TimeUnit.MILLISECONDS)
+                                .thenAccept(least -> millis.put(
+                                        link.peer(),
+                                        Math.max(least, link.figures().rttMicros() / 1_000))))
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> millis);
+    }
+
+    /** Measures how many bytes a second that peer sends, and tells nobody else. The result is 0 if no measurement is possible, and comes within 8 s. */
+    public CompletableFuture<Integer> measureRate(NodeId peer) {
+        return table.standing().stream()
+                .filter(link -> link.peer().equals(peer))
+                .findFirst()
+                .map(NettyLink::measureRate)
+                .orElseGet(() -> CompletableFuture.completedFuture(0));
     }
 
     /** This machine has these addresses no more. */

@@ -84,6 +84,17 @@ public final class NativeSockets {
         }
     }
 
+    /** Returns how often in a row the kernel has sent the same data again, or 0 if that is not known. */
+    static int retransmitsInARow(Channel channel) {
+        try {
+            return channel instanceof EpollSocketChannel socket && socket.isActive()
+                    ? socket.tcpInfo().retransmits()
+                    : 0;
+        } catch (ChannelException e) {
+            return 0;
+        }
+    }
+
     private static boolean requestCongestionControl(Channel channel, String algorithm) {
         byte[] name = Arrays.copyOf(algorithm.getBytes(StandardCharsets.US_ASCII), ALGORITHM_NAME_BYTES);
         try {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,6 +59,9 @@ final class NettyLink implements Link {
     /** A link that is so far behind the bandwidth cap drops what can be asked for again. */
     private static final long MOST_DEBT_MILLIS = 10_000;
 
+    /** An older round trip is measured again when the operator looks at it. */
+    private static final long CURRENT_MILLIS = 10_000;
+
     private final LinkNode node;
     private final KeepAlive keepAlive;
     private final RateProbe probe = new RateProbe();
@@ -95,6 +99,9 @@ final class NettyLink implements Link {
     private boolean pausedForRate;
     private long pingNonce;
     private long pingSentNanos;
+    private long measuredAtMillis;
+    private CompletableFuture<Void> roundTripKnown = CompletableFuture.completedFuture(null);
+    private volatile @Nullable RateCheck rateCheck;
     private long lastIn;
     private long lastOut;
     private long lastTickMillis;
@@ -360,10 +367,39 @@ final class NettyLink implements Link {
     }
 
     void askForProbe() {
-        channel.eventLoop().execute(() -> send(probe.ask(node.now())));
+        channel.eventLoop().execute(() -> {
+            if (!isCheckingRate()) {
+                rateCheck = null;
+                send(probe.ask(node.now()));
+            }
+        });
+    }
+
+    private boolean isCheckingRate() {
+        RateCheck check = rateCheck;
+        return check != null && check.isRecent(node.now());
+    }
+
+    CompletableFuture<Integer> measureRate() {
+        CompletableFuture<Integer> rate = new CompletableFuture<>();
+        channel.eventLoop().execute(() -> {
+            if (leavesMachine() && node.probes().isOpen() && !probe.isArriving() && !isCheckingRate()) {
+                RateCheck check = new RateCheck(rate, node.now());
+                rateCheck = check;
+                send(check.begin(channel.eventLoop(), 1_500 + 2L * roundTrip.micros() / 1_000));
+            } else {
+                rate.complete(0);
+            }
+        });
+        return rate;
     }
 
     void probeArrived(byte[] payload) {
+        RateCheck check = rateCheck;
+        if (check != null) {
+            check.arrived(payload, node.now());
+            return;
+        }
         probe.arrived(payload, node.now()).ifPresent(report -> {
             node.probes().received(node.now());
             send(report);
@@ -379,7 +415,9 @@ final class NettyLink implements Link {
     }
 
     void serveProbe() {
-        if (leavesMachine() && probe.serve(node.probes(), node.now())) {
+        if (leavesMachine()
+                && (probe.serve(node.probes(), node.now())
+                        || (keepAlive.isWatched() && probe.serveMember(node.probes(), node.now())))) {
             continueBurst();
         }
     }
@@ -458,6 +496,7 @@ final class NettyLink implements Link {
     }
 
     private void ping() {
+        roundTripKnown = roundTripKnown.isDone() ? new CompletableFuture<>() : roundTripKnown;
         pingNonce++;
         pingSentNanos = System.nanoTime();
         send(new Frame(
@@ -470,7 +509,26 @@ final class NettyLink implements Link {
         if (nonce == pingNonce && pingSentNanos != 0) {
             roundTrip.measured((System.nanoTime() - pingSentNanos) / 1000);
             pingSentNanos = 0;
+            measuredAtMillis = node.now();
+            if (roundTrip.isInDoubt()) {
+                ping();
+            } else {
+                roundTripKnown.complete(null);
+            }
         }
+    }
+
+    /** Completes once the round trip is current. It never does if the peer stays silent. */
+    CompletableFuture<Void> refreshRoundTrip() {
+        return CompletableFuture.supplyAsync(this::pingUnlessCurrent, channel.eventLoop())
+                .thenCompose(known -> known);
+    }
+
+    private CompletableFuture<Void> pingUnlessCurrent() {
+        if (pingSentNanos == 0 && node.now() - measuredAtMillis >= CURRENT_MILLIS) {
+            ping();
+        }
+        return roundTripKnown;
     }
 
     void noteReason(LinkEnd why) {

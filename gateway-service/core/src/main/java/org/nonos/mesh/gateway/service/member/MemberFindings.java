@@ -27,6 +27,15 @@ final class MemberFindings {
                         Plurals.count(missing.size(), "member is", "members are") + " missing: "
                                 + namesOf(missing, names) + ".",
                         "Run mesh peers members to see since when and why. If a member is gone for good, run mesh peers retire with its name."));
+        List<PresenceTable.Listed> differing =
+                members.stream().filter(PresenceTable.Listed::rootsDiffer).toList();
+        findings.when(
+                !differing.isEmpty(),
+                Finding.warning(
+                        "GATEWAY-MEMBERS-DIFFER",
+                        "The manifests or receipts of these linked members have differed from this node's for over two minutes: "
+                                + namesOf(differing, names) + ".",
+                        "Wait if a node is still catching up. Otherwise run mesh status on both nodes, and check their state layers, clocks and disks."));
         List<PresenceTable.Listed> otherCycle = members.stream()
                 .filter(it -> it.row().presence() == Presence.LINKED
                         && it.cycleSeconds() != 0

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.nonos.mesh.gateway.identity.PinTable;
 import org.nonos.mesh.gateway.member.Ground;
+import org.nonos.mesh.gateway.member.InvitationTable;
 import org.nonos.mesh.gateway.realm.Member;
 import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.link.PeerNames;
@@ -14,7 +14,7 @@ import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /** Collects the members from the tables that make a node one. */
-record MemberGrounds(NodeId self, RealmService realm, PeerNames names, PinTable pins, BanStore bans) {
+record MemberGrounds(NodeId self, RealmService realm, PeerNames names, InvitationTable invitations, BanStore bans) {
 
     Map<NodeId, Set<Ground>> current() {
         Map<NodeId, Set<Ground>> all = new HashMap<>();
@@ -26,12 +26,8 @@ record MemberGrounds(NodeId self, RealmService realm, PeerNames names, PinTable 
                         .filter(it -> it.reportedAtMillis().isPresent())
                         .map(Member::node));
         add(all, Ground.NAMED, names.all().keySet().stream());
-        add(
-                all,
-                Ground.INVITATION,
-                pins.all().stream()
-                        .filter(pin -> pin.source() == PinTable.Source.INVITATION)
-                        .map(PinTable.Pin::node));
+        add(all, Ground.INVITATION, invitations.inviters().stream());
+        add(all, Ground.INVITED, invitations.invited().stream());
         add(all, Ground.BAN, bans.all().stream());
         all.remove(self);
         return all;

@@ -7,10 +7,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.nonos.mesh.gateway.member.MemberRow;
 import org.nonos.mesh.gateway.member.PresenceTable;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** Gives each member a series. A filter replaces the member's name with a pseudonym, unless the operator shows names. */
 final class MemberMetrics {
@@ -29,16 +27,16 @@ final class MemberMetrics {
     void update(List<PresenceTable.Listed> members, Map<NodeId, String> names) {
         Map<Tags, Long> series = new HashMap<>();
         members.stream()
-                .map(PresenceTable.Listed::row)
-                .sorted(Comparator.comparing(MemberRow::presence))
+                .sorted(Comparator.comparing(
+                        (PresenceTable.Listed it) -> it.row().presence()))
                 .limit(MAX_SERIES)
                 .forEach(it -> series.put(
                         tags(
-                                MemberFindings.nameOf(it.node(), names),
-                                it.presence().id(),
-                                it.release(),
-                                it.cause().map(LinkEnd::code).orElse("")),
-                        it.sinceMillis() / 1_000));
+                                MemberFindings.nameOf(it.row().node(), names),
+                                it.row().presence().id(),
+                                it.row().release(),
+                                it.reason()),
+                        it.row().sinceMillis() / 1_000));
         if (series.isEmpty()) {
             // A node without members has the metric too, so that one dashboard and one alert serve every node.
             series.put(tags("", "none", "", ""), 0L);

@@ -11,10 +11,13 @@ import java.util.Set;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.member.AboutExchange;
 import org.nonos.mesh.gateway.member.Ground;
+import org.nonos.mesh.gateway.member.InvitationTable;
 import org.nonos.mesh.gateway.member.MemberEndpoints;
+import org.nonos.mesh.gateway.member.Presence;
 import org.nonos.mesh.gateway.member.PresenceTable;
 import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.link.Link;
@@ -34,15 +37,20 @@ import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.link.LinkMessage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
 
 /** Follows the members' links off the event loops, redials missing members, and keeps the table in the file {@code members}. It is safe for all threads. */
 public final class MemberService implements LinkListener, FindingSource, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberService.class);
     private static final long SAVE_SECONDS = 10;
+    private static final long COMPARE_SECONDS = 15;
+    private static final String MEMBERS_FILE = "members";
+    private static final String INVITATIONS_FILE = "invitations";
 
     private final Parts parts;
     private final Links links;
     private final PresenceTable table;
+    private final InvitationTable invitations;
 
     /** Has the links of members that the table knows of. */
     private final Set<Link> followed = new HashSet<>();
@@ -52,43 +60,66 @@ public final class MemberService implements LinkListener, FindingSource, AutoClo
             Thread.ofPlatform().name("mesh-gateway-members").daemon(true).factory(),
             new ThreadPoolExecutor.DiscardPolicy());
     private volatile List<PresenceTable.Listed> latest = List.of();
+    private Set<NodeId> toldRetired = Set.of();
     private long savedSerial;
+    private long savedInvitationsSerial;
+    private boolean started;
     private boolean closed;
 
     record Parts(
             Links links,
             MemberGrounds grounds,
             PeerNames names,
-            Path file,
+            Path folder,
             AboutExchange<Link> abouts,
             LongSupplier wallMillis,
-            MemberMetrics metrics) {}
+            MemberMetrics metrics,
+            Consumer<Set<NodeId>> retired,
+            Mono<Set<NodeId>> differingPeers) {}
 
     MemberService(Parts parts) {
         this.parts = parts;
         this.links = parts.links();
+        this.invitations = parts.grounds().invitations();
         this.table = new PresenceTable(new MemberLog(parts.names(), () -> now().steadyMillis()));
     }
 
-    void start() {
-        try {
-            if (Files.exists(parts.file())) {
-                table.restore(Files.readAllBytes(parts.file()), now());
-            }
-        } catch (IOException e) {
-            LOG.warn(
-                    "{} cannot be read, so this node does not know which members are missing: {}",
-                    parts.file(),
-                    e.getMessage());
-        }
+    /** The temporary node of a command never starts this service. */
+    synchronized void start() {
+        started = true;
+        restore(MEMBERS_FILE, saved -> table.restore(saved, now()));
+        restore(INVITATIONS_FILE, invitations::restore);
+        worker.scheduleWithFixedDelay(
+                new PeriodicTask(this::compareRoots), COMPARE_SECONDS, COMPARE_SECONDS, TimeUnit.SECONDS);
         worker.scheduleWithFixedDelay(new PeriodicTask(() -> step(this::tick)), 1, 1, TimeUnit.SECONDS);
         worker.scheduleWithFixedDelay(
                 new PeriodicTask(() -> step(this::saveQuietly)), SAVE_SECONDS, SAVE_SECONDS, TimeUnit.SECONDS);
     }
 
+    private void restore(String name, Consumer<byte[]> reader) {
+        Path file = parts.folder().resolve(name);
+        try {
+            if (Files.exists(file)) {
+                reader.accept(Files.readAllBytes(file));
+            }
+        } catch (IOException e) {
+            LOG.warn(
+                    "{} cannot be read, so this node does not know which members are missing: {}",
+                    file,
+                    e.getMessage());
+        }
+    }
+
+    private void compareRoots() {
+        if (latest.stream().anyMatch(it -> it.row().presence() == Presence.LINKED)) {
+            parts.differingPeers().subscribe(differing -> submit(() -> table.rootsCompared(differing, now())));
+        }
+    }
+
     private void tick() {
         update();
-        table.takeDials(now()).forEach(member -> links.redial(member.node(), member.endpoints()));
+        table.takeDials(now())
+                .forEach(member -> links.redial(member.node(), MemberEndpoints.toRedial(member, links.endpoints())));
     }
 
     private void update() {
@@ -97,6 +128,12 @@ public final class MemberService implements LinkListener, FindingSource, AutoClo
         table.expect(members, now());
         followed.removeIf(link -> !table.follows(link.peer()));
         links.all().forEach(this::follow);
+        Set<NodeId> retired = table.retired();
+        invitations.makeRoom(retired);
+        if (!retired.equals(toldRetired)) {
+            toldRetired = retired;
+            parts.retired().accept(retired);
+        }
         latest = table.list(now());
         parts.metrics().update(latest, parts.names().all());
     }
@@ -111,11 +148,46 @@ public final class MemberService implements LinkListener, FindingSource, AutoClo
             table.linkUp(
                     link.peer(),
                     link.punched() ? List.of() : MemberEndpoints.of(remote, !link.inbound(), link.endpoints()),
+                    links.endpoints(),
                     now());
             parts.abouts().heardOn(link).ifPresent(about -> table.heard(link.peer(), about));
             link.watch();
             tell(link);
+            showInvitation(link);
         }
+    }
+
+    /** The invitation would tell the inviter which person runs a node that hides behind an overlay. */
+    private void showInvitation(Link link) {
+        invitations
+                .claimFor(link.peer())
+                .filter(_ -> link.carrier().isEmpty())
+                .ifPresent(claim -> link.send(new Frame(Layer.GATEWAY, LinkMessage.INVITED.wireNumber(), claim)));
+    }
+
+    @Override
+    public void invited(Link link, byte[] payload) {
+        invitations.claimed(link.peer(), payload, parts.wallMillis().getAsLong());
+    }
+
+    /** Makes every node that joins with this invitation a member. It may wait for the disk. */
+    public void issued(String invitation) {
+        step(() -> {
+            invitations.issued(invitation);
+            saveQuietly();
+        });
+    }
+
+    /** Makes the node that has issued this invitation a member, and tells it so. It may wait for the disk. */
+    public void accepted(String pasted) {
+        step(() -> {
+            if (started) {
+                invitations.accepted(pasted);
+                followed.forEach(this::showInvitation);
+                update();
+                saveQuietly();
+            }
+        });
     }
 
     private void tell(Link link) {
@@ -210,8 +282,13 @@ public final class MemberService implements LinkListener, FindingSource, AutoClo
 
     private void save() {
         if (table.serial() != savedSerial) {
-            DataFolder.replacePrivateFile(parts.file(), table.saved());
+            DataFolder.replacePrivateFile(parts.folder().resolve(MEMBERS_FILE), table.saved());
             savedSerial = table.serial();
+        }
+        long serial = invitations.serial();
+        if (serial != savedInvitationsSerial) {
+            DataFolder.replacePrivateFile(parts.folder().resolve(INVITATIONS_FILE), invitations.saved());
+            savedInvitationsSerial = serial;
         }
     }
 

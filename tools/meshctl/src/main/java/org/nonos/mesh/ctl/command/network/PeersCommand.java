@@ -132,7 +132,7 @@ public final class PeersCommand implements Callable<Integer> {
                         it.version().isEmpty() ? "-" : it.version(),
                         it.sentence()
                     },
-                    "this node has no members; a node becomes one in a closed mesh, by mesh peers name, or by mesh join");
+                    "this node has no members; a node becomes one in a closed mesh, by mesh peers name, or by an invitation");
         }
         return ExitCode.OK;
     }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "doctor",
         mixinStandardHelpOptions = true,
         description =
-                "Checks the health, reachability, router and clock of this node. With NODE, explains why it is not connected to that node.",
+                "Checks the health, reachability, router and clock of this node, and the speed of its members. With NODE, explains why it is not connected to that node.",
         footerHeading = "%nExamples:%n",
         footer = {"  mesh doctor", "  mesh doctor NODE"})
 public final class DoctorCommand implements Callable<Integer> {
@@ -43,7 +43,7 @@ public final class DoctorCommand implements Callable<Integer> {
             if (peer.isBlank()) {
                 node.show(
                         System.out,
-                        client.exchange(NodeApi.diagnosis()),
+                        client.exchange(NodeApi.measuredDiagnosis()),
                         answer -> print(answer, client.send(NodeApi.status())));
             } else {
                 node.show(

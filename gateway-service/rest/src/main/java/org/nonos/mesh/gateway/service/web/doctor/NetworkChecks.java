@@ -1,7 +1,9 @@
 package org.nonos.mesh.gateway.service.web.doctor;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.node.CheckJson;
 import org.nonos.mesh.gateway.link.ClockVote;
@@ -16,7 +18,22 @@ import org.nonos.mesh.protocol.text.Plurals;
 /** What the gateway sees of its place in the network, in words. */
 final class NetworkChecks {
 
+    static final String MTU_REMEDY =
+            "Lower the MTU of the interface or container network to that of the tunnel on the path, or set net.ipv4.tcp_mtu_probing=1 on both machines.";
+
+    private static final int MAX_NAMES = 8;
+
     private NetworkChecks() {}
+
+    /** @param lost has the names of the nodes whose last dial has lost its large packets */
+    static Optional<CheckJson> largePackets(List<String> lost) {
+        return Optional.of(new CheckJson(
+                        "packets",
+                        "These nodes accept connections, so no firewall is in the way, but the path to them drops large packets: "
+                                + lost.stream().limit(MAX_NAMES).collect(Collectors.joining(", ")) + ".",
+                        MTU_REMEDY))
+                .filter(_ -> !lost.isEmpty());
+    }
 
     static CheckJson links(Links links) {
         List<Link> all = links.all();

@@ -34,7 +34,7 @@ final class ShowLink {
                 .map(ShowLink::linked)
                 .or(() -> members.find(peer).flatMap(member -> absence(member.row())))
                 .orElseGet(() -> links.isDialling(peer)
-                        ? new LinkJson("dialling", "This node is connecting to it.", "", "")
+                        ? dialling(peer)
                         : links.lastFailure(peer)
                                 .map(ShowLink::explain)
                                 .orElse(new LinkJson(
@@ -63,6 +63,15 @@ final class ShowLink {
                         remedy,
                         failure.map(LinkEnd::code).orElse("")))
                 .filter(_ -> !remedy.isEmpty());
+    }
+
+    /** A dial over a bad path takes so long that the next one is usually under way. */
+    private LinkJson dialling(NodeId peer) {
+        return links.lastFailure(peer)
+                .map(ShowLink::failed)
+                .map(last -> new LinkJson(
+                        "dialling", "This node is connecting to it again. " + last.sentence(), last.remedy(), ""))
+                .orElse(new LinkJson("dialling", "This node is connecting to it.", "", ""));
     }
 
     private static LinkJson linked(Link link) {
@@ -113,7 +122,15 @@ final class ShowLink {
                                 + " to onion addresses.");
             case CERTIFICATE_EXPIRED, IDENTITY_EXPIRED ->
                 failed("The two machines' clocks are more than three days apart.", "Check both with timedatectl.");
-            case TLS_HANDSHAKE, HANDSHAKE_TIMEOUT, NO_IDENTITY, CERTIFICATE_CHAIN, CERTIFICATE_KEY ->
+            case LARGE_PACKETS_LOST ->
+                failed(
+                        "It accepts connections, so no firewall is in the way, but the path to it drops large packets.",
+                        NetworkChecks.MTU_REMEDY);
+            case HANDSHAKE_TIMEOUT ->
+                failed(
+                        "Its port is open, but nothing answers. It is frozen or overloaded, or the path drops large packets.",
+                        "Run mesh doctor on that machine. On a public network, such as in a hotel or train, sign in with a browser first.");
+            case TLS_HANDSHAKE, NO_IDENTITY, CERTIFICATE_CHAIN, CERTIFICATE_KEY ->
                 failed(
                         "Something answers at its address, but a secure connection cannot be established.",
                         "On a public network, such as in a hotel or train, sign in with a browser first."

@@ -1,8 +1,8 @@
 package org.nonos.mesh.gateway.service.web.doctor;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToIntFunction;
 import org.nonos.mesh.admin.capsule.LegJson;
 import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.admin.node.CheckJson;
@@ -11,13 +11,11 @@ import org.nonos.mesh.protocol.text.Plurals;
 
 /** How fast a fetch goes, and the first thing that is seen to hold it back. */
 final class TransferCheck {
-    private static final int SLOW_ROUND_TRIP_MILLIS = 300;
 
     private TransferCheck() {}
 
-    /** @param roundTripMillis of the link with the node of an onion address; 0 where there is none */
-    static CheckJson of(TransferJson fetch, boolean capped, ToIntFunction<String> roundTripMillis, long nowMillis) {
-        CheckJson cause = cause(fetch, capped, roundTripMillis);
+    static CheckJson of(TransferJson fetch, boolean capped, PeerSpeeds speeds, long nowMillis) {
+        CheckJson cause = cause(fetch, capped, speeds);
         long perSecond = 1_000 * fetch.doneBytes() / Math.max(1, nowMillis - fetch.startedAtMillis());
         return check(
                 "Capsule " + fetch.capsuleId().substring(0, 12) + " is downloading at " + DiskRoom.text(perSecond)
@@ -25,16 +23,12 @@ final class TransferCheck {
                 cause.remedy());
     }
 
-    private static CheckJson cause(TransferJson fetch, boolean capped, ToIntFunction<String> roundTripMillis) {
+    private static CheckJson cause(TransferJson fetch, boolean capped, PeerSpeeds speeds) {
         List<LegJson> open = fetch.legs().stream()
                 .filter(leg ->
                         leg.knownState() == LegJson.State.OPEN && !leg.path().isEmpty())
                 .toList();
-        int quickestMillis = open.stream()
-                .map(leg -> leg.path().getFirst())
-                .mapToInt(roundTripMillis)
-                .min()
-                .orElse(0);
+
         if (fetch.checkedBytes() > 0) {
             return check(
                     "The node is checking data that it has already stored.", "Wait. The fetch then goes on by itself.");
@@ -48,11 +42,15 @@ final class TransferCheck {
                     "Wait. If the fetch fails, the nodes that hold the capsule are offline, or this node has"
                             + " too few connections.");
         }
-        if (quickestMillis >= SLOW_ROUND_TRIP_MILLIS) {
-            return check(
-                    "Even the first hop takes " + quickestMillis
-                            + " ms, so this machine's own connection is slow or congested.",
-                    "Pause other traffic, or move nearer to the router.");
+        Optional<CheckJson> slow = open.stream()
+                .flatMap(leg -> leg.path().stream())
+                .flatMap(hop -> speeds.slowness(hop).stream())
+                .findFirst()
+                .map(sentence -> check(sentence, PeerSpeeds.SLOW_RELAY_REMEDY))
+                .or(() -> speeds.ownSlowness()
+                        .map(sentence -> check(sentence, "Pause other traffic, or move nearer to the router.")));
+        if (slow.isPresent()) {
+            return slow.get();
         }
         if (fetch.legs().stream().anyMatch(leg -> Set.of("lost", "lied").contains(leg.state()))) {
             return check(

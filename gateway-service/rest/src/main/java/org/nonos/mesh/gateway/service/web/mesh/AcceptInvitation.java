@@ -9,6 +9,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.feature.InvitationFilter;
+import org.nonos.mesh.gateway.service.member.MemberService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
@@ -27,8 +28,10 @@ final class AcceptInvitation {
 
     private final LayerCalls layers;
     private final InvitationFilter invitations;
+    private final MemberService members;
 
-    AcceptInvitation(LayerCalls layers, InvitationFilter invitations) {
+    AcceptInvitation(LayerCalls layers, InvitationFilter invitations, MemberService members) {
+        this.members = members;
         this.invitations = invitations;
         this.layers = layers;
     }
@@ -43,8 +46,12 @@ final class AcceptInvitation {
                 DiscoveryGrpc.DiscoveryStub::acceptInvitation,
                 Invitation.newBuilder().setUri(uri).build(),
                 LayerCalls.LONG);
-        return Blocking.call(() ->
-                        invitations.accepting(uri, () -> taken.blockOptional().orElseThrow()))
+        return Blocking.call(() -> {
+                    NodeRecordView inviter = invitations.accepting(
+                            uri, () -> taken.blockOptional().orElseThrow());
+                    members.accepted(uri);
+                    return inviter;
+                })
                 .map(record -> new InvitedJson(
                         Params.onion(record.getNodeId()),
                         List.copyOf(record.getEndpointsList()),

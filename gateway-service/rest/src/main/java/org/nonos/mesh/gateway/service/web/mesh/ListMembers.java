@@ -14,7 +14,6 @@ import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.gateway.service.web.Paging;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.link.LinkEnd;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
@@ -46,8 +45,8 @@ record ListMembers(MemberService members, PeerNames names) {
                 names.getOrDefault(row.node(), ""),
                 row.presence().id(),
                 row.sinceMillis(),
-                row.cause().map(LinkEnd::code).orElse(""),
-                row.explanation(),
+                member.reason(),
+                member.explanation(),
                 row.release(),
                 member.grounds().stream().map(Ground::id).toList());
     }

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.peer.InvitationJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.feature.InvitationFilter;
+import org.nonos.mesh.gateway.service.member.MemberService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.shared.Empty;
@@ -21,8 +22,10 @@ final class MakeInvitation {
 
     private final LayerCalls layers;
     private final InvitationFilter invitations;
+    private final MemberService members;
 
-    MakeInvitation(LayerCalls layers, InvitationFilter invitations) {
+    MakeInvitation(LayerCalls layers, InvitationFilter invitations, MemberService members) {
+        this.members = members;
         this.invitations = invitations;
         this.layers = layers;
     }
@@ -33,6 +36,7 @@ final class MakeInvitation {
         return layers.discovery(DiscoveryGrpc.DiscoveryStub::invite, Empty.getDefaultInstance(), LayerCalls.LONG)
                 .publishOn(Schedulers.boundedElastic())
                 .map(invitation -> invitations.inviting(invitation.getUri()))
+                .doOnNext(members::issued)
                 .map(uri -> new InvitationJson(uri, warning(uri), MakeQrCode.encode(uri)));
     }
 

@@ -1,0 +1,52 @@
+package org.nonos.mesh.gateway.service.attach;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class PulseTest {
+    private final Pulse pulse = new Pulse();
+
+    /** Returns whether the layer has counted as frozen before its next pulse. */
+    private boolean stall(int seconds) {
+        IntStream.range(0, seconds).forEach(_ -> pulse.tick());
+        boolean stopped = pulse.hasStopped();
+        pulse.heard();
+        return stopped;
+    }
+
+    @Test
+    void fiveSilentSecondsAreAFreezeAlsoAfterAnEarlierFreeze() {
+        assertThat(stall(1)).isFalse();
+        assertThat(stall(60)).isTrue();
+        assertThat(pulse.hasStopped()).isFalse();
+        assertThat(stall(5)).isTrue();
+    }
+
+    @Test
+    void aMachineThatGetsEverSlowerRaisesNoAlarm() {
+        assertThat(IntStream.of(2, 4, 1, 7, 3, 10, 19).filter(this::stall)).isEmpty();
+        assertThat(stall(20)).isTrue();
+    }
+
+    @Test
+    void aFreezeIsBelievedOnlyAfterTheMachineHasHadProcessorTimeToSpare() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        IntStream.range(0, 4).forEach(_ -> pulse.tick());
+        long begunAtNanos = threads.getCurrentThreadCpuTime();
+
+        pulse.awaitProcessorTime();
+
+        assertThat(threads.getCurrentThreadCpuTime() - begunAtNanos).isGreaterThanOrEqualTo(400_000_000);
+    }
+
+    @Test
+    void aStallIsForgottenAfterTenMinutes() {
+        stall(8);
+        IntStream.range(0, 601).forEach(_ -> stall(1));
+        assertThat(stall(5)).isTrue();
+    }
+}
