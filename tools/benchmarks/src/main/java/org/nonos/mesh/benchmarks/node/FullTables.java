@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -93,8 +94,9 @@ public final class FullTables {
             try (LocalApi api = six.localApi()) {
                 fillAndRead("six services", api, six.folder());
             }
+            Iterator<Long> pids = six.pids().iterator();
             for (Layer layer : Layer.values()) {
-                memory(layer.id(), six.pids().get(layer.ordinal()), composeMib(layer));
+                memory(layer.id(), pids.next(), composeMib(layer));
             }
         }
     }
