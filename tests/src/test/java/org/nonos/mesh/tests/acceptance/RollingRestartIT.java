@@ -1,5 +1,7 @@
 package org.nonos.mesh.tests.acceptance;
 
+import java.util.Objects;
+import org.nonos.mesh.ctl.client.NodeRefusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -40,9 +42,14 @@ class RollingRestartIT {
                         .start()) {
             Thread.startVirtualThread(() -> serve(program));
             mesh.awaitLinked();
-            String address = mesh.node(2)
-                    .client()
-                    .send(ExposeApi.add(new NewServiceJson(program.getLocalPort(), null, false, null)))
+            // The node refuses the service until it has learned of a full path.
+            String address = await().atMost(TestMesh.LIMIT)
+                    .ignoreExceptionsInstanceOf(NodeRefusal.class)
+                    .until(
+                            () -> mesh.node(2)
+                                    .client()
+                                    .send(ExposeApi.add(new NewServiceJson(program.getLocalPort(), null, false, null))),
+                            Objects::nonNull)
                     .address();
             URI socks = URI.create(
                     "socks://" + mesh.node(1).client().send(ExposeApi.list()).socks());
