@@ -1,5 +1,6 @@
 package org.nonos.mesh.tests.observability;
 
+import org.nonos.mesh.admin.peer.PeerApi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.nonos.mesh.tests.acceptance.TestMesh.LIMIT;
@@ -49,8 +50,9 @@ class DashboardsIT {
         traffic(mesh);
     }
 
-    /** One node publishes, another fetches: every layer has something to count. */
+    /** One node publishes, another fetches, and one becomes a member of another: every layer has something to count. */
     private static void traffic(TestMesh mesh) throws IOException {
+        mesh.node(2).client().send(PeerApi.accept(mesh.node(1).client().send(PeerApi.invite()).uri()));
         byte[] bytes = new byte[1 << 20];
         new Random(7).nextBytes(bytes);
         PublishedJson published = TestMesh.publishCapsule(mesh.node(1), bytes, "capsule.bin");
