@@ -42,7 +42,8 @@ class PageReleasesIT {
         Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium with chromedriver.");
         site = work.resolve("site");
         port = FreePorts.tcp();
-        for (String name : List.of("index.html", "a/b", "a.txt", "a-z/Grüße", "\uFF21", "\uD83D\uDE00", ".env")) {
+        for (String name :
+                List.of("index.html", "favicon.ico", "a/b", "a.txt", "a-z/Grüße", "\uFF21", "\uD83D\uDE00", ".env")) {
             Files.createDirectories(site.resolve(name).getParent());
             Files.writeString(site.resolve(name), "one");
         }

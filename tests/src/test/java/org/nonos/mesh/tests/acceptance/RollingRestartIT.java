@@ -1,7 +1,5 @@
 package org.nonos.mesh.tests.acceptance;
 
-import java.util.Objects;
-import org.nonos.mesh.ctl.client.NodeRefusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -21,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.admin.expose.ExposeApi;
 import org.nonos.mesh.admin.expose.NewServiceJson;
+import org.nonos.mesh.ctl.client.NodeRefusal;
 
 /** Node 1 visits a hidden service of node 2 without a pause, while the other nodes are restarted one after the other. */
 @Weight(Weight.HEAVY)

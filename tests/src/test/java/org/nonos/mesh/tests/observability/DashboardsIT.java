@@ -1,6 +1,5 @@
 package org.nonos.mesh.tests.observability;
 
-import org.nonos.mesh.admin.peer.PeerApi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.nonos.mesh.tests.acceptance.TestMesh.LIMIT;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.PublishedJson;
+import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.tests.acceptance.Figures;
 import org.nonos.mesh.tests.acceptance.TestMesh;
@@ -52,7 +52,10 @@ class DashboardsIT {
 
     /** One node publishes, another fetches, and one becomes a member of another: every layer has something to count. */
     private static void traffic(TestMesh mesh) throws IOException {
-        mesh.node(2).client().send(PeerApi.accept(mesh.node(1).client().send(PeerApi.invite()).uri()));
+        mesh.node(2)
+                .client()
+                .send(PeerApi.accept(
+                        mesh.node(1).client().send(PeerApi.invite()).uri()));
         byte[] bytes = new byte[1 << 20];
         new Random(7).nextBytes(bytes);
         PublishedJson published = TestMesh.publishCapsule(mesh.node(1), bytes, "capsule.bin");
