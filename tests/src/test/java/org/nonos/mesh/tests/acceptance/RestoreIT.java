@@ -45,6 +45,7 @@ class RestoreIT {
             Files.copy(key, ownKey);
             server.restart(keySetting, follow);
             awaitFollow(server, "current", first);
+            mesh.awaitLinked();
             String second = publish(publisher, "two");
             awaitFollow(server, "failed", first);
             assertThat(server.folder().resolve("site/current/index.html")).hasContent("one");
