@@ -75,6 +75,9 @@ tests:
       - series: 'mesh_gateway_member_since_seconds{node="a", member="c", state="linked", reason="roots-differ"}'
         values: '1800000000x8 stale'
     alert_rule_test:
+      - eval_time: 9m
+        alertname: MeshMemberDiffers
+        exp_alerts: []
       - eval_time: 11m
         alertname: MeshMemberDiffers
         exp_alerts:
