@@ -34,6 +34,8 @@ class KeepAliveTest {
     void aWatchedPeerThatFallsSilentOnAnIdleLinkIsGivenUpWithinFortySeconds() {
         KeepAlive alive = new KeepAlive(GatewayLimits.defaults(), true, 0);
         alive.watch();
+        // The peer falls silent just after it has answered a ping, which is the worst moment.
+        assertThat(alive.look(true, false, 0, 200_000)).isEqualTo(KeepAlive.Due.PING);
         long heard = 200_001;
         long now = 205_000;
         while (alive.look(true, false, heard, now) != KeepAlive.Due.CLOSE) {
