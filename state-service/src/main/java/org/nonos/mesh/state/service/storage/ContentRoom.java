@@ -58,6 +58,10 @@ public final class ContentRoom {
     private volatile long quotaBytes;
     private volatile Evictor evictor = (_, _, _) -> Eviction.IMPOSSIBLE;
     private long promisedBytes;
+
+    /** This part of the promised bytes is being written, so no retry could get its room. It may belong to the very upload that asks. */
+    private long writingBytes;
+
     private long usedBytes;
 
     ContentRoom(Supplier<OptionalLong> disk, long diskBytes) {
@@ -189,6 +193,7 @@ public final class ContentRoom {
     /** Promised bytes of a publication are written. */
     synchronized void drafted(long bytes) {
         promisedBytes -= bytes;
+        writingBytes -= bytes;
         usedBytes += bytes;
     }
 
@@ -231,7 +236,7 @@ public final class ContentRoom {
                     long wanted = bytes.getAsLong();
                     missing = wanted == 0 ? 0 : wanted - leftBytes();
                     if (missing <= 0 || outcome == Eviction.IMPOSSIBLE || evictions == MAX_EVICTIONS) {
-                        if (own.isEmpty() && missing > 0 && missing <= promisedBytes) {
+                        if (own.isEmpty() && missing > 0 && missing <= promisedBytes - writingBytes) {
                             throw new NoRoomException(
                                     "Other uploads have reserved the remaining room. Try again in a moment.", true);
                         }
@@ -285,8 +290,23 @@ public final class ContentRoom {
 
     /** Keeps room from others until {@link #release}. */
     void promise(long bytes) throws NoRoomException {
+        promise(bytes, () -> promisedBytes += bytes);
+    }
+
+    /** Keeps room for bytes that are written at once and then {@link #drafted}. The part {@code kept} of them is promised already. */
+    void promiseForWriting(long bytes, long kept) throws NoRoomException {
+        promise(bytes - kept, () -> {
+            promisedBytes += bytes - kept;
+            writingBytes += bytes - kept;
+        });
+        synchronized (this) {
+            writingBytes += kept;
+        }
+    }
+
+    private void promise(long bytes, Runnable take) throws NoRoomException {
         long deadline = System.nanoTime() + IN_USE_TIMEOUT.toNanos();
-        while (bytes > 0 && !claim(() -> bytes, Optional.empty(), () -> promisedBytes += bytes)) {
+        while (bytes > 0 && !claim(() -> bytes, Optional.empty(), take)) {
             if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
                 throw inUse();
             }

@@ -187,7 +187,7 @@ public final class ContentStore {
             long kept = Math.min(bytes, promised.getAndUpdate(left -> Math.max(0, left - bytes)));
             // Until they are written the disk does not show that their room is taken.
             try {
-                room.promise(bytes - kept);
+                room.promiseForWriting(bytes, kept);
             } catch (NoRoomException e) {
                 room.release(kept);
                 throw e;

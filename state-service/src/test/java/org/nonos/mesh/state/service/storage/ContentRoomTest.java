@@ -41,6 +41,15 @@ class ContentRoomTest {
     }
 
     @Test
+    void anUploadWhoseOwnWritesFillTheDiskIsNotToldToTryAgain() throws IOException {
+        room.promise(5 * MB);
+        room.promiseForWriting(20 * MB, 5 * MB);
+        assertThatThrownBy(() -> room.promiseForWriting(9 * MB, 0))
+                .isInstanceOfSatisfying(
+                        NoRoomException.class, e -> assertThat(e.isTemporary()).isFalse());
+    }
+
+    @Test
     void aReservationKeepsWhatItsFetchHasNotWrittenYet() throws IOException {
         StoredContent first = new StoredContent(Bytes32.ZERO, 8 * MB, 0);
         StoredContent second = new StoredContent(Hashes.sha256(new byte[1]), 5 * MB, 0);
