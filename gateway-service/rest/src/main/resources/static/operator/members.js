@@ -33,7 +33,7 @@ export function Members() {
   const members = useAll('members')?.toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
   if (!members?.length) return null;
   return html`
-    <${Panel} title="Members" hint="These are the nodes of your closed mesh, those that you have named or banned, and those whose invitations you have accepted.">
+    <${Panel} title="Members" hint="These are the nodes of your closed mesh, those that you have named or banned, and those that have invited you or that you have invited.">
       <${Table} id="members" label="Members" columns=${['Node', 'State', '']} items=${members} first=${8} row=${row} />
     <//>`;
 }
