@@ -129,7 +129,7 @@ public final class Attachments implements LinkListener {
     /** Looks for frozen layers, and is called every second on a platform thread that it may hold up. A frozen layer keeps its line, so a false alarm ends no circuit. */
     public void checkPulses(Links links) {
         pulses.forEach((layer, pulse) -> {
-            pulse.awaitProcessorTime();
+            pulse.allowForLoad();
             pulse.tick();
             links.snapshot(_ -> {
                 if (pulse.hasStopped() && pulse.equals(pulses.get(layer)) && failed.add(layer)) {

@@ -2,17 +2,23 @@ package org.nonos.mesh.gateway.service.attach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PulseTest {
-    private final Pulse pulse = new Pulse();
+    private double slowdown = 1;
+    private int samples;
+    private final Pulse pulse = new Pulse(() -> {
+        samples++;
+        return slowdown;
+    });
 
     /** Returns whether the layer has counted as frozen before its next pulse. */
     private boolean stall(int seconds) {
-        IntStream.range(0, seconds).forEach(_ -> pulse.tick());
+        IntStream.range(0, seconds).forEach(_ -> {
+            pulse.allowForLoad();
+            pulse.tick();
+        });
         boolean stopped = pulse.hasStopped();
         pulse.heard();
         return stopped;
@@ -33,14 +39,21 @@ class PulseTest {
     }
 
     @Test
-    void aFreezeIsBelievedOnlyAfterTheMachineHasHadProcessorTimeToSpare() {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        IntStream.range(0, 4).forEach(_ -> pulse.tick());
-        long begunAtNanos = threads.getCurrentThreadCpuTime();
+    void anOverloadedMachineExcusesTheSilenceThatItExplains() {
+        slowdown = 26;
+        assertThat(stall(24)).isFalse();
+        assertThat(stall(25)).isTrue();
 
-        pulse.awaitProcessorTime();
+        slowdown = 1;
+        assertThat(stall(5)).isTrue();
+    }
 
-        assertThat(threads.getCurrentThreadCpuTime() - begunAtNanos).isGreaterThanOrEqualTo(400_000_000);
+    @Test
+    void theLoadIsSampledOnlyTwiceForOneSilence() {
+        stall(3);
+        assertThat(samples).isZero();
+        stall(600);
+        assertThat(samples).isEqualTo(2);
     }
 
     @Test
