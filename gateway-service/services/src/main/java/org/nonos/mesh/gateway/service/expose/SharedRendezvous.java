@@ -52,6 +52,7 @@ final class SharedRendezvous implements Multiplexer.Listener {
     private volatile long heardAtNanos = System.nanoTime();
     private boolean closed;
     private boolean retired;
+    private boolean draining;
     private boolean inGrace;
 
     /**
@@ -75,8 +76,18 @@ final class SharedRendezvous implements Multiplexer.Listener {
         ByteStream first = add(multiplexer.first());
         run(this::send);
         run(this::receive);
-        records.onDrain(() -> change(acceptor.isEmpty() ? this::sentAway : multiplexer::sendAway));
+        records.onDrain(() -> change(this::drain));
         return first;
+    }
+
+    private void drain() {
+        draining = true;
+        streams.values().forEach(ChannelStream::tellOfDrain);
+        if (acceptor.isEmpty()) {
+            sentAway();
+        } else {
+            multiplexer.sendAway();
+        }
     }
 
     /** Blocks until the service has accepted. Empty if a new rendezvous is needed. */
@@ -255,6 +266,7 @@ final class SharedRendezvous implements Multiplexer.Listener {
     private final class ChannelStream implements ByteStream {
         private final MultiplexChannel channel;
         private final Condition changed = lock.newCondition();
+        private Optional<Runnable> whenDraining = Optional.empty();
 
         ChannelStream(MultiplexChannel channel) {
             this.channel = channel;
@@ -287,6 +299,18 @@ final class SharedRendezvous implements Multiplexer.Listener {
         @Override
         public Carrier carrier() {
             return records.carrier();
+        }
+
+        @Override
+        public void onDrain(Runnable listener) {
+            change(() -> {
+                whenDraining = Optional.of(listener);
+                tellOfDrain();
+            });
+        }
+
+        void tellOfDrain() {
+            whenDraining.filter(_ -> draining).ifPresent(CoreStream.THREADS::execute);
         }
 
         @Override

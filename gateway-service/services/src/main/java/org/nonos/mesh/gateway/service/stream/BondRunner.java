@@ -75,6 +75,18 @@ final class BondRunner {
         }
     }
 
+    /** A hop of that leg's circuit is about to stop. */
+    void legDrains(LegPump pump) {
+        lock.lock();
+        try {
+            if (!pump.closing()) {
+                step(new BondInput.LegDrains(pump.number));
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     void tell(BondInput input) {
         lock.lock();
         try {
@@ -127,7 +139,6 @@ final class BondRunner {
             if (delivery.lastWordIsOverdue()) {
                 step(new BondInput.Fail(EndReason.TIMEOUT));
             }
-            pumps.draining().forEach(leg -> step(new BondInput.LegDrains(leg)));
             step(new BondInput.Tick());
             if (delivery.isOver() && micros(System.nanoTime()) - overAtMicros > LINGER_MICROS) {
                 pumps.dropAll();

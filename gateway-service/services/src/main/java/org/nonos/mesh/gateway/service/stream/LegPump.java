@@ -56,6 +56,7 @@ final class LegPump implements ByteStream.Receiver {
     }
 
     void start() {
+        leg.onDrain(() -> runner.legDrains(this));
         runner.lock();
         try {
             told = leg.deliverTo(this, new byte[0]);

@@ -61,14 +61,6 @@ final class LegPumps {
         }
     }
 
-    /** Returns the legs that are to stay although their circuits drain. */
-    List<Integer> draining() {
-        return pumps.values().stream()
-                .filter(pump -> !pump.closing() && pump.leg.carrier().drains())
-                .map(pump -> pump.number)
-                .toList();
-    }
-
     /** The relays behind the guards. */
     Set<NodeId> middles() {
         return pumps.values().stream()

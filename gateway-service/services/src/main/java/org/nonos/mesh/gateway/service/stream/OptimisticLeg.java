@@ -42,6 +42,11 @@ final class OptimisticLeg implements ByteStream {
     }
 
     @Override
+    public void onDrain(Runnable listener) {
+        leg.onDrain(listener);
+    }
+
+    @Override
     public void finish() {
         leg.finish();
     }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -79,5 +81,41 @@ class SharedRendezvousTest {
         impatient.fail(EndReason.TIMEOUT);
 
         assertThatThrownBy(() -> request.read(Long.MAX_VALUE)).hasMessageContaining("aborted");
+    }
+
+    @Test
+    void everyConnectionLearnsThatTheCircuitDrains() throws Exception {
+        CompletableFuture<Runnable> circuitListener = new CompletableFuture<>();
+        ByteStream records = new ByteStream() {
+            @Override
+            public void onDrain(Runnable listener) {
+                circuitListener.complete(listener);
+            }
+
+            @Override
+            public byte[] read(long deadlineNanos) throws StreamFailure {
+                return wire[0].read(deadlineNanos);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws StreamFailure {
+                wire[0].write(bytes, offset, length);
+            }
+
+            @Override
+            public void finish() {}
+
+            @Override
+            public void fail(EndReason reason) {}
+        };
+        SharedRendezvous client = new SharedRendezvous(records, Optional.empty(), idle);
+        CountDownLatch told = new CountDownLatch(2);
+        client.start().onDrain(told::countDown);
+        ByteStream late = client.openOptimistically(80).orElseThrow();
+
+        circuitListener.join().run();
+        late.onDrain(told::countDown);
+
+        told.await();
     }
 }
