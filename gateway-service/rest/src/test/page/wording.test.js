@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { plural, sentence } from '../../main/resources/static/format.js';
-import { eventSentence, GOSSIP_ITEMS, SENTENCES, wasCancelled } from '../../main/resources/static/operator/event-sentences.js';
+import { eventSentence, GOSSIP_ITEMS, SENTENCES } from '../../main/resources/static/operator/event-sentences.js';
 import { FACTS, factsOf, PURPOSES } from '../../main/resources/static/operator/layer-facts.js';
 import { standingOf } from '../../main/resources/static/operator/standing.js';
 import { CONTROLS, withControls } from '../../main/resources/static/ui/controls.js';
@@ -70,10 +70,10 @@ test('a message names the control of a form, and keeps an option that has none',
   ].map(withControls), ['It was not moved. The box below moves the label anyway.', 'Otherwise, tick the box below.', 'It is pinned; use --force to delete it.']);
 });
 
-test('the page knows every sentence with which a fetch is cancelled', () => {
-  const sentences = captures(layers.get('state') ?? '', /"([^"\n]*fetch was cancelled[^"\n]*)"/g);
-  assert.ok(sentences.length > 0 && sentences.every(wasCancelled), sentences.join());
-  assert.equal(wasCancelled('No holder answered.'), false);
+test('the code of a failed fetch says whether it was cancelled', () => {
+  const failed = (/** @type {string} */ failureCode) => eventSentence({ type: 'transfer-failed', attributes: { capsuleId: 'ab'.repeat(32), failure: 'It has ended.', failureCode } });
+  assert.match(failed('cancelled'), /stopped fetching/);
+  assert.match(failed('other'), /could not fetch/);
 });
 
 test('the distance to trust leaves out what other nodes have added', () => {

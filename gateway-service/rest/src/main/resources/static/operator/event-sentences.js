@@ -51,12 +51,6 @@ const REASONS = {
   room: 'another circuit needed its place',
 };
 
-/**
- * The API lists a cancelled fetch as failed, and only its sentence tells the two apart.
- * @param {string | null} [failure]
- */
-export const wasCancelled = failure => /^The (direct )?fetch was cancelled/.test(failure ?? '');
-
 /** @param {string} reason */
 const because = reason => REASONS[reason] ? `because ${REASONS[reason]}` : `(${words(reason)})`;
 
@@ -86,7 +80,7 @@ const NOTABLE = {
   'chunk-damaged': it => `A part of ${capsule(it)} is damaged on the disk, and must be fetched again.`,
   'transfer-started': it => `This node began to fetch ${capsule(it)}.`,
   'transfer-done': it => `This node fetched ${capsule(it)} (${size(Number(it.totalBytes))}).`,
-  'transfer-failed': it => `This node ${wasCancelled(it.failure) ? 'stopped fetching' : 'could not fetch'} ${capsule(it)}. ${sentence(shortenIds(it.failure))}`,
+  'transfer-failed': it => `This node ${it.failureCode === 'cancelled' ? 'stopped fetching' : 'could not fetch'} ${capsule(it)}. ${sentence(shortenIds(it.failure))}`,
   'patch-failed': it => `A patch failed (${shortenIds(it.reason)}), so this node fetches ${capsule(it)} without it.`,
   'holder-refused': it => `Node ${brief(it.holder)} sent corrupt content (${words(it.reason)}), which was discarded.`,
 };

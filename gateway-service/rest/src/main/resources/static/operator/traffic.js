@@ -5,7 +5,6 @@ import { useAnswer } from '../polling.js';
 import { Action } from '../ui/action.js';
 import { Panel } from '../ui/panel.js';
 import { Table } from '../ui/table.js';
-import { wasCancelled } from './event-sentences.js';
 
 const SAMPLE_MILLIS = 5000;
 const USES = [['own', 'own circuits'], ['relayed', 'relayed for others'], ['served', 'seeded and served'], ['other', 'upkeep']];
@@ -52,7 +51,7 @@ function exchange({ holders, reusedBytes, patchBytes, servedBytes }) {
 
 /** @param {Api.Transfer} transfer */
 function row(transfer) {
-  const { transferId, capsuleId, state, doneBytes, totalBytes, reusedBytes, startedAtMillis, endedAtMillis, failure } = transfer;
+  const { transferId, capsuleId, state, doneBytes, totalBytes, reusedBytes, startedAtMillis, endedAtMillis, failure, failureCode } = transfer;
   const rate = 1000 * Math.max(0, doneBytes - reusedBytes) / Math.max(1, (endedAtMillis ?? Date.now()) - startedAtMillis);
   const cancel = () => send('DELETE', `capsules/${capsuleId}/fetch`);
   return html`
@@ -61,7 +60,7 @@ function row(transfer) {
       <td><code>${brief(capsuleId)}</code></td>
       <td>${size(doneBytes)} of ${size(totalBytes)}<div class="quiet">${exchange(transfer)}</div></td>
       <td>${failure ?? `${size(rate)}/s`}</td>
-      <td class="actions">${state === 'running' ? html`<${Action} label="Cancel" about=${brief(capsuleId)} work=${cancel} />` : wasCancelled(failure) ? 'cancelled' : state}</td>
+      <td class="actions">${state === 'running' ? html`<${Action} label="Cancel" about=${brief(capsuleId)} work=${cancel} />` : failureCode === 'cancelled' ? 'cancelled' : state}</td>
     </tr>`;
 }
 

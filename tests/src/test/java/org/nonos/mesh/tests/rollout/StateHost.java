@@ -173,7 +173,7 @@ final class StateHost implements CapsuleHost {
         throw switch (transfer.cause()) {
             case ROOM -> blocked(Tally.Outcome.NO_ROOM, ErrorCodes.RESOURCE_EXHAUSTED, transfer);
             case TRAFFIC -> blocked(Tally.Outcome.POSTPONED, ErrorCodes.TRAFFIC_POSTPONED, transfer);
-            case OTHER -> notHeld(transfer.failure());
+            case OTHER, CANCELLED -> notHeld(transfer.failure());
         };
     }
 

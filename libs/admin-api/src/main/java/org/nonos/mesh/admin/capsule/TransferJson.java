@@ -23,6 +23,7 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param patchBytes the size of the patches that are fetched instead of the capsule, or 0
  * @param direct whether the fetch skips the relays where it can
  * @param checkedBytes grows while the fetch checks or searches stored content, and is otherwise 0
+ * @param failureCode is cancelled, room, traffic or other, and null unless the fetch has failed; after a restart it is other
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, publicBuilderConstructors = true, useUnmodifiableCollections = true)
@@ -51,7 +52,8 @@ public record TransferJson(
         long servedBytes,
         long patchBytes,
         boolean direct,
-        long checkedBytes) {
+        long checkedBytes,
+        @Nullable String failureCode) {
 
     private static final Pattern PAID = Pattern.compile("fare (\\d)\\b");
 

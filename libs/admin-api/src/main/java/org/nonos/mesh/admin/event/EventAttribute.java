@@ -8,6 +8,7 @@ public enum EventAttribute {
     DIRECTION("direction", "in if the peer has dialled, and otherwise out"),
     EVENT_ID("eventId", "the id of the operator event, which is the same on all nodes"),
     FAILURE("failure", "a sentence that says why the fetch has failed, or an empty text"),
+    FAILURE_CODE("failureCode", "why the fetch has failed: cancelled, room, traffic or other"),
     HANDLE("handle", "the circuit's number on this node"),
     HIDDEN("hidden", "true for hidden activity, and otherwise missing"),
     HOLDER("holder", "the holder's address"),

@@ -6,6 +6,7 @@ import static org.nonos.mesh.admin.event.EventAttribute.CHANNEL;
 import static org.nonos.mesh.admin.event.EventAttribute.DIRECTION;
 import static org.nonos.mesh.admin.event.EventAttribute.EVENT_ID;
 import static org.nonos.mesh.admin.event.EventAttribute.FAILURE;
+import static org.nonos.mesh.admin.event.EventAttribute.FAILURE_CODE;
 import static org.nonos.mesh.admin.event.EventAttribute.HANDLE;
 import static org.nonos.mesh.admin.event.EventAttribute.HIDDEN;
 import static org.nonos.mesh.admin.event.EventAttribute.HOLDER;
@@ -120,7 +121,16 @@ public enum EventType {
     DOUBLE_SIGNALLED("state", Kept.DISK, "A node has made two receipts where only one is allowed.", NODE),
     TRANSFER_STARTED("state", Kept.DISK, "A fetch has begun.", TRANSFER_ID, CAPSULE_ID, TOTAL_BYTES, FAILURE, HIDDEN),
     TRANSFER_DONE("state", Kept.DISK, "A fetch is complete.", TRANSFER_ID, CAPSULE_ID, TOTAL_BYTES, FAILURE, HIDDEN),
-    TRANSFER_FAILED("state", Kept.DISK, "A fetch has failed.", TRANSFER_ID, CAPSULE_ID, TOTAL_BYTES, FAILURE, HIDDEN),
+    TRANSFER_FAILED(
+            "state",
+            Kept.DISK,
+            "A fetch has failed.",
+            TRANSFER_ID,
+            CAPSULE_ID,
+            TOTAL_BYTES,
+            FAILURE,
+            FAILURE_CODE,
+            HIDDEN),
     PATCH_FAILED(
             "state",
             Kept.DISK,

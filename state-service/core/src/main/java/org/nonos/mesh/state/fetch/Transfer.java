@@ -239,6 +239,7 @@ public final class Transfer implements Leg.User {
         CapsuleMarks marks = parts.catalogue().marks();
         if (whole && marks.isUnlisted(capsuleId) && marks.hasParts(capsuleId, PartsOrigin.DIRECT)) {
             fail(
+                    FailureCause.CANCELLED,
                     "The direct fetch was cancelled, because no listed follow needs the capsule any more. Fetch it again.",
                     nowMillis,
                     out);

@@ -2,6 +2,7 @@ package org.nonos.mesh.state.fetch;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.nonos.mesh.protocol.text.Plurals;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.state.api.FailureCause;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.Reply.Why;
@@ -122,7 +124,10 @@ public final class Transfers {
     public Reply<Bytes32> cancel(Bytes32 capsuleId, long nowMillis, Effects<StateEffect> out) {
         Optional<Transfer> running = ofCapsule(capsuleId);
         running.ifPresent(it -> it.fail(
-                "The fetch was cancelled. The data received so far is kept; fetch again to resume.", nowMillis, out));
+                FailureCause.CANCELLED,
+                "The fetch was cancelled. The data received so far is kept; fetch again to resume.",
+                nowMillis,
+                out));
         return running.isPresent()
                 ? Reply.given(capsuleId)
                 : Reply.refused(Why.NOT_FOUND, "This capsule is not being fetched, so there is nothing to cancel.");
@@ -130,8 +135,13 @@ public final class Transfers {
 
     /** Fails the capsule's fetch, also one that is yet to resume. */
     public void abort(Bytes32 capsuleId, String sentence, long nowMillis, Effects<StateEffect> out) {
+        abort(capsuleId, FailureCause.OTHER, sentence, nowMillis, out);
+    }
+
+    public void abort(
+            Bytes32 capsuleId, FailureCause cause, String sentence, long nowMillis, Effects<StateEffect> out) {
         resumeAll(nowMillis);
-        ofCapsule(capsuleId).ifPresent(it -> it.fail(sentence, nowMillis, out));
+        ofCapsule(capsuleId).ifPresent(it -> it.fail(cause, sentence, nowMillis, out));
     }
 
     private TransferInfo begin(Manifest manifest, FetchOptions options, long nowMillis, Effects<StateEffect> out) {
@@ -355,7 +365,9 @@ public final class Transfers {
                 out.add(new Persist(List.of(Tables.transfer(info))));
                 if (isShown(info)) {
                     out.add(new Counted(Happening.FETCH_FAILED, 1));
-                    out.add(new Notify("transfer-failed", about(info)));
+                    Map<String, String> attributes = new HashMap<>(about(info));
+                    attributes.put("failureCode", info.cause().code());
+                    out.add(new Notify("transfer-failed", attributes));
                 }
                 retire(info, out);
             }

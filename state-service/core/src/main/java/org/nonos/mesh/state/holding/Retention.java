@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.Eviction;
+import org.nonos.mesh.state.api.FailureCause;
 import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateEffect.Answer;
@@ -155,7 +156,11 @@ public final class Retention {
         for (Bytes32 id : marks.marked().filter(ownership::isOrphan).sorted().toList()) {
             if (!used.test(id)) {
                 transfers.abort(
-                        id, "The fetch was cancelled, because no follow needs the capsule any more.", nowMillis, out);
+                        id,
+                        FailureCause.CANCELLED,
+                        "The fetch was cancelled, because no follow needs the capsule any more.",
+                        nowMillis,
+                        out);
                 transfers.settle(out);
             }
             if (used.test(id) || catalogue.isInUse(id)) {

@@ -374,5 +374,6 @@ class FetchTest {
         mesh.run(20_000);
         assertThat(second.holds(capsule)).isTrue();
         assertThat(third.transfer().failure()).contains("cancelled");
+        assertThat(third.transfer().cause()).isEqualTo(FailureCause.CANCELLED);
     }
 }

@@ -156,6 +156,7 @@ public final class StateViews {
                 .setFailureCause(
                         switch (info.cause()) {
                             case OTHER -> FetchFailure.OTHER_FAILURE;
+                            case CANCELLED -> FetchFailure.FETCH_CANCELLED;
                             case ROOM -> FetchFailure.NO_ROOM;
                             case TRAFFIC -> FetchFailure.POSTPONED_FOR_TRAFFIC;
                         })

@@ -136,7 +136,7 @@ public final class CapsuleClient {
         return switch (transfer.getFailureCause()) {
             case NO_ROOM -> noRoom(transfer.getFailure());
             case POSTPONED_FOR_TRAFFIC -> CallFailure.conflict(ErrorCodes.TRAFFIC_POSTPONED, transfer.getFailure());
-            case OTHER_FAILURE, UNRECOGNIZED ->
+            case OTHER_FAILURE, FETCH_CANCELLED, UNRECOGNIZED ->
                 CallFailure.conflict(ErrorCodes.CAPSULE_NOT_HELD, transfer.getFailure());
         };
     }

@@ -5,6 +5,7 @@ import java.util.Locale;
 import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.admin.capsule.TransferJsonBuilder;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.local.state.FetchFailure;
 import org.nonos.mesh.local.state.TransferView;
 
 /** Builds {@link TransferJson}. */
@@ -48,6 +49,16 @@ public final class TransferMapper {
                 .patchBytes(transfer.getPatchBytes())
                 .direct(transfer.getDirect())
                 .checkedBytes(transfer.getCheckedBytes())
+                .failureCode(transfer.getState().equals("failed") ? codeOf(transfer.getFailureCause()) : null)
                 .build();
+    }
+
+    private static String codeOf(FetchFailure cause) {
+        return switch (cause) {
+            case FETCH_CANCELLED -> "cancelled";
+            case NO_ROOM -> "room";
+            case POSTPONED_FOR_TRAFFIC -> "traffic";
+            case OTHER_FAILURE, UNRECOGNIZED -> "other";
+        };
     }
 }
