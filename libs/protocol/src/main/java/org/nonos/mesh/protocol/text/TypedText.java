@@ -53,6 +53,11 @@ public final class TypedText {
         return Normalizer.normalize(strip(letters), Normalizer.Form.NFC);
     }
 
+    /** Returns the one spelling of a name that an operator gives to a node: that of {@link #name}, with single blanks and plain apostrophes. */
+    public static String nodeName(String typed) {
+        return name(typed).replaceAll(" +", " ").replace('’', '\'');
+    }
+
     /**
      * A value that has no space inside, such as an id, an address, a key or an invitation: all space goes, line breaks
      * of mail programs included, and whatever stands around it.

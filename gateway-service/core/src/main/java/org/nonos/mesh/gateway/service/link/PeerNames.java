@@ -79,8 +79,7 @@ public final class PeerNames {
         if (TypedText.strip(typed).lines().count() > 1) {
             return Optional.empty();
         }
-        String name = TypedText.name(typed).replaceAll(" +", " ").replace('’', '\'');
-        return Optional.of(name).filter(NAME.asMatchPredicate());
+        return Optional.of(TypedText.nodeName(typed)).filter(NAME.asMatchPredicate());
     }
 
     /** Returns whether a name could be mistaken for the shortened form of this onion address. */

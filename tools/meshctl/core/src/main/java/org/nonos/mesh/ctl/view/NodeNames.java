@@ -56,7 +56,7 @@ public final class NodeNames {
 
     /** Accepts what the tables show. Anything else is returned as it is, so that the node can say what is wrong with it. */
     public String address(String typed) {
-        String word = TypedText.name(typed).replaceAll(" +", " ").replace('’', '\'');
+        String word = TypedText.nodeName(typed);
         if (NodeId.parse(word).isOk()) {
             return word;
         }

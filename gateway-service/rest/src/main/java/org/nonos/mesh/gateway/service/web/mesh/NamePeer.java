@@ -5,15 +5,16 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.peer.NewPeerNameJson;
-import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.link.PeerNames;
 import org.nonos.mesh.gateway.service.member.MemberService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.gateway.service.web.ThisNode;
+import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -25,17 +26,17 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary = "Gives a node a name, which the page and `mesh` then show. No other node learns it."
                 + " The status is 409 `name-taken` if another node has that name, or an address that begins like it.")
-record NamePeer(PeerNames names, MemberService members, LayerCalls layers, ThisNode self) {
+record NamePeer(PeerNames names, MemberService members, LayerCalls layers, Links links, ThisNode self) {
 
     @PutMapping("/peer-names/{node}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> name(@PathVariable String node, @RequestBody NewPeerNameJson asked) {
         NodeId named = Params.node(node);
         String name = Objects.requireNonNullElse(asked.name(), "");
-        return MeshSnapshot.peers(layers, self, _ -> true)
-                .get()
-                .flatMap(peers -> Blocking.run(() -> {
-                    if (knownAddresses(peers)
+        return MeshSnapshot.records(layers)
+                .onErrorReturn(List.of())
+                .flatMap(records -> Blocking.run(() -> {
+                    if (knownAddresses(records)
                             .filter(address ->
                                     !address.equals(named.onionAddress().text()))
                             .anyMatch(address -> PeerNames.resembles(name, address))) {
@@ -59,10 +60,11 @@ record NamePeer(PeerNames names, MemberService members, LayerCalls layers, ThisN
                 }));
     }
 
-    private Stream<String> knownAddresses(List<PeerJson> peers) {
+    private Stream<String> knownAddresses(List<NodeRecordView> records) {
         return Stream.of(
                         Stream.of(self.onionAddress()),
-                        peers.stream().map(PeerJson::onionAddress),
+                        records.stream().map(it -> Params.onion(it.getNodeId())),
+                        links.all().stream().map(it -> it.peer().onionAddress().text()),
                         members.list().stream()
                                 .map(it -> it.row().node().onionAddress().text()))
                 .flatMap(addresses -> addresses);

@@ -8,6 +8,7 @@ import org.nonos.mesh.admin.node.RootsJson;
 import org.nonos.mesh.admin.node.StatusJson;
 import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.realm.RealmService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.SharedAnswer;
@@ -34,12 +35,12 @@ final class ShowStatus {
     private final HealthService health;
     private final RealmService realm;
 
-    ShowStatus(LayerCalls layers, ThisNode self, HealthService health, RealmService realm) {
+    ShowStatus(LayerCalls layers, ThisNode self, HealthService health, RealmService realm, BanStore bans) {
         this.realm = realm;
         this.health = health;
         this.layers = layers;
         this.self = self;
-        this.knownPeers = MeshSnapshot.peers(layers, self, _ -> true);
+        this.knownPeers = MeshSnapshot.peers(layers, self, bans, _ -> true);
     }
 
     @GetMapping("/status")

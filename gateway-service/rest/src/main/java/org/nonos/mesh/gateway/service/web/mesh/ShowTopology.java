@@ -13,6 +13,7 @@ import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.admin.peer.TopologyJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.SharedAnswer;
 import org.nonos.mesh.gateway.service.web.ThisNode;
@@ -39,10 +40,10 @@ final class ShowTopology {
     private final ThisNode self;
     private final SharedAnswer<List<PeerJson>> knownPeers;
 
-    ShowTopology(LayerCalls layers, ThisNode self) {
+    ShowTopology(LayerCalls layers, ThisNode self, BanStore bans) {
         this.layers = layers;
         this.self = self;
-        this.knownPeers = MeshSnapshot.peers(layers, self, _ -> true);
+        this.knownPeers = MeshSnapshot.peers(layers, self, bans, _ -> true);
     }
 
     static EdgeJson toEdge(EdgeView edge) {

@@ -6,13 +6,13 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.AdminGuard;
 import org.nonos.mesh.gateway.service.web.AdminToken;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 @ApiEndpoint(
         summary =
@@ -29,7 +29,7 @@ record ReplaceToken(AdminToken tokens) {
             default -> throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "The kind of token must be admin or read.");
         };
         AdminGuard.letOutliveToken(exchange);
-        return Mono.fromCallable(() -> renew(chosen, kind)).subscribeOn(Schedulers.boundedElastic());
+        return Blocking.call(() -> renew(chosen, kind));
     }
 
     private NewTokenJson renew(AdminToken.Kind chosen, String kind) {
