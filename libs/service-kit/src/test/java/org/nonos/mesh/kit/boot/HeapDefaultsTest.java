@@ -25,6 +25,9 @@ class HeapDefaultsTest {
 
         assertThat(node.getProperty(RECORDS)).isEqualTo("551");
         assertThat(node.getProperty("mesh.trust.limits.max-statements")).isEqualTo("17644");
+        assertThat(node.getProperty("mesh.gossip.limits.pending-bytes")).isEqualTo("4516943");
+        assertThat(node.getProperty("mesh.gossip.limits.pending-bytes-per-peer"))
+                .isEqualTo("564618");
     }
 
     @Test
