@@ -76,6 +76,9 @@ follows:
 # refuses a setting that it does not know, so what only one layer knows goes to services.<layer>.config.
 config: {}
 
+# Before each upgrade, a pod checks the new settings with the new images. If one is invalid, the upgrade fails and no node restarts.
+checkSettings: false
+
 # javaOptions: flags for the JVM in place of the image's own; empty keeps those.
 # config: further settings of this service only.
 # Each service also takes extraEnv, extraEnvFrom and extraVolumeMounts.
@@ -189,8 +192,11 @@ web:
 externalLinks:
   enabled: false
   type: LoadBalancer
+  # At least this many pods have a Service, even before they exist. Set it to the largest number that you will give to kubectl scale.
+  count: 0
   # The public address of each node's service, in the order of the pods: 203.0.113.7, "[2001:db8::7]" or a host name,
   # with :PORT unless that is 40511. The node advertises it, and writes it into its tickets.
+  # The first entry restarts the pods. Later changes reach the running pods within about two minutes.
   endpoints: []
   # Fixed node ports, in the order of the pods. Kubernetes chooses the ports of any further pods.
   nodePorts: []
@@ -244,6 +250,9 @@ serviceMonitor:
 
 serviceAccount:
   create: true
+  # The account that the chart creates may read this StatefulSet's number of replicas, and only the gateway's container has its token.
+  # A pod that is scaled away then retires itself. Set false if you may not create a Role.
+  readScale: true
   # Empty: the release's full name.
   name: ""
   annotations: {}
@@ -269,7 +278,7 @@ updateStrategy: {}
 podAnnotations: {}
 podLabels: {}
 priorityClassName: ""
-# This covers follows.drainSeconds, six seconds in which the relay drains, and 45 seconds for open requests.
+# This covers follows.drainSeconds, six seconds in which the relay drains, 45 seconds for open requests, and five for reading the scale.
 terminationGracePeriodSeconds: 70
 nodeSelector: {}
 tolerations: []

@@ -98,7 +98,7 @@
 {{- range list "" "-peers" "-metrics" "-page" "-web" -}}
 {{- $_ := set $owners (printf "service.name %s%s" $name .) "the chart" -}}
 {{- end -}}
-{{- range until (int .Values.replicas) -}}
+{{- range until (include "mesh.externalLinks" . | int) -}}
 {{- $_ := set $owners (printf "service.name %s-node-%d" $name .) "the chart" -}}
 {{- end -}}
 {{- toJson $owners -}}

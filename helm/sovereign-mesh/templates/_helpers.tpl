@@ -39,6 +39,16 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version }}
 {{- end -}}
 {{- end -}}
 
+{{/* An account that the chart has not made may have other rights, so its token is never mounted. */}}
+{{- define "mesh.readsScale" -}}
+{{- if and .Values.serviceAccount.create .Values.serviceAccount.readScale }}true{{ end -}}
+{{- end -}}
+
+{{/* The number of pods that have a Service for outside peers. */}}
+{{- define "mesh.externalLinks" -}}
+{{- max (include "mesh.replicas" .) (.Values.externalLinks.count | default 0) -}}
+{{- end -}}
+
 {{- define "mesh.image" -}}
 {{- $repository := printf "%s/%s" .root.Values.image.repository .service -}}
 {{- if .root.Values.image.registry -}}
@@ -123,7 +133,10 @@ state: 8645
 {{- $hosts = concat $hosts (list $host $qualified (printf "%s.svc" $qualified) (printf "%s.svc.%s" $qualified $.root.Values.clusterDomain)) -}}
 {{- end -}}
 {{- $_ := set $settings "MESH_GATEWAY_ADMINHOSTS" (join "," (compact $hosts)) -}}
-{{- $_ := set $settings "MESH_GATEWAY_REPLICA" "true" -}}
+{{- if include "mesh.readsScale" .root -}}
+{{- $_ := set $settings "MESH_GATEWAY_REPLICA_SCALEURL" (printf "https://kubernetes.default.svc/apis/apps/v1/namespaces/%s/statefulsets/%s/scale" $namespace $name) -}}
+{{- $_ := set $settings "MESH_GATEWAY_REPLICA_POD" "$(POD_NAME)" -}}
+{{- end -}}
 {{- $_ := set $settings "MESH_GATEWAY_RUNTIMESOCKET" "/run/nonos-mesh-runtime/socket" -}}
 {{- with include "mesh.mirrorBytes" .root | int64 -}}
 {{- $_ := set $settings "MESH_GATEWAY_ZONES_OPENQUOTABYTES" (toString .) -}}
@@ -142,10 +155,10 @@ state: 8645
 {{- $_ := set $settings "MESH_GATEWAY_WEB_ADDRESS" "0.0.0.0" -}}
 {{- $_ := set $settings "MESH_GATEWAY_WEB_PROXIES" (.root.Values.web.proxies | default 1) -}}
 {{- end -}}
-{{- /* All pods have one template, so each gets every endpoint, and the node picks that of its pod's name. */ -}}
-{{- range $ordinal, $endpoint := .root.Values.externalLinks.endpoints -}}
-{{- $_ := set $settings (printf "EXTERNAL_%s_%d" $name $ordinal | upper | replace "-" "_") (printf "%s," $endpoint) -}}
-{{- $_ := set $settings "MESH_GATEWAY_ADVERTISEDENDPOINTS" "${EXTERNAL_$(POD_NAME):}$(POD_IP):40511" -}}
+{{- /* The endpoints are in a ConfigMap, so that a change of the list restarts no pod. */ -}}
+{{- if .root.Values.externalLinks.endpoints -}}
+{{- $_ := set $settings "MESH_GATEWAY_PUBLICENDPOINTFILE" "/run/nonos-mesh-endpoints/$(POD_NAME)" -}}
+{{- $_ := set $settings "MESH_GATEWAY_ADVERTISEDENDPOINTS" "$(POD_IP):40511" -}}
 {{- end -}}
 {{- end -}}
 {{- if eq .service "gateway" -}}

@@ -74,7 +74,7 @@ spec:
       targetPort: {{ if and (eq $service "gateway") ($.Values.monitoring).separatePort }}metrics{{ else }}http-{{ $service }}{{ end }}
     {{- end }}
 {{- if .Values.externalLinks.enabled }}
-{{- range $ordinal := until (include "mesh.replicas" . | int) }}
+{{- range $ordinal := until (include "mesh.externalLinks" . | int) }}
 ---
 # Links from outside reach one node each: a node's identity is checked, so they cannot be balanced over nodes.
 apiVersion: v1

@@ -1,9 +1,5 @@
 {{- $root := . -}}
 {{- $ports := fromYaml (include "mesh.httpPorts" .) -}}
-{{- $hasFolders := false -}}
-{{- range (.Values.follows).entries }}{{ if .folder }}{{ $hasFolders = true }}{{ end }}{{ end -}}
-{{- $extraVolumes := list -}}
-{{- range .Values.extraVolumes }}{{ $extraVolumes = append $extraVolumes .name }}{{ end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -101,34 +97,7 @@ spec:
           image: {{ include "mesh.image" (dict "root" $root "service" $service) }}
           imagePullPolicy: {{ $root.Values.image.pullPolicy }}
           terminationMessagePolicy: FallbackToLogsOnError
-          env:
-            - name: POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            - name: POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            {{- /* Server-side apply refuses a name that occurs twice, so only the last definition of each is kept. */}}
-            {{- $extraEnv := concat ($root.Values.extraEnv | default list) ($values.extraEnv | default list) }}
-            {{- $extra := dict }}
-            {{- range $index, $variable := $extraEnv }}{{ $_ := set $extra $variable.name $index }}{{ end }}
-            {{- range $index, $variable := $extraEnv }}
-            {{- if eq $index (get $extra $variable.name) }}
-            - {{ toJson $variable }}
-            {{- end }}
-            {{- end }}
-            {{- range $name, $value := fromYaml (include "mesh.settings" (dict "root" $root "service" $service "values" $values)) }}
-            {{- if not (hasKey $extra $name) }}
-            - name: {{ $name }}
-              value: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }}
-            {{- end }}
-            {{- end }}
-          {{- with concat ($root.Values.extraEnvFrom | default list) ($values.extraEnvFrom | default list) }}
-          envFrom:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
+          {{- include "mesh.environment" (dict "root" $root "service" $service "values" $values) | trim | nindent 10 }}
           ports:
             - name: http-{{ $service }}
               containerPort: {{ $port }}
@@ -175,44 +144,11 @@ spec:
           securityContext:
             {{- include "mesh.containerSecurity" $root | nindent 12 }}
           volumeMounts:
-            - name: data
-              mountPath: /var/lib/nonos-mesh
-              subPath: {{ $service }}
-            - name: tmp
-              mountPath: /tmp
-              subPath: {{ $service }}
-            - name: local-api
-              mountPath: /run/nonos-mesh
-            {{- if eq $service "gateway" }}
-            - name: runtime
-              mountPath: /run/nonos-mesh-runtime
+            {{- include "mesh.mounts" (dict "root" $root "service" $service "values" $values) | nindent 12 }}
+            {{- if and (eq $service "gateway") (include "mesh.readsScale" $root) }}
+            - name: scale
+              mountPath: /run/secrets/scale
               readOnly: true
-            - name: passphrase
-              mountPath: /run/secrets/nonos-mesh
-              readOnly: true
-            {{- if ($root.Values.follows).entries }}
-            - name: follows
-              mountPath: /run/secrets/follows
-              readOnly: true
-            {{- end }}
-            {{- if $hasFolders }}
-            - name: releases
-              mountPath: /releases
-            {{- end }}
-            {{- if ($root.Values.realmKey).existingSecret }}
-            # With a subPath, a changed Secret would not reach the running pod.
-            - name: realm-key
-              mountPath: /run/secrets/realm
-              readOnly: true
-            {{- end }}
-            {{- if ($root.Values.tokens).existingSecret }}
-            - name: tokens
-              mountPath: /run/secrets/tokens
-              readOnly: true
-            {{- end }}
-            {{- end }}
-            {{- with $values.extraVolumeMounts }}
-            {{- toYaml . | nindent 12 }}
             {{- end }}
         {{- end }}
         - name: runtime
@@ -254,60 +190,18 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
       volumes:
-        - name: runtime
-          emptyDir:
-            medium: Memory
-            sizeLimit: 1Mi
-        - name: tmp
-          emptyDir:
-            sizeLimit: {{ .Values.tmpSize }}
-        - name: local-api
-          emptyDir:
-            medium: Memory
-            sizeLimit: 1Mi
-        {{- with .Values.identity.passphrase }}
-        {{- /* Mounted in every revision, so that a rollback can still open a key that was encrypted later. */}}
-        - name: passphrase
-          secret:
-            secretName: {{ .existingSecret | default (printf "%s-passphrase" (include "mesh.fullname" $)) }}
-            optional: {{ empty .existingSecret }}
+        {{- include "mesh.volumes" . | nindent 8 }}
+        {{- if include "mesh.readsScale" . }}
+        - name: scale
+          projected:
             defaultMode: 0440
-            items:
-              - key: {{ .key }}
-                path: passphrase
-        {{- end }}
-        {{- if (.Values.follows).entries }}
-        - name: follows
-          secret:
-            secretName: {{ required "follows.existingSecret must name a Secret that holds each zone's link under the zone's name" .Values.follows.existingSecret | quote }}
-            defaultMode: 0440
-        {{- end }}
-        {{- if and $hasFolders (not (has "releases" $extraVolumes)) }}
-        - name: releases
-          emptyDir: {}
-        {{- end }}
-        {{- if (.Values.realmKey).existingSecret }}
-        - name: realm-key
-          secret:
-            secretName: {{ .Values.realmKey.existingSecret | quote }}
-            defaultMode: 0440
-            items:
-              - key: {{ .Values.realmKey.key | default "realm-key" | quote }}
-                path: keys
-        {{- end }}
-        {{- with include "mesh.tokenKeys" . | fromYaml }}
-        - name: tokens
-          secret:
-            secretName: {{ $.Values.tokens.existingSecret | quote }}
-            defaultMode: 0440
-            items:
-              {{- range $kind, $key := . }}
-              - key: {{ $key | quote }}
-                path: {{ $kind }}
-              {{- end }}
-        {{- end }}
-        {{- with .Values.extraVolumes }}
-        {{- toYaml . | nindent 8 }}
+            sources:
+              - serviceAccountToken:
+                  path: token
+                  expirationSeconds: 3600
+              - configMap:
+                  name: kube-root-ca.crt
+                  optional: true
         {{- end }}
         {{- if not .Values.persistence.enabled }}
         - name: data

@@ -32,13 +32,8 @@ public class NodeApplication {
         if (lockFile != null) {
             Thread.ofPlatform().daemon().name("mesh-command-watch").start(() -> CommandWatch.run(Path.of(lockFile)));
         }
-        if (List.of(args).contains(SettingsCheck.ARGUMENT)) {
-            SettingsCheck.run(args);
-        } else {
-            ConfigurableApplicationContext node =
-                    MeshApplication.run(NodeApplication.class, List.of(Layer.values()), args);
-            JobSupervisor.start(node.getBean(MeshProperties.class).home());
-        }
+        ConfigurableApplicationContext node = MeshApplication.run(NodeApplication.class, List.of(Layer.values()), args);
+        JobSupervisor.start(node.getBean(MeshProperties.class).home());
     }
 
     /** A temporary node has nothing to save, and must not outlive the command that holds its standard input. */

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,6 +111,46 @@ class MembersIT {
                     .matches(it -> it.grounds().equals(List.of("invited"))
                             && it.state().equals("stopped"));
             assertThat(reader.client().list(PeerApi.members())).isEmpty();
+        }
+    }
+
+    /** The Kubernetes API is a stand-in with its own certificate. */
+    @Test
+    void aReplicaRetiresItselfOnlyWhenItIsScaledAway() throws Exception {
+        try (ScaleApi api = new ScaleApi(work);
+                TestMesh mesh = TestMesh.of(2)
+                        .settings(
+                                "--mesh.gateway.replica.scale-url=" + api.url(),
+                                "--mesh.gateway.replica.pod=mesh-2",
+                                "--mesh.gateway.replica.account-dir=" + work)
+                        .start()) {
+            TestNode stays = mesh.node(1);
+            TestNode leaves = mesh.node(2);
+            stays.mesh("peers", "name", TestMesh.address(leaves), "replica").done();
+            for (Map.Entry<String, String> answer : List.of(
+                    Map.entry("{\"kind\":\"Scale\",\"spec\":{\"replicas\":3}}", "stopped"),
+                    Map.entry("{\"kind\":\"Status\"}", "stopped"),
+                    Map.entry("{\"kind\":\"Scale\",\"spec\":{\"replicas\":2}}", "retired"),
+                    Map.entry("{\"kind\":\"Scale\",\"spec\":{}}", "retired"))) {
+                awaitState(stays, "linked");
+                api.answerWith(answer.getKey());
+                leaves.stop();
+                awaitState(stays, answer.getValue());
+                leaves.restart();
+            }
+        }
+    }
+
+    @Test
+    void aChangedPublicEndpointIsAdvertisedWithoutARestart() throws IOException {
+        Path file = work.resolve("endpoint");
+        try (TestMesh mesh = TestMesh.of(1)
+                .settings("--mesh.gateway.public-endpoint-file=" + file)
+                .start()) {
+            Files.writeString(file, "127.0.0.9:30001");
+
+            await().atMost(TestMesh.LIMIT)
+                    .until(() -> mesh.node(1).mesh("doctor").out().contains("127.0.0.9:30001"));
         }
     }
 

@@ -109,6 +109,19 @@ class SeparateServicesIT {
         assertThat(line.path("message").asString()).contains("mesh.tracing.endpoint");
     }
 
+    @Test
+    void aServiceChecksItsNextStartAndExits() throws Exception {
+        Process good = start(Layer.STATE, "check-settings");
+        Process bad = start(Layer.GATEWAY, "check-settings", "--mesh.realm-key-file=" + home.resolve("lost-key"));
+
+        assertThat(good.waitFor(TestMesh.LIMIT) && bad.waitFor(TestMesh.LIMIT)).isTrue();
+        assertThat(lines(Layer.STATE, "")).containsExactly("the settings of state are good");
+        assertThat(good.exitValue()).isZero();
+        assertThat(lines(Layer.GATEWAY, "lost-key")).singleElement().asString().contains("does not exist");
+        assertThat(bad.exitValue()).isEqualTo(78);
+        assertThat(home.resolve("node")).doesNotExist();
+    }
+
     private void assertSettingsCoverBothServices() throws IOException {
         Path node = home.resolve("node");
         Typed shown = Typed.mesh(node, "config", "show");

@@ -111,6 +111,15 @@ class ComposeFileTest {
     }
 
     @Test
+    void theGatewayKnowsThePortThatIsPublishedForItsLinks() {
+        Object published = map(service("gateway").get("environment")).get("MESH_GATEWAY_PUBLISHEDPORT");
+
+        assertThat((List<?>) service("gateway").get("ports"))
+                .map(String::valueOf)
+                .contains(published + ":40511/tcp");
+    }
+
+    @Test
     void onlyTheGatewayGetsTheListOfFollows() {
         for (String name : DockerHere.SERVICES) {
             assertThat(map(service(name).get("environment")).get("MESH_GATEWAY_FOLLOWS"))

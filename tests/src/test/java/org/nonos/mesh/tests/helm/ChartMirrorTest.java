@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,9 +72,13 @@ class ChartMirrorTest {
                         .flatMap(it -> it.getEnv().stream())
                         .map(it -> it.getName() + "=" + it.getValue()))
                 .contains(
-                        "EXTERNAL_BLUE_SOVEREIGN_MESH_0=203.0.113.7,",
-                        "EXTERNAL_BLUE_SOVEREIGN_MESH_1=[2001:db8::7],",
-                        "EXTERNAL_BLUE_SOVEREIGN_MESH_2=mirror.example:443,",
-                        "MESH_GATEWAY_ADVERTISEDENDPOINTS=${EXTERNAL_$(POD_NAME):}$(POD_IP):40511");
+                        "MESH_GATEWAY_PUBLICENDPOINTFILE=/run/nonos-mesh-endpoints/$(POD_NAME)",
+                        "MESH_GATEWAY_ADVERTISEDENDPOINTS=$(POD_IP):40511");
+        assertThat(MeshChart.asMap(
+                        MeshChart.only(MeshChart.render(file), "ConfigMap").get("data")))
+                .isEqualTo(Map.of(
+                        "blue-sovereign-mesh-0", "203.0.113.7",
+                        "blue-sovereign-mesh-1", "[2001:db8::7]",
+                        "blue-sovereign-mesh-2", "mirror.example:443"));
     }
 }

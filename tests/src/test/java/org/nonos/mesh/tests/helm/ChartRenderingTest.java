@@ -327,9 +327,9 @@ class ChartRenderingTest {
                 .isEqualTo("prometheus");
         assertThat(at(only(objects, "PrometheusRule"), "spec", "groups", 0, "rules", 0, "alert"))
                 .isEqualTo("MeshServiceDown");
-        assertThat(asMap(at(only(objects, "ConfigMap"), "data"))).containsKey("sovereign-mesh-overview.json");
+        assertThat(ofKind(objects, "ConfigMap"))
+                .anyMatch(it -> asMap(it.get("data")).containsKey("sovereign-mesh-overview.json"));
         Map<String, String> gateway = settings(containers("outside").get(1));
-        assertThat(gateway).containsEntry("EXTERNAL_BLUE_SOVEREIGN_MESH_1", "192.0.2.2:30001,");
         assertThat(gateway.get("MESH_GATEWAY_ADMINHOSTS").split(","))
                 .contains(
                         "mesh.example.org",

@@ -62,7 +62,12 @@ final class MeshChart {
     static Helm altered(Path scratch, String text, String replacement, String... templates) throws IOException {
         Path copy = Files.createTempDirectory(scratch, "chart");
         for (String file : Stream.concat(
-                        Stream.of("Chart.yaml", "values.yaml", "templates/_helpers.tpl", "templates/_follows.tpl"),
+                        Stream.of(
+                                "Chart.yaml",
+                                "values.yaml",
+                                "templates/_helpers.tpl",
+                                "templates/_follows.tpl",
+                                "templates/_services.tpl"),
                         Stream.of(templates))
                 .toList()) {
             Files.createDirectories(copy.resolve(file).getParent());

@@ -15,6 +15,8 @@ import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import java.io.Serial;
 import java.util.Map;
 
@@ -24,27 +26,19 @@ import java.util.Map;
  */
 final class StrictKubernetes {
 
-    private static final Map<String, Class<? extends HasMetadata>> TYPES = Map.of(
-            "v1/Service",
-            Service.class,
-            "v1/ConfigMap",
-            ConfigMap.class,
-            "v1/PersistentVolume",
-            PersistentVolume.class,
-            "v1/Pod",
-            Pod.class,
-            "networking.k8s.io/v1/Ingress",
-            Ingress.class,
-            "gateway.networking.k8s.io/v1/HTTPRoute",
-            HTTPRoute.class,
-            "v1/ServiceAccount",
-            ServiceAccount.class,
-            "apps/v1/StatefulSet",
-            StatefulSet.class,
-            "networking.k8s.io/v1/NetworkPolicy",
-            NetworkPolicy.class,
-            "policy/v1/PodDisruptionBudget",
-            PodDisruptionBudget.class);
+    private static final Map<String, Class<? extends HasMetadata>> TYPES = Map.ofEntries(
+            Map.entry("v1/Service", Service.class),
+            Map.entry("v1/ConfigMap", ConfigMap.class),
+            Map.entry("v1/PersistentVolume", PersistentVolume.class),
+            Map.entry("rbac.authorization.k8s.io/v1/Role", Role.class),
+            Map.entry("rbac.authorization.k8s.io/v1/RoleBinding", RoleBinding.class),
+            Map.entry("v1/Pod", Pod.class),
+            Map.entry("networking.k8s.io/v1/Ingress", Ingress.class),
+            Map.entry("gateway.networking.k8s.io/v1/HTTPRoute", HTTPRoute.class),
+            Map.entry("v1/ServiceAccount", ServiceAccount.class),
+            Map.entry("apps/v1/StatefulSet", StatefulSet.class),
+            Map.entry("networking.k8s.io/v1/NetworkPolicy", NetworkPolicy.class),
+            Map.entry("policy/v1/PodDisruptionBudget", PodDisruptionBudget.class));
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

@@ -49,7 +49,6 @@ final class RealmTargets {
                         .seededWith(
                                 new RosterMessage.Summary(Collections.nCopies(RosterMessage.SLICES, 7L)).encode(),
                                 new RosterMessage.Reports(List.of(report, report)).encode()),
-                Target.of("about", 64, About::decode, "About.decode")
-                        .seededWith(new About(60, "0.7.0", true).encode()));
+                Target.of("about", 64, About::decode, "About.decode").seededWith(new About(60, "0.7.0").encode()));
     }
 }

@@ -16,8 +16,8 @@ public final class AboutExchange<L> {
     private final Set<L> told = ConcurrentHashMap.newKeySet();
     private final Map<L, About> heard = new ConcurrentHashMap<>();
 
-    public AboutExchange(long cycleSeconds, String release, boolean replica) {
-        this.own = new About(cycleSeconds, release, replica);
+    public AboutExchange(long cycleSeconds, String release) {
+        this.own = new About(cycleSeconds, release);
     }
 
     public long ownCycleSeconds() {

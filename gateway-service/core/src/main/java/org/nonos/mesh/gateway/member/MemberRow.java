@@ -17,7 +17,6 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
  * @param sinceMillis is the wall time at which the member got this presence
  * @param cause is how its last link has ended, or empty while it is linked or if it never was
  * @param release is empty until the member has told it
- * @param replica says whether the member has told that it is a replica, which is retired if it stays stopped
  * @param endpoints say where the member could be dialled during its last link
  * @param ownEndpoints say where this node could be dialled at that time
  */
@@ -27,7 +26,6 @@ public record MemberRow(
         long sinceMillis,
         Optional<LinkEnd> cause,
         String release,
-        boolean replica,
         List<String> endpoints,
         List<String> ownEndpoints) {
     static final int MAX_ENDPOINTS = Hello.MAX_ENDPOINTS;
@@ -35,23 +33,15 @@ public record MemberRow(
 
     MemberRow becoming(Presence next, Optional<LinkEnd> why, long wallMillis) {
         return new MemberRow(
-                node,
-                next,
-                next == presence ? sinceMillis : wallMillis,
-                why,
-                release,
-                replica,
-                endpoints,
-                ownEndpoints);
+                node, next, next == presence ? sinceMillis : wallMillis, why, release, endpoints, ownEndpoints);
     }
 
     static MemberRow unlinked(NodeId node, long wallMillis) {
-        return new MemberRow(node, Presence.UNLINKED, wallMillis, Optional.empty(), "", false, List.of(), List.of());
+        return new MemberRow(node, Presence.UNLINKED, wallMillis, Optional.empty(), "", List.of(), List.of());
     }
 
     MemberRow describedBy(About about) {
-        return new MemberRow(
-                node, presence, sinceMillis, cause, about.release(), about.replica(), endpoints, ownEndpoints);
+        return new MemberRow(node, presence, sinceMillis, cause, about.release(), endpoints, ownEndpoints);
     }
 
     MemberRow at(List<String> theirs, List<String> own) {
@@ -61,7 +51,6 @@ public record MemberRow(
                 sinceMillis,
                 cause,
                 release,
-                replica,
                 theirs.stream().limit(MAX_ENDPOINTS).toList(),
                 own.stream().limit(MAX_ENDPOINTS).toList());
     }
@@ -75,7 +64,7 @@ public record MemberRow(
             case RETIRED ->
                 cause.isEmpty()
                         ? "The operator has retired it on this node."
-                        : "It is a replica that has stayed stopped, so it was probably scaled away.";
+                        : "It has said goodbye for good, because it was scaled away.";
             case UNLINKED ->
                 cause.isEmpty()
                         ? "This node has not had a link with it."
@@ -106,8 +95,7 @@ public record MemberRow(
                 .text(presence.name())
                 .i64(sinceMillis)
                 .text(cause.map(LinkEnd::code).orElse(""))
-                .text(release)
-                .u8(replica ? 1 : 0);
+                .text(release);
         for (List<String> texts : List.of(endpoints, ownEndpoints)) {
             out.u8(texts.size());
             texts.forEach(out::text);
@@ -127,7 +115,7 @@ public record MemberRow(
                 .filter(code -> !code.isEmpty())
                 .map(LinkEnd::ofCode);
         String release = in.text(MAX_TEXT_BYTES);
-        return new MemberRow(node, presence, sinceMillis, cause, release, in.u8() == 1, readTexts(in), readTexts(in));
+        return new MemberRow(node, presence, sinceMillis, cause, release, readTexts(in), readTexts(in));
     }
 
     private static List<String> readTexts(ByteReader in) {

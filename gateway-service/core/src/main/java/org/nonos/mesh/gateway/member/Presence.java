@@ -12,7 +12,7 @@ public enum Presence {
     /** This node has no link with it, and has seen no fault. A node of a large mesh links to only a few members. */
     UNLINKED,
     LINKED,
-    /** The operator no longer expects it. */
+    /** The operator no longer expects it, or it has said that it is scaled away. */
     RETIRED;
 
     public String id() {

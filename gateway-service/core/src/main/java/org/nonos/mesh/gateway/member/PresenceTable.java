@@ -32,9 +32,6 @@ public final class PresenceTable {
     /** The key reports are read after the start, and a name may be given again, so a row outlasts its grounds for this long. */
     static final long UNLISTED_MILLIS = 600_000;
 
-    /** A rolling restart brings a replica back sooner. One that returns later ends its retirement with its first link. */
-    static final long SCALED_AWAY_MILLIS = 600_000;
-
     /** Gossip and reconciliation settle an ordinary difference within seconds. */
     static final long DIFFERING_MILLIS = 120_000;
 
@@ -99,18 +96,10 @@ public final class PresenceTable {
                 become(entry, Presence.BANNED, Optional.empty(), now);
             } else if (entry.row.presence() == Presence.BANNED) {
                 expectAgain(entry, now);
-            } else if (isScaledAway(entry.row, now)) {
-                become(entry, Presence.RETIRED, entry.row.cause(), now);
             }
         });
         serial +=
                 entries.values().removeIf(entry -> now.steadyMillis() - entry.listedAtMillis > UNLISTED_MILLIS) ? 1 : 0;
-    }
-
-    private static boolean isScaledAway(MemberRow row, Clocks now) {
-        return row.replica()
-                && row.presence() == Presence.STOPPED
-                && now.wallMillis() - row.sinceMillis() >= SCALED_AWAY_MILLIS;
     }
 
     private void expectAgain(Entry entry, Clocks now) {
@@ -140,6 +129,7 @@ public final class PresenceTable {
     private static Presence presenceAfter(LinkEnd end, Goodbye goodbye) {
         return switch (goodbye) {
             case STOPPING -> Presence.STOPPED;
+            case RETIRING -> Presence.RETIRED;
             case BANNED -> Presence.MISSING;
             case OTHER ->
                 switch (end) {

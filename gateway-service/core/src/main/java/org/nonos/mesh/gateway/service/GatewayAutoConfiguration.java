@@ -39,6 +39,8 @@ import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.link.PeerNames;
+import org.nonos.mesh.gateway.service.member.ReplicaProperties;
+import org.nonos.mesh.gateway.service.member.ReplicaScale;
 import org.nonos.mesh.gateway.service.migration.GatewayMigrations;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.gateway.service.network.MappingService;
@@ -49,7 +51,6 @@ import org.nonos.mesh.gateway.service.traffic.MonthlyTraffic;
 import org.nonos.mesh.gateway.traffic.TrafficStage;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.RealmSpelling;
-import org.nonos.mesh.kit.boot.SettingsRule;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
@@ -101,11 +102,6 @@ public class GatewayAutoConfiguration {
                 RealmKeyFile.atStart(mesh),
                 gatewayRandom,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-    }
-
-    @Bean
-    SettingsRule gatewayRealmKeyRule() {
-        return settings -> RealmKeyFile.atStart(settings.bindOrCreate("mesh", MeshProperties.class));
     }
 
     /** It depends on the gate, so that an unusable key file stops the start before the folder is touched. */
@@ -439,6 +435,7 @@ public class GatewayAutoConfiguration {
             EventBus gatewayEvents,
             MappingService gatewayMappings,
             ClockService gatewayClock,
+            ReplicaProperties replica,
             MeterRegistry registry) {
         GatewayMetrics.register(registry, gatewayLinks, gatewayForwarding);
         // A burst is padding, and would use up seconds of a cap.
@@ -460,8 +457,10 @@ public class GatewayAutoConfiguration {
                         Optional.ofNullable(gatewaySockets.beacons()),
                         gatewayMappings,
                         gatewayClock,
-                        properties.loopback() || gatewayLinks.isHidden()),
+                        properties.loopback() || gatewayLinks.isHidden(),
+                        Optional.ofNullable(properties.publicEndpointFile())),
                 gatewayEvents,
-                System::currentTimeMillis);
+                System::currentTimeMillis,
+                new ReplicaScale(replica));
     }
 }

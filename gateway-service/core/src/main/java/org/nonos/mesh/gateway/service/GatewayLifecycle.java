@@ -15,9 +15,11 @@ import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.LinkListener;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.member.ReplicaScale;
 import org.nonos.mesh.gateway.service.network.NetworkWatch;
 import org.nonos.mesh.kit.local.LocalServer;
 import org.nonos.mesh.kit.loop.PeriodicTask;
+import org.nonos.mesh.protocol.link.Goodbye;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +42,7 @@ final class GatewayLifecycle implements SmartLifecycle {
     private final NetworkWatch network;
     private final EventBus events;
     private final LongSupplier clock;
+    private final ReplicaScale scale;
     private @Nullable ScheduledExecutorService timer;
     private volatile boolean running;
 
@@ -53,7 +56,9 @@ final class GatewayLifecycle implements SmartLifecycle {
             @Nullable BeaconSockets beacons,
             NetworkWatch network,
             EventBus events,
-            LongSupplier clock) {
+            LongSupplier clock,
+            ReplicaScale scale) {
+        this.scale = scale;
         this.network = network;
         this.ports = ports;
         this.circuits = circuits;
@@ -129,7 +134,7 @@ final class GatewayLifecycle implements SmartLifecycle {
             beacons.close();
         }
         network.close();
-        links.close();
+        links.close(scale.isScaledAway() ? Goodbye.RETIRING : Goodbye.STOPPING);
         loop.close();
     }
 

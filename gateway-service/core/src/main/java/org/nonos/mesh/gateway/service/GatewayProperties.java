@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.SharedCircuitLimits;
@@ -33,6 +34,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param linkPort TCP; 0 takes a free port
  * @param advertisedEndpoints "host:port" to tell others, as {@link TypedEndpoints} reads it; empty: found out from the
  *     interfaces
+ * @param publishedPort is the port of a container's host that leads to the link port, or 0 if it is the same
+ * @param publicEndpointFile holds an endpoint that is advertised before the others, and may change while the node runs
  * @param loopback a mesh of nodes on this machine only: links and beacons stay on the loopback interface
  * @param requirePostQuantum false also allows links whose key exchange a quantum computer could open
  * @param dialHostNames whether endpoints that peers advertise may be names, which asks name servers
@@ -62,6 +65,8 @@ public record GatewayProperties(
         @DefaultValue("") String linkAddress,
         @DefaultValue("40511") int linkPort,
         @DefaultValue List<String> advertisedEndpoints,
+        @DefaultValue("0") int publishedPort,
+        @Nullable Path publicEndpointFile,
         @DefaultValue("false") boolean loopback,
         @DefaultValue("true") boolean requirePostQuantum,
         @DefaultValue("false") boolean dialHostNames,
@@ -98,6 +103,7 @@ public record GatewayProperties(
             passphraseFile = null;
         }
         port("link-port", linkPort, 0);
+        port("published-port", publishedPort, 0);
         port("beacon-port", beaconPort, 1);
 
         group("beacon-group-ipv4", beaconGroupIpv4);
@@ -110,7 +116,7 @@ public record GatewayProperties(
         }
         dialExceptions =
                 dialExceptions.stream().map(text -> exception(text).text()).toList();
-        advertisedEndpoints = endpoints(advertisedEndpoints, linkPort);
+        advertisedEndpoints = endpoints(advertisedEndpoints, publishedPort, linkPort);
     }
 
     TrafficPlan trafficPlan() {
@@ -141,6 +147,7 @@ public record GatewayProperties(
     Optional<InetAddress> routerToAsk() {
         if (Boolean.FALSE.equals(portMapping)
                 || !advertisedEndpoints.isEmpty()
+                || publicEndpointFile != null
                 || !linkSettings().bind().getAddress().isAnyLocalAddress()) {
             return Optional.empty();
         }
@@ -149,6 +156,16 @@ public record GatewayProperties(
 
     BeaconSettings beaconSettings() {
         return new BeaconSettings(beaconPort, beaconGroupIpv4, beaconGroupIpv6, beaconInterfaces, loopback);
+    }
+
+    /** A host without a port gets the published port, and then also the link port, which a router may be forwarding to the former. */
+    private static List<String> endpoints(List<String> typed, int publishedPort, int linkPort) {
+        return IntStream.of(publishedPort == 0 ? linkPort : publishedPort, linkPort == 0 ? publishedPort : linkPort)
+                .mapToObj(port -> endpoints(typed, port))
+                .flatMap(List::stream)
+                .distinct()
+                .limit(Hello.MAX_ENDPOINTS)
+                .toList();
     }
 
     private static List<String> endpoints(List<String> typed, int linkPort) {

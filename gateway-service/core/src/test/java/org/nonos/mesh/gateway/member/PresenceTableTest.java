@@ -97,12 +97,11 @@ class PresenceTableTest {
 
     @Test
     void aMemberThatWasLinkedAtTheStopIsDialledAtTheStart() {
-        table.heard(BOB, new About(60, "0.7.0", true));
+        table.heard(BOB, new About(60, "0.7.0"));
         table.linkDown(BOB, LinkEnd.SHUTTING_DOWN, Goodbye.OTHER, now());
         restart();
         assertThat(table.takeDials(now()))
-                .containsExactly(
-                        new MemberRow(BOB, Presence.MISSING, 0, Optional.empty(), "0.7.0", true, ADDRESS, OWN));
+                .containsExactly(new MemberRow(BOB, Presence.MISSING, 0, Optional.empty(), "0.7.0", ADDRESS, OWN));
     }
 
     @Test
@@ -156,14 +155,8 @@ class PresenceTableTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "true, STOPPING, 599, STOPPED",
-        "true, STOPPING, 600, RETIRED",
-        "false, STOPPING, 86400, STOPPED",
-        "true, BANNED, 86400, MISSING"
-    })
-    void onlyAReplicaThatStaysStoppedIsRetired(boolean replica, Goodbye goodbye, long seconds, Presence expected) {
-        table.heard(BOB, new About(60, "0.7.0", replica));
+    @CsvSource({"RETIRING, 0, RETIRED", "STOPPING, 86400, STOPPED", "BANNED, 86400, MISSING"})
+    void onlyAGoodbyeForGoodRetiresAMember(Goodbye goodbye, long seconds, Presence expected) {
         table.linkDown(BOB, LinkEnd.PEER_SAID_GOODBYE, goodbye, now());
         millis = 1_000 * seconds;
         restart();

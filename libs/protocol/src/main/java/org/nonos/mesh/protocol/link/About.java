@@ -6,21 +6,16 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
- * Tells a peer what its operator needs to know of this node: {@code cycle seconds u32 | release text | replica u8}. Further bytes are skipped.
+ * Tells a peer what its operator needs to know of this node: {@code cycle seconds u32 | release text}. Further bytes are skipped.
  *
  * @param release has 1 to 32 letters, digits, dots, hyphens or plus signs
- * @param replica says whether a stop that lasts means that the sender was scaled away
  */
-public record About(long cycleSeconds, String release, boolean replica) {
+public record About(long cycleSeconds, String release) {
     private static final int MAX_RELEASE_BYTES = 32;
     private static final Pattern RELEASE = Pattern.compile("[0-9A-Za-z.+-]+");
 
     public byte[] encode() {
-        return new ByteWriter()
-                .u32(cycleSeconds)
-                .text(release)
-                .u8(replica ? 1 : 0)
-                .toArray();
+        return new ByteWriter().u32(cycleSeconds).text(release).toArray();
     }
 
     public static Decoded<About> decode(byte[] bytes) {
@@ -30,8 +25,7 @@ public record About(long cycleSeconds, String release, boolean replica) {
         if (!in.failed() && !RELEASE.matcher(release).matches()) {
             in.fail("bad-release", "the release is not a version number");
         }
-        boolean replica = in.u8() == 1;
         in.bytes(in.remaining());
-        return in.finish(() -> new About(cycleSeconds, release, replica));
+        return in.finish(() -> new About(cycleSeconds, release));
     }
 }

@@ -8,7 +8,9 @@ public enum Goodbye {
     OTHER(0),
     STOPPING(1),
     /** The sender has banned the receiver. */
-    BANNED(2);
+    BANNED(2),
+    /** The sender stops, and is not meant to come back. */
+    RETIRING(3);
 
     private final int wireNumber;
 

@@ -57,8 +57,15 @@ public final class MeshApplication {
 
     private MeshApplication() {}
 
-    /** Runs the application with these layers; all six make a whole node. */
+    /** Runs the application with these layers; all six make a whole node. With the argument {@code check-settings}, the process only checks its settings, and exits. */
     public static ConfigurableApplicationContext run(Class<?> application, List<Layer> layers, String... args) {
+        if (SettingsCheck.isAskedFor(args)) {
+            run(SettingsCheck.class, layers, SettingsCheck.quietly(args)).close();
+            if (layers.size() == 1) {
+                System.out.println("the settings of " + layers.getFirst().id() + " are good");
+            }
+            System.exit(0);
+        }
         if (System.getProperty(LEAK_DETECTION) == null) {
             System.setProperty(LEAK_DETECTION, "disabled");
         }

@@ -1,11 +1,16 @@
 package org.nonos.mesh.kit.boot;
 
+import java.util.List;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.io.support.SpringFactoriesLoader;
 
-/** A bean of this type adds to the check of settings what their records cannot judge alone, such as a file that a setting names. */
-@FunctionalInterface
+/** A class that {@code spring.factories} lists under this type adds to the check of settings what their records cannot judge alone, such as a file that a setting names. */
 public interface SettingsRule {
 
     /** Throws what a start with these settings would throw, and changes nothing. */
     void check(Binder settings);
+
+    static List<SettingsRule> all() {
+        return SpringFactoriesLoader.loadFactories(SettingsRule.class, SettingsRule.class.getClassLoader());
+    }
 }

@@ -123,6 +123,6 @@ final class SettingsService extends SettingsGrpc.SettingsImplBase {
                 settings.bindOrCreate(prefix, Bindable.of(bean.asBindTarget().getType()));
             }
         }
-        context.getBeanProvider(SettingsRule.class).forEach(rule -> rule.check(settings));
+        SettingsRule.all().forEach(rule -> rule.check(settings));
     }
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.Goodbye;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -145,8 +146,8 @@ final class LinkTable {
     }
 
     /** Says goodbye on all links, and takes no more. */
-    void close() {
+    void close(Goodbye told) {
         closed = true;
-        table.values().forEach(link -> link.close(LinkEnd.SHUTTING_DOWN));
+        table.values().forEach(link -> link.close(LinkEnd.SHUTTING_DOWN, told));
     }
 }

@@ -26,6 +26,7 @@ import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.Carrier;
+import org.nonos.mesh.protocol.link.Goodbye;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.realm.RealmKeys;
 
@@ -226,7 +227,7 @@ public final class Links implements AutoCloseable {
         table.standing().forEach(link -> link.lose(addresses));
     }
 
-    /** Finds the endpoints anew; the one that a router maps comes first. */
+    /** Finds the endpoints anew; the one that a router maps or a file names comes first. */
     public void refreshEndpoints(Optional<String> mapped) {
         acceptor.refresh(mapped);
     }
@@ -322,11 +323,16 @@ public final class Links implements AutoCloseable {
 
     @Override
     public void close() {
+        close(Goodbye.STOPPING);
+    }
+
+    /** Closes all links with this goodbye, and takes no more. */
+    public void close(Goodbye told) {
         // With prepared beans the framework closes this again, after the lifecycle: they lose destroyMethod = "".
         if (closed.getAndSet(true)) {
             return;
         }
-        table.close();
+        table.close(told);
         acceptor.close();
         sockets.close();
     }

@@ -565,9 +565,12 @@ final class NettyLink implements Link {
 
     @Override
     public void close(LinkEnd why) {
+        close(why, Goodbye.of(why));
+    }
+
+    void close(LinkEnd why, Goodbye told) {
         noteReason(why);
-        Frame last = new Frame(
-                Layer.GATEWAY, LinkMessage.GOODBYE.wireNumber(), Goodbye.of(why).encode());
+        Frame last = new Frame(Layer.GATEWAY, LinkMessage.GOODBYE.wireNumber(), told.encode());
         ByteBuf bytes = FrameBytes.of(channel.alloc(), last);
         channel.writeAndFlush(bytes).addListener(done -> {
             // The traffic limit ends busy links. Closing a socket with unread data would reset it and lose the goodbye,

@@ -28,7 +28,7 @@ import reactor.core.publisher.Mono;
 
 /** Wires the list of members. */
 @GatewayFeature
-@EnableConfigurationProperties(MemberProperties.class)
+@EnableConfigurationProperties(ReplicaProperties.class)
 public class MemberConfiguration {
 
     @Bean
@@ -40,7 +40,6 @@ public class MemberConfiguration {
             IdentityCustody gatewayIdentity,
             RealmService gatewayRealm,
             PeerNames gatewayPeerNames,
-            MemberProperties properties,
             Attachments gatewayAttachments,
             LayerCalls calls,
             BanStore gatewayBans,
@@ -52,8 +51,7 @@ public class MemberConfiguration {
                         gatewayLinks.self(), gatewayRealm, gatewayPeerNames, new InvitationTable(), gatewayBans),
                 gatewayPeerNames,
                 gatewayIdentity.folder().path(),
-                new AboutExchange<>(
-                        mesh.cycles().lengthMillis() / 1_000, ServiceResources.version(), properties.replica()),
+                new AboutExchange<>(mesh.cycles().lengthMillis() / 1_000, ServiceResources.version()),
                 channels.clock(),
                 new MemberMetrics(registry),
                 retired -> gatewayAttachments.retired(retired, gatewayLinks),

@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.network;
 
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,7 @@ public final class NetworkWatch implements AutoCloseable {
     private final MappingService mappings;
     private final ClockService clock;
     private final boolean loopback;
+    private final Optional<EndpointFile> endpointFile;
     private Surroundings seen = Surroundings.now();
     private Optional<String> mapped = Optional.empty();
 
@@ -43,7 +45,9 @@ public final class NetworkWatch implements AutoCloseable {
             Optional<BeaconSockets> beacons,
             MappingService mappings,
             ClockService clock,
-            boolean loopback) {
+            boolean loopback,
+            Optional<Path> endpointFile) {
+        this.endpointFile = endpointFile.map(EndpointFile::new);
         this.links = links;
         this.layers = layers;
         this.beacons = beacons;
@@ -57,21 +61,21 @@ public final class NetworkWatch implements AutoCloseable {
         if (!loopback) {
             mappings.ask(links.port());
         }
+        announce(false);
     }
 
     /** From one thread. What fails is tried again by the next look. */
     public void look() {
         try {
             boolean slept = clock.look();
-            if (!loopback) {
-                follow(Surroundings.now(), slept);
-            }
+            announce(!loopback && follow(Surroundings.now(), slept));
         } catch (RuntimeException e) {
             LOG.warn("the node cannot follow a change of network yet: {}", e.getMessage());
         }
     }
 
-    private void follow(Surroundings now, boolean slept) {
+    /** Returns whether the machine has moved. */
+    private boolean follow(Surroundings now, boolean slept) {
         boolean moved = slept || !now.equals(seen);
         if (moved) {
             Set<InetAddress> lost = new HashSet<>(seen.assigned());
@@ -83,9 +87,15 @@ public final class NetworkWatch implements AutoCloseable {
             mappings.ask(links.port());
             seen = now;
         }
-        Optional<String> outside = mappings.last() instanceof Mapping.Mapped it
-                ? Optional.of(it.outside().text())
-                : Optional.empty();
+        return moved;
+    }
+
+    private void announce(boolean moved) {
+        Optional<String> outside = endpointFile
+                .flatMap(file -> file.read(links.port()))
+                .or(() -> mappings.last() instanceof Mapping.Mapped it
+                        ? Optional.of(it.outside().text())
+                        : Optional.empty());
         if (moved || !outside.equals(mapped)) {
             mapped = outside;
             List<String> before = links.endpoints();

@@ -20,6 +20,7 @@ final class Hiding implements HiddenMode {
     /** Each would tell where the node is. */
     private static final List<String> TELLTALES = List.of(
             "mesh.gateway.advertised-endpoints",
+            "mesh.gateway.public-endpoint-file",
             "mesh.discovery.advertised-endpoints",
             "mesh.gateway.radio.ports",
             "mesh.gateway.radio.endpoints");
