@@ -12,7 +12,7 @@ import org.nonos.mesh.state.api.RecordRoom;
 
 /**
  * The nodes for which tables reserve room: those with a verified address, and those with some trust, which a node behind a NAT can earn
- * too. There are none where no addresses are verified, so full tables in a small or local mesh stay equal.
+ * too. This node counts only beside some other node, so that nodes which all trust each other, or nobody, keep the same records.
  */
 public final class EstablishedNodes {
 
@@ -40,6 +40,7 @@ public final class EstablishedNodes {
     public void scored(NodeId node, double score) {
         if (score < MIN_SCORE ? scored.remove(node) : scored.size() < MAX_SCORED && scored.add(node)) {
             manifests.setEstablished(node, contains(node));
+            manifests.setEstablished(self, contains(self));
         }
     }
 
@@ -75,7 +76,7 @@ public final class EstablishedNodes {
     }
 
     private boolean contains(NodeId node) {
-        return verified.contains(node) || (!verified.isEmpty() && scored.contains(node));
+        return verified.contains(node) || (scored.contains(node) && (scored.size() > 1 || !verified.isEmpty()));
     }
 
     /** The established ones among these, in their order, with one verified node of each network. */

@@ -201,6 +201,21 @@ class StoredCatalogueTest {
         assertThat(add(manifest(SELF, "app", "1", NOW), 0)).isEqualTo(Outcome.NEW);
     }
 
+    @Test
+    void aFloodOfKeysEvictsNoManifestOfATrustedPublisherWhereNoAddressIsVerified() {
+        limits = new LimitsBuilder().maxManifests(10).build();
+        restart();
+        catalogue.established().scored(ANNA.nodeId(), 0.01);
+        addMany(ANNA, "app", 6);
+        addMany(SELF, "app", 2);
+
+        IntStream.range(10, 40).forEach(number -> add(manifest(key(number), "app", "1", NOW), 0));
+
+        assertThat(catalogue.manifests().countOf(ANNA.nodeId())).isEqualTo(6);
+        assertThat(catalogue.manifests().countOf(SELF.nodeId())).isEqualTo(2);
+        assertThat(catalogue.manifests().tree().size()).isEqualTo(10);
+    }
+
     private Outcome offer(Manifest manifest, IdentityKey holder, long untilCycle) {
         return catalogue.offer(Holder.sign(manifest.capsuleId(), NOW, untilCycle, holder), NOW, new ArrayList<>());
     }
