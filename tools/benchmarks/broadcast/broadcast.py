@@ -36,6 +36,8 @@ HOLDER_SECONDS = 30
 SETTLED_CORES = 0.6
 LARGE_LINKS = 8
 LARGE_ITEMS = 10
+OVERLOAD_CAPSULES = 100
+OVERLOAD_PER_SECOND = 10
 FILLING = {f"filling{number}": "x" * 250 for number in range(3)}
 
 # This sends the item with that number, and returns its id.
@@ -196,21 +198,53 @@ async def seconds_until(condition: Callable[[], Awaitable[bool]]) -> str:
             await asyncio.sleep(min(3, 0.05 + 4 * (time.monotonic() - asked)))
 
 
-async def large_round(nodes: list[Node], name: str, per_second: float) -> None:
-    """Fails unless every node gets its links and every item, and all end with one root."""
-    links: list[int] = []
+async def link_counts(nodes: list[Node]) -> list[int]:
+    """Counts only links among these nodes, because a status could still count one to a node that has just been killed."""
+    alive = {(await node.call("GET", "status"))["onionAddress"] for node in nodes}
+    pages = [await node.call("GET", "peers?limit=200") for node in nodes]
+    return [
+        sum(it["linked"] and it["onionAddress"] in alive for it in page["items"])
+        for page in pages
+    ]
 
-    async def all_linked() -> bool:
-        # A status could still count a link to a node that has just been killed.
-        pages = [await node.call("GET", "peers?limit=200") for node in nodes]
-        links[:] = [
-            sum(it["linked"] and it["onionAddress"] in alive for it in page["items"])
-            for page in pages
-        ]
-        return min(links) >= min(LARGE_LINKS, len(nodes) - 1)
+
+@contextlib.asynccontextmanager
+async def converging(nodes: list[Node], name: str) -> AsyncIterator[None]:
+    """Reports the links and reconciliations of some work, and fails unless all nodes end with one root."""
+
+    async def links() -> str:
+        counts = await link_counts(nodes)
+        return f"{median(counts):.0f}, at most {max(counts)}"
 
     async def one_root() -> bool:
         return len({(await node.call("GET", "state"))["root"] for node in nodes}) == 1
+
+    row(f"{name}: links", await links())
+    reconciled = await reconciliations(nodes)
+    yield
+    row(f"{name}: until all have one root", await seconds_until(one_root))
+    each = (await reconciliations(nodes) - reconciled) / len(nodes)
+    row(f"{name}: reconciliations of each node meanwhile", f"{each:.1f}")
+    row(f"{name}: links afterwards", await links())
+
+
+async def overload(nodes: list[Node], name: str) -> None:
+    """Offers capsules much faster than the machine can deliver them to all nodes."""
+    async with (
+        converging(nodes, name),
+        listening(nodes, "capsule-learned", "capsuleId"),
+    ):
+        _, delays = await paced(
+            nodes, send_capsule, OVERLOAD_CAPSULES, OVERLOAD_PER_SECOND
+        )
+        row(f"{name}: capsules reach all", delays)
+
+
+async def large_round(nodes: list[Node], name: str, per_second: float) -> None:
+    """Fails unless every node gets its links and every item."""
+
+    async def all_linked() -> bool:
+        return min(await link_counts(nodes)) >= min(LARGE_LINKS, len(nodes) - 1)
 
     async def spread(kind: str, event: str, id_name: str, send: Send) -> list[str]:
         async with listening(nodes, event, id_name):
@@ -220,19 +254,14 @@ async def large_round(nodes: list[Node], name: str, per_second: float) -> None:
         row(f"{name}: {kind} reach all", delays)
         return ids
 
-    alive = {(await node.call("GET", "status"))["onionAddress"] for node in nodes}
     row(f"{name}: until each has its links", await seconds_until(all_linked))
-    row(f"{name}: links", f"{median(links):.0f}, at most {max(links)}")
-    reconciled = await reconciliations(nodes)
-    capsules = await spread("capsules", "capsule-learned", "capsuleId", send_capsule)
-    receipts = receipts_about(capsules)
-    await spread("named receipts", "receipt-verified", "receiptId", receipts)
-    await spread("operator events", "operator-event", "eventId", send_event)
-    row(f"{name}: until all have one root", await seconds_until(one_root))
-    each = (await reconciliations(nodes) - reconciled) / len(nodes)
-    row(f"{name}: reconciliations of each node meanwhile", f"{each:.1f}")
-    await all_linked()
-    row(f"{name}: links afterwards", f"{median(links):.0f}, at most {max(links)}")
+    async with converging(nodes, name):
+        capsules = await spread(
+            "capsules", "capsule-learned", "capsuleId", send_capsule
+        )
+        receipts = receipts_about(capsules)
+        await spread("named receipts", "receipt-verified", "receiptId", receipts)
+        await spread("operator events", "operator-event", "eventId", send_event)
     row(f"{name}: a fetch of 5 MB", await fetch(nodes[0], nodes[-1]))
 
 
@@ -280,6 +309,7 @@ async def large_mesh(folder: Path, size: int) -> None:
         await large_round(nodes, f"{size} new nodes", 2)
         await settle(hosts, f"{size} nodes")
         await large_round(nodes, f"{size} settled nodes", 0.5)
+        await overload(nodes, f"{size} overloaded nodes")
         await hosts[-1].kill()
         left = [node for host in hosts[:-1] for node in host.nodes]
         await large_round(left, f"{len(left)} nodes after the kill", 2)

@@ -179,7 +179,7 @@ public final class Benchmarks implements Callable<Integer> {
                     .markdown());
         }
         if (names.contains("full-tables")) {
-            tables.append(FullTables.run(FilledStore.in(stores, records)).markdown());
+            tables.append(FullTables.run(FilledStore.crowdedIn(stores, records)).markdown());
         }
         if (all || names.contains("bn254")) {
             tables.append(Bn254BesideSnarkjs.run().markdown());

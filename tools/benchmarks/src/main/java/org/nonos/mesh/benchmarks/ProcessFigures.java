@@ -35,6 +35,18 @@ public final class ProcessFigures {
         return field(Path.of("/proc", String.valueOf(pid), "smaps_rollup"), "Pss:");
     }
 
+    /** Has a JVM collect its garbage, and returns the size of the objects that remain. */
+    public static long liveHeapBytes(long pid) throws IOException, InterruptedException {
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        Process histogram = new ProcessBuilder(jcmd, Long.toString(pid), "GC.class_histogram").start();
+        List<String> lines = histogram.inputReader().readAllLines();
+        if (histogram.waitFor() != 0) {
+            throw new IOException("jcmd could not count the objects of process " + pid);
+        }
+        String total = lines.getLast().strip();
+        return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1));
+    }
+
     /** User and system time since the process began. */
     public static double cpuSeconds(long pid) {
         try {

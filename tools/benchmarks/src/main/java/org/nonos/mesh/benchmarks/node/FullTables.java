@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -20,7 +19,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 
-/** Fills all large tables of a node at once, reads them through REST, and reports the memory of each process. */
+/** Fills all large tables of a node at once, reads them through REST, and reports the memory of each process. The kernel kills one that exceeds its limit. */
 public final class FullTables {
     private static final String REALM = "--mesh.realm=" + FilledStore.REALM;
     private static final long SETTLE_MILLIS = 10_000;
@@ -30,13 +29,19 @@ public final class FullTables {
 
     private final Report report = new Report("Full tables", "node", "measure", "result");
 
-    private FullTables() {}
+    private final MemoryGroups groups;
+
+    private FullTables(MemoryGroups groups) {
+        this.groups = groups;
+    }
 
     public static Report run(Path filledStore) throws IOException, InterruptedException {
-        FullTables tables = new FullTables();
-        tables.sixServices(filledStore);
-        tables.smallestNode(filledStore);
-        return tables.report;
+        try (MemoryGroups groups = new MemoryGroups()) {
+            FullTables tables = new FullTables(groups);
+            tables.sixServices(filledStore);
+            tables.smallestNode(filledStore);
+            return tables.report;
+        }
     }
 
     /** All records come from one introducer, whose share is otherwise an eighth. */
@@ -73,8 +78,9 @@ public final class FullTables {
         FileSystemUtils.deleteRecursively(home);
     }
 
-    private static NodeProcess startSmallest(Path folder, List<String> settings) throws IOException {
+    private NodeProcess startSmallest(Path folder, List<String> settings) throws IOException {
         NodeProcess node = NodeProcess.launch(folder, NodeProcess.foreground(folder, settings, SMALLEST_HEAP_MIB));
+        groups.limit(node.pid(), SMALLEST_NODE_MIB);
         Waiting.until("the node is ready", node::isReady);
         return node;
     }
@@ -90,13 +96,15 @@ public final class FullTables {
             six.stop();
             FilledStore.copy(filledStore, six.folder());
             six.start(FullTables::containerOptions, settings);
+            for (Layer layer : Layer.values()) {
+                groups.limit(six.pids().get(layer.ordinal()), composeMib(layer));
+            }
             Waiting.until("the services are ready", six::ready);
             try (LocalApi api = six.localApi()) {
                 fillAndRead("six services", api, six.folder());
             }
-            Iterator<Long> pids = six.pids().iterator();
             for (Layer layer : Layer.values()) {
-                memory(layer.id(), pids.next(), composeMib(layer));
+                memory(layer.id(), six.pids().get(layer.ordinal()), composeMib(layer));
             }
         }
     }
@@ -144,7 +152,7 @@ public final class FullTables {
                         + layer.path("facts").path(fact).asString());
     }
 
-    private void memory(String name, long pid, int limitMib) {
+    private void memory(String name, long pid, int limitMib) throws IOException, InterruptedException {
         long peakMib = ProcessFigures.peakResidentBytes(pid) >> 20;
         if (peakMib == 0) {
             throw new IllegalStateException("the process \"" + name + "\" has ended");
@@ -154,6 +162,7 @@ public final class FullTables {
                 name,
                 "memory at the end without mapped files, MiB",
                 Long.toString(ProcessFigures.anonymousBytes(pid) >> 20));
+        row(name, "live heap, MiB", Long.toString(ProcessFigures.liveHeapBytes(pid) >> 20));
     }
 
     private void row(String name, String measure, String result) {

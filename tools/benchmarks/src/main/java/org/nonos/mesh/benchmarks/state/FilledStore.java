@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.nonos.mesh.kit.store.SqliteStore;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.proof.ProofSystems;
@@ -48,12 +49,19 @@ public final class FilledStore {
     private static final int LIFETIME_CYCLES = 1_440;
     private static final int SPREAD_CYCLES = 600;
     private static final int PER_COMMIT = 20_000;
+    private static final int CROWDS_PER_COMMIT = 500;
+    private static final int RECEIPTS_PER_CROWD = 4;
 
     private record Capsule(Manifest manifest, byte[] receipt, Holder holder) {}
 
     private record Publisher(IdentityKey key, ReceiptIssuer issuer) {
 
-        synchronized Capsule publish(int number, long nowCycle) {
+        synchronized byte[] attest(ReceiptKind kind, Bytes32 id, long cycle) {
+            return issuer.issueNamed(new ReceiptIssuer.Wish(kind, id, cycle, LIFETIME_CYCLES, Bytes32.ZERO))
+                    .encode();
+        }
+
+        Capsule publish(int number, long nowCycle) {
             long cycle = nowCycle - number / PUBLISHERS % SPREAD_CYCLES;
             Manifest manifest = Manifest.sign(
                     new CapsuleDescription(
@@ -68,43 +76,29 @@ public final class FilledStore {
                             false),
                     key);
             Bytes32 id = manifest.capsuleId();
-            ReceiptIssuer.Wish wish =
-                    new ReceiptIssuer.Wish(ReceiptKind.PUBLISHED, id, cycle, LIFETIME_CYCLES, Bytes32.ZERO);
             return new Capsule(
-                    manifest, issuer.issueNamed(wish).encode(), Holder.sign(id, cycle, cycle + LIFETIME_CYCLES, key));
+                    manifest,
+                    attest(ReceiptKind.PUBLISHED, id, cycle),
+                    Holder.sign(id, cycle, cycle + LIFETIME_CYCLES, key));
         }
     }
 
-    private FilledStore() {}
+    /** These are the further records of a capsule that many nodes hold. */
+    private record Crowd(List<Holder> holders, List<byte[]> receipts) {}
 
-    static IdentityKey publisherKey(int number) {
-        return new IdentityKey(Hashes.sha256(new byte[] {(byte) number}).toArray());
-    }
+    private final List<Publisher> publishers;
+    private final ReceiptChecker checker;
+    private final long nowMillis = System.currentTimeMillis();
+    private final long cycle = CYCLES.cycleAt(nowMillis);
 
-    /** Returns a store with that many capsules, which is made unless the folder has it. Its receipts stay valid for fourteen hours. */
-    public static Path in(Path stores, int capsules) throws IOException {
-        Path filled = Files.createDirectories(stores).resolve("state-" + capsules + ".db");
-        if (Files.notExists(filled)) {
-            Path unfinished = Files.createTempFile(stores, "state-", ".db");
-            write(unfinished, capsules);
-            Files.move(unfinished, filled);
-        }
-        return filled;
-    }
-
-    /** Gives the store to a stopped node that has run once. */
-    public static void copy(Path filled, Path dataFolder) throws IOException {
-        Files.copy(filled, dataFolder.resolve("state/state.db"), StandardCopyOption.REPLACE_EXISTING);
-    }
-
-    private static void write(Path file, int capsules) {
+    private FilledStore() {
         RealmTag realm = RealmTag.of(new Realm(REALM));
         ReceiptIssuer.Systems systems =
                 new ReceiptIssuer.Systems(new ChaumPedersen(), new Triptych(new RingTable(), TriptychLimits.DEFAULTS));
-        ReceiptChecker checker = new ReceiptProofs(
+        checker = new ReceiptProofs(
                 new ReceiptVerifier(realm, new ProofSystems(List.of(systems.named())), ReceiptLimits.DEFAULTS),
                 _ -> Optional.empty());
-        List<Publisher> publishers = IntStream.range(0, PUBLISHERS)
+        publishers = IntStream.range(0, PUBLISHERS)
                 .mapToObj(FilledStore::publisherKey)
                 .map(key -> new Publisher(
                         key,
@@ -117,12 +111,95 @@ public final class FilledStore {
                                 new SecureRandom(),
                                 ReceiptLimits.DEFAULTS)))
                 .toList();
-        long nowMillis = System.currentTimeMillis();
-        long cycle = CYCLES.cycleAt(nowMillis);
+    }
+
+    static IdentityKey publisherKey(int number) {
+        return new IdentityKey(Hashes.sha256(new byte[] {(byte) number}).toArray());
+    }
+
+    /** Returns a store with that many capsules, which is made unless the folder has it. Its receipts stay valid for fourteen hours. */
+    public static Path in(Path stores, int capsules) throws IOException {
+        Path filled = Files.createDirectories(stores).resolve("state-" + capsules + ".db");
+        if (Files.notExists(filled)) {
+            Path unfinished = Files.createTempFile(stores, "state-", ".db");
+            new FilledStore().write(unfinished, capsules);
+            Files.move(unfinished, filled);
+        }
+        return filled;
+    }
+
+    /** As {@link #in}, but the holder records and the receipts that no manifest requires are at their default limits too. */
+    public static Path crowdedIn(Path stores, int capsules) throws IOException {
+        Path crowded = stores.resolve("crowded-" + capsules + ".db");
+        if (Files.notExists(crowded)) {
+            Path unfinished = Files.copy(
+                    in(stores, capsules), stores.resolve("crowded.tmp"), StandardCopyOption.REPLACE_EXISTING);
+            new FilledStore().crowd(unfinished, capsules);
+            Files.move(unfinished, crowded);
+        }
+        return crowded;
+    }
+
+    /** Gives the store to a stopped node that has run once. */
+    public static void copy(Path filled, Path dataFolder) throws IOException {
+        Files.copy(filled, dataFolder.resolve("state/state.db"), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private Catalogue catalogueOn(WriteBuffer rows) {
+        return new Catalogue(publisherKey(PUBLISHERS).nodeId(), Limits.defaults(), CYCLES, rows, checker);
+    }
+
+    private void add(Catalogue catalogue, byte[] receipt) {
+        catalogue.receipts().add(checker.reread(receipt).asOptional().orElseThrow(), cycle);
+    }
+
+    private void crowd(Path file, int capsules) {
+        Limits limits = Limits.defaults();
+        int crowds =
+                Math.min(capsules, Math.ceilDiv(limits.maxHolders() - capsules, limits.maxHoldersPerCapsule() - 1));
         try (Store store = SqliteStore.open(file)) {
             WriteBuffer rows = new WriteBuffer(store);
-            Catalogue catalogue =
-                    new Catalogue(publisherKey(PUBLISHERS).nodeId(), Limits.defaults(), CYCLES, rows, checker);
+            Catalogue catalogue = catalogueOn(rows);
+            List<Manifest> manifests = Stream.iterate(
+                            catalogue.manifests().next(Bytes32.ZERO).orElseThrow(),
+                            last -> catalogue.manifests().next(last.capsuleId()).orElseThrow())
+                    .limit(crowds)
+                    .toList();
+            for (int done = 0; done < crowds; done += CROWDS_PER_COMMIT) {
+                int receipts = catalogue.receipts().isFull() ? 0 : RECEIPTS_PER_CROWD;
+                for (Crowd crowd : manifests.subList(done, Math.min(crowds, done + CROWDS_PER_COMMIT)).parallelStream()
+                        .map(manifest -> crowdOf(manifest, limits.maxHoldersPerCapsule() - 1, receipts))
+                        .toList()) {
+                    crowd.holders().forEach(holder -> catalogue.offer(holder, cycle, new ArrayList<>()));
+                    crowd.receipts().forEach(receipt -> add(catalogue, receipt));
+                }
+                store.commitUnsynced(rows.take());
+                rows.forgetCommitted();
+                System.err.println(done + " of " + crowds + " capsules have got further holders");
+            }
+        }
+    }
+
+    private Crowd crowdOf(Manifest manifest, int holders, int receipts) {
+        Bytes32 id = manifest.capsuleId();
+        List<Publisher> others = publishers.stream()
+                .filter(it -> !it.key().nodeId().equals(manifest.description().publisher()))
+                .toList();
+        return new Crowd(
+                others.stream()
+                        .limit(holders)
+                        .map(it -> Holder.sign(id, cycle, cycle + LIFETIME_CYCLES, it.key()))
+                        .toList(),
+                others.stream()
+                        .limit(receipts)
+                        .map(it -> it.attest(ReceiptKind.SEEDED, id, cycle))
+                        .toList());
+    }
+
+    private void write(Path file, int capsules) {
+        try (Store store = SqliteStore.open(file)) {
+            WriteBuffer rows = new WriteBuffer(store);
+            Catalogue catalogue = catalogueOn(rows);
             for (int done = 0; done < capsules; done += PER_COMMIT) {
                 List<Capsule> batch = IntStream.range(done, Math.min(capsules, done + PER_COMMIT))
                         .parallel()
@@ -130,9 +207,7 @@ public final class FilledStore {
                         .toList();
                 for (Capsule capsule : batch) {
                     catalogue.add(new StoredManifest(capsule.manifest(), nowMillis), cycle, new ArrayList<>());
-                    catalogue
-                            .receipts()
-                            .add(checker.reread(capsule.receipt()).asOptional().orElseThrow(), cycle);
+                    add(catalogue, capsule.receipt());
                     catalogue.offer(capsule.holder(), cycle, new ArrayList<>());
                 }
                 store.commitUnsynced(rows.take());

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.benchmarks.ProcessFigures;
 import org.nonos.mesh.benchmarks.Report;
 import org.nonos.mesh.benchmarks.flood.Scrape;
 import org.nonos.mesh.benchmarks.node.Waiting;
@@ -97,15 +98,7 @@ public final class Growth {
         Waiting.until("the node is ready", node::isReady);
         node.client().whileBusy(() -> node.client().get("state"));
         double cpuMillis = cpuMillis(node);
-        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        if (new ProcessBuilder(jcmd, Long.toString(node.pid()), "GC.run")
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start()
-                        .waitFor()
-                != 0) {
-            throw new IOException("jcmd could not collect the node's garbage");
-        }
-        return new Start(cpuMillis, Scrape.of(node).sum("jvm_memory_used_bytes", "id=\"Tenured Gen\""));
+        return new Start(cpuMillis, ProcessFigures.liveHeapBytes(node.pid()));
     }
 
     private static double cpuMillis(DemoNode node) {
