@@ -1,5 +1,6 @@
 package org.nonos.mesh.fuzz;
 
+import org.nonos.mesh.state.message.SizeFrame;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -38,7 +39,7 @@ final class LayerTargets {
     private LayerTargets() {}
 
     static List<Target<?>> all() {
-        return List.of(gossip(), trust(), fees(), slot(), created(), roll(), roots(), stream(), framing());
+        return List.of(gossip(), trust(), fees(), slot(), created(), roll(), roots(), size(), stream(), framing());
     }
 
     private static Target<GossipFrame> gossip() {
@@ -168,6 +169,12 @@ final class LayerTargets {
         return Target.of("created-message", 48, CreatedMessage::decode, "CreatedMessage.decode")
                 .holding(Oracle.canonical(CreatedMessage::encode))
                 .seededWith(new CreatedMessage(7, Samples.hash(113)).encode());
+    }
+
+    private static Target<SizeFrame> size() {
+        return Target.of("state-size", 2 * Long.BYTES, SizeFrame::decode, "SizeFrame.decode")
+                .holding(Oracle.canonical(SizeFrame::encode))
+                .seededWith(new SizeFrame(2_000_000).encode());
     }
 
     private static Target<RootsFrame> roots() {

@@ -8,6 +8,15 @@ final class GossipLead {
     static final long FIRST_PAUSE_MILLIS = 10_000;
     static final long MAX_PAUSE_MILLIS = 60_000;
 
+    /** An overloaded mesh needs about this long to deliver what is under way. */
+    static final long PATIENT_PAUSE_MILLIS = 120_000;
+
+    /** An overloaded node may get nothing from gossip for this long. */
+    static final long PATIENT_GAP_MILLIS = 20_000;
+
+    /** A peer with so many more records supplies them faster than gossip would, even if a circuit must be built first. */
+    static final int FAR_AHEAD = 256;
+
     /** In a large mesh each reconciliation builds a circuit, whose relays dial further links. */
     private static final long MIN_PAUSE_AMONG_MANY_MILLIS = 30_000;
 
@@ -73,12 +82,16 @@ final class GossipLead {
         return lead > 0 ? Math.min(gossipedMillis + quietMillis, reconciledMillis + pauseMillis) : Long.MIN_VALUE;
     }
 
-    /** Among many peers, the first one waits too, because all nodes of the mesh would begin theirs at once. */
-    long notBeforeAmongManyMillis() {
-        long pausedUntilMillis =
-                Math.max(reconciledMillis, streamBeganMillis) + Math.max(pauseMillis, MIN_PAUSE_AMONG_MANY_MILLIS);
+    /**
+     * Among many peers, the first one waits too, because all nodes of the mesh would begin theirs at once.
+     *
+     * @param patient whether the difference is probably only what gossip has under way
+     */
+    long notBeforeAmongManyMillis(boolean patient) {
+        long pausedUntilMillis = Math.max(reconciledMillis, streamBeganMillis)
+                + Math.max(pauseMillis, patient ? PATIENT_PAUSE_MILLIS : MIN_PAUSE_AMONG_MANY_MILLIS);
         return lead > -GOSSIPED_PER_LEARNED * RECORDS_UNDER_WAY
-                ? Math.min(gossipedMillis + STREAM_GAP_MILLIS, pausedUntilMillis)
+                ? Math.min(gossipedMillis + (patient ? PATIENT_GAP_MILLIS : STREAM_GAP_MILLIS), pausedUntilMillis)
                 : Long.MIN_VALUE;
     }
 }

@@ -13,6 +13,7 @@ import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateEffect.SendFrame;
 import org.nonos.mesh.state.api.Timing;
 import org.nonos.mesh.state.message.RootsFrame;
+import org.nonos.mesh.state.message.SizeFrame;
 
 /**
  * When this node tells linked peers its roots: a new link and a change at once, a peer whose roots differ every few
@@ -27,6 +28,7 @@ final class RootAnnouncer {
     private final Timing timing;
     private final RandomGenerator random;
     private final AnnouncementRounds rounds;
+    private final RecentGrowth growth;
 
     /** Who had its turn last, or linked last, comes last. */
     private final LinkedHashMap<NodeId, Told> peers = new LinkedHashMap<>();
@@ -42,7 +44,8 @@ final class RootAnnouncer {
      */
     private record Told(RootsFrame roots, long atMillis, long gapMillis, long nextMillis) {}
 
-    RootAnnouncer(Timing timing, RandomGenerator random) {
+    RootAnnouncer(Timing timing, RandomGenerator random, RecentGrowth growth) {
+        this.growth = growth;
         this.timing = timing;
         this.random = random;
         this.rounds = new AnnouncementRounds(timing);
@@ -133,6 +136,9 @@ final class RootAnnouncer {
     }
 
     private Told tell(NodeId peer, RootsFrame ours, long gapMillis, long nowMillis, Effects<StateEffect> out) {
+        if (growth.grownBy() > (hasManyPeers() ? 0 : GossipLead.FAR_AHEAD)) {
+            out.add(new SendFrame(Optional.of(peer), SizeFrame.MESSAGE, new SizeFrame(growth.size()).encode()));
+        }
         out.add(new SendFrame(Optional.of(peer), RootsFrame.MESSAGE, ours.encode()));
         long varied = gapMillis * 4 / 5 + random.nextLong(Math.max(1, gapMillis * 2 / 5));
         return new Told(ours, nowMillis, gapMillis, nowMillis + varied);

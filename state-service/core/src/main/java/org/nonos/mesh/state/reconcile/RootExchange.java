@@ -1,5 +1,7 @@
 package org.nonos.mesh.state.reconcile;
 
+import org.nonos.mesh.state.message.SizeFrame;
+import org.nonos.mesh.state.message.StreamMessage.Tree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,6 +56,7 @@ public final class RootExchange implements Reconciliation.Listener {
     private final RecentRoots recent = new RecentRoots();
     private final ReconciliationPace pace = new ReconciliationPace();
     private final GossipLead gossip = new GossipLead();
+    private final RecentGrowth growth = new RecentGrowth();
 
     /** Peers whose last roots differed, and have not been looked into. */
     private final Map<NodeId, Peer> unexplained = new LinkedHashMap<>();
@@ -79,7 +82,7 @@ public final class RootExchange implements Reconciliation.Listener {
         this.cycles = cycles;
         this.ranking = ranking;
         this.random = random;
-        this.announcer = new RootAnnouncer(timing, random);
+        this.announcer = new RootAnnouncer(timing, random, growth);
     }
 
     private static final class Peer {
@@ -97,6 +100,12 @@ public final class RootExchange implements Reconciliation.Listener {
         long pauseMillis;
         boolean reconciling;
         boolean agreed;
+        boolean agreedOnThisLink;
+
+        /** Is the size that came with its last roots, or 0 if its trees have not grown lately. */
+        long size;
+
+        long sizeOfNextRoots;
 
         /** Reconciliations in a row that found nothing to take. */
         int vain;
@@ -184,6 +193,13 @@ public final class RootExchange implements Reconciliation.Listener {
 
     public void frame(NodeId from, int message, byte[] payload, long nowMillis, Effects<StateEffect> out) {
         Peer peer = peers.get(from);
+        if (peer != null && message == SizeFrame.MESSAGE) {
+            switch (SizeFrame.decode(payload)) {
+                case Decoded.Ok<SizeFrame>(SizeFrame size) -> peer.sizeOfNextRoots = size.records();
+                case Decoded.Refused<SizeFrame>(String code, _) -> out.add(new Refused(code));
+            }
+            return;
+        }
         if (peer == null || message != RootsFrame.MESSAGE) {
             out.add(new Refused(peer == null ? "not-linked" : "unknown-message"));
             return;
@@ -207,6 +223,8 @@ public final class RootExchange implements Reconciliation.Listener {
             peer.changedAtMillis = nowMillis;
         }
         peer.roots = roots;
+        peer.size = peer.sizeOfNextRoots;
+        peer.sizeOfNextRoots = 0;
         peer.heardAtMillis = nowMillis;
         RootsFrame ours = ours();
         if (announcer.hasManyPeers()) {
@@ -240,6 +258,7 @@ public final class RootExchange implements Reconciliation.Listener {
         }
         peer.differs = !agrees;
         peer.agreed = agrees;
+        peer.agreedOnThisLink |= agrees;
     }
 
     public void tick(long nowMillis, Effects<StateEffect> out) {
@@ -250,6 +269,7 @@ public final class RootExchange implements Reconciliation.Listener {
         seenCycle = cycles.current();
         RootsFrame ours = ours();
         recent.update(ours);
+        growth.update((long) parts.catalogue().tree(Tree.MANIFESTS).size() + parts.catalogue().tree(Tree.RECEIPTS).size(), nowMillis);
         Map<NodeId, Peer> compared = announcer.hasManyPeers() ? unexplained : peers;
         compared.values().forEach(peer -> settle(peer, ours, nowMillis));
         unexplained.values().removeIf(peer -> !mayHaveMore(peer));
@@ -314,17 +334,23 @@ public final class RootExchange implements Reconciliation.Listener {
         }
         long atMillis = peer.differsSinceMillis + parts.timing().reconcileDelayMillis();
         long afterGossipMillis = gossip.notBeforeMillis(parts.timing().reconcileDelayMillis());
+        // A reconciliation's circuit makes relays dial, so a mesh that is merely slow must not begin one.
+        boolean patient = announcer.hasManyPeers() && peer.agreedOnThisLink && peer.size - growth.size() <= GossipLead.FAR_AHEAD;
         if (announcer.hasManyPeers()) {
             atMillis = Math.max(atMillis + parts.timing().rootsChangedMillis(), pace.notBeforeMillis());
-            afterGossipMillis = Math.max(afterGossipMillis, gossip.notBeforeAmongManyMillis());
+            afterGossipMillis = Math.max(afterGossipMillis, gossip.notBeforeAmongManyMillis(patient));
         } else if (Objects.requireNonNull(peer.roots).cycle() != cycles.current()) {
             return Long.MAX_VALUE;
+        }
+        if (patient) {
+            boolean catchingUp = peer.size > 0 && peer.size < growth.size();
+            atMillis = Math.max(atMillis, peer.differsSinceMillis + (catchingUp ? GossipLead.PATIENT_PAUSE_MILLIS : GossipLead.PATIENT_GAP_MILLIS));
         }
         // Gossip is far behind a peer whose roots still differ long after their last change. Many peers announce
         // rarely, so only a repeated announcement shows that there.
         long stillAtMillis = peer.changedAtMillis + GossipLead.FIRST_PAUSE_MILLIS;
         boolean asked = peer.askedAbout != null && peer.askedAbout.sharesWith(Objects.requireNonNull(peer.roots));
-        if (!asked && (!announcer.hasManyPeers() || peer.heardAtMillis >= stillAtMillis)) {
+        if (!patient && !asked && (!announcer.hasManyPeers() || peer.heardAtMillis >= stillAtMillis)) {
             afterGossipMillis = Math.min(afterGossipMillis, stillAtMillis);
         }
         atMillis = Math.max(atMillis, afterGossipMillis);

@@ -42,13 +42,14 @@ class ManyPeersTest {
     }
 
     @Test
-    void whatGossipBringsCostsFourFramesANodeAndNoCircuit() {
+    void whatGossipBringsCostsFourAnnouncementsANodeAndNoCircuit() {
         int publications = 9;
         for (int i = 0; i < publications; i++) {
             left.get(i).publish("capsule " + i, new byte[] {1});
             mesh.run(2 * MINUTE);
         }
-        assertThat(count(left, StateEffect.SendFrame.class) / left.size())
+        // Each announcement is a SIZE and a ROOTS frame.
+        assertThat(count(left, StateEffect.SendFrame.class) / 2 / left.size())
                 .isBetween(2L * publications, 4L * publications);
         assertThat(count(left, StateEffect.SendRequest.class)).isZero();
         assertThat(left.getFirst().roots().peers()).hasSize(8).allMatch(RootsInfo.PeerRoots::agrees);
@@ -86,27 +87,57 @@ class ManyPeersTest {
     @ParameterizedTest(name = "within {0} ms")
     @ValueSource(ints = {6_000, 10_000, 20_000})
     void aStreamThatGossipCarriesSlowlyCausesFewReconciliations(int delayMillis) {
-        assertThat(reconciliationsDuringStream(80, delayMillis)).isLessThanOrEqualTo(5L * left.size());
+        assertThat(reconciliationsDuringStream(80, delayMillis)).isLessThanOrEqualTo(2L * left.size());
         mesh.run(MINUTE);
         assertThat(left).allMatch(node -> node.roots().receipts() == 80);
     }
 
     @Test
-    void theFirstHalfMinuteOfAStreamCausesNoReconciliation() {
-        assertThat(reconciliationsDuringStream(12, 10_000)).isZero();
+    void aStreamThatASlowMeshDeliversWithinTwoMinutesCausesNoReconciliation() {
+        assertThat(reconciliationsDuringStream(45, 10_000)).isZero();
+    }
+
+    @Test
+    void aNodeThatIsStillReceivingDoesNotAskPeersThatHaveFinished() {
+        assertThat(secondsUntilASlowNodeHas(30)).isGreaterThanOrEqualTo(58);
+        assertThat(count(left, StateEffect.SendRequest.class)).isZero();
+    }
+
+    @Test
+    void aNodeThatGossipHasLeftFarBehindReconcilesSoon() {
+        assertThat(secondsUntilASlowNodeHas(1_000)).isLessThanOrEqualTo(45);
+    }
+
+    /** All other nodes get the receipts at once, while gossip brings the slow node one every two seconds. */
+    private int secondsUntilASlowNodeHas(int receipts) {
+        mesh.gossip = false;
+        Node slow = left.getFirst();
+        for (int i = 0; i < receipts; i++) {
+            StateInput gossiped = gossipedReceipt(i);
+            left.subList(1, left.size()).forEach(node -> node.step(gossiped));
+            mesh.time.afterMillis(2_000L * i, () -> slow.step(gossiped));
+        }
+        int seconds = 0;
+        for (; slow.roots().receipts() < receipts && seconds < 300; seconds++) {
+            mesh.run(1_000);
+        }
+        return seconds;
+    }
+
+    private StateInput gossipedReceipt(int number) {
+        long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now());
+        byte[] receipt = FakeReceipts.published(
+                        left.getFirst().id(), Hashes.sha256(new byte[number]), cycle, cycle + 100)
+                .encoded();
+        return new StateInput.Gossiped(GossipKind.RECEIPT, receipt, Optional.empty(), true);
     }
 
     /** Gossip delivers a new receipt every 2.4 s, to each node after a random part of the delay. */
     private long reconciliationsDuringStream(int receipts, int delayMillis) {
         mesh.gossip = false;
-        long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now());
         for (int i = 0; i < receipts; i++) {
-            byte[] receipt = FakeReceipts.published(
-                            left.getFirst().id(), Hashes.sha256(new byte[i]), cycle, cycle + 100)
-                    .encoded();
-            left.forEach(node -> mesh.time.afterMillis(
-                    mesh.random.nextInt(delayMillis),
-                    () -> node.step(new StateInput.Gossiped(GossipKind.RECEIPT, receipt, Optional.empty(), true))));
+            StateInput gossiped = gossipedReceipt(i);
+            left.forEach(node -> mesh.time.afterMillis(mesh.random.nextInt(delayMillis), () -> node.step(gossiped)));
             mesh.run(2_400);
         }
 
