@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +46,7 @@ import org.nonos.mesh.local.state.PublishHeader;
 import org.nonos.mesh.local.state.PublishPart;
 import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.local.state.ReceiptBytes;
+import org.nonos.mesh.local.state.ReceiptsResponse;
 import org.nonos.mesh.local.state.RunningCapsule;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.state.TransferView;
@@ -310,6 +312,29 @@ public class StateServiceTest {
         await(() -> first.runtime.isUp());
         assertThat(first.state().receipts(PageRequest.getDefaultInstance()).getReceiptsCount())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void theReceiptsAboutOneCapsuleAreListedPageByPage() throws Exception {
+        ByteString id = publish(first, "one", "", new byte[] {1}).getCapsule().getCapsuleId();
+        publish(first, "other", "", new byte[] {2});
+        first.runtime.ringsChanged();
+        first.state()
+                .makeReceipt(MakeReceiptRequest.newBuilder()
+                        .setCapsuleId(id)
+                        .setKind("executed")
+                        .build());
+        PageRequest.Builder page = PageRequest.newBuilder().setCapsuleId(id).setLimit(1);
+
+        ReceiptsResponse one = first.state().receipts(page.build());
+        ReceiptsResponse rest = first.state()
+                .receipts(page.setLimit(9).setCursor(one.getNextCursor()).build());
+
+        assertThat(Stream.concat(one.getReceiptsList().stream(), rest.getReceiptsList().stream()))
+                .allMatch(receipt -> receipt.getCapsuleId().equals(id))
+                .extracting(receipt -> receipt.getKind())
+                .containsExactlyInAnyOrder("published", "executed");
+        assertThat(one.getReceiptsCount()).isEqualTo(1);
     }
 
     @Test

@@ -283,7 +283,10 @@ public sealed interface StateInput {
     /** Refused if the capsule is denied. */
     record AskAllowed(Bytes32 capsuleId, Ask<Reply<Bytes32>> ask) implements Asked {}
 
-    record AskReceipts(Optional<Bytes32> after, int limit, Ask<RecordPage<ReceiptFacts>> ask) implements Asked {}
+    /** @param capsuleId limits the list to the receipts about that capsule */
+    record AskReceipts(
+            Optional<Bytes32> capsuleId, Optional<Bytes32> after, int limit, Ask<RecordPage<ReceiptFacts>> ask)
+            implements Asked {}
 
     /** Those that the capsule's manifest requires. */
     record AskRequiredReceipts(Bytes32 capsuleId, Ask<List<ReceiptFacts>> ask) implements Asked {}

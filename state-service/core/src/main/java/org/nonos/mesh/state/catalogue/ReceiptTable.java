@@ -97,11 +97,14 @@ public final class ReceiptTable {
 
     /** Returns the capsule's pinned receipts, and then so many of its pending ones. */
     private Stream<ReceiptFacts> of(Bytes32 capsuleId, int maxPendingRead) {
+        return keysOf(capsuleId, maxPendingRead).flatMap(key -> stored.get(key.id()).stream());
+    }
+
+    private Stream<RecordKey> keysOf(Bytes32 capsuleId, int maxPendingRead) {
         Stream<RecordKey> waiting = pending.size() == 0 || pending.sizeOf(capsuleId) == 0
                 ? Stream.empty()
                 : pending.of(capsuleId).limit(maxPendingRead);
-        return Stream.concat(pinned.of(capsuleId).stream().map(Pin::key), waiting)
-                .flatMap(key -> stored.get(key.id()).stream());
+        return Stream.concat(pinned.of(capsuleId).stream().map(Pin::key), waiting);
     }
 
     /** A manifest is known no more: its receipts stay only until they expire, as all others do. */
@@ -342,6 +345,18 @@ public final class ReceiptTable {
     /** Those that have not expired. */
     public PrefixTree tree() {
         return tree;
+    }
+
+    /** Returns a page of one capsule's receipts, in the order of their ids. */
+    public List<ReceiptFacts> about(Bytes32 capsuleId, Optional<Bytes32> after, int limit) {
+        return keysOf(capsuleId, Integer.MAX_VALUE)
+                .map(RecordKey::id)
+                .filter(id -> after.map(last -> id.compareTo(last) > 0).orElse(true))
+                .sorted()
+                .distinct()
+                .flatMap(id -> stored.get(id).stream())
+                .limit(limit)
+                .toList();
     }
 
     public List<ReceiptFacts> after(Optional<Bytes32> after, int limit) {

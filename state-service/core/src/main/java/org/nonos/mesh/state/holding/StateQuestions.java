@@ -65,9 +65,13 @@ public final class StateQuestions {
                         RecordPage.of(manifests, limit, catalogue.manifests().size(), Manifest::capsuleId));
             }
             case StateInput.AskCapsule(Bytes32 id, var ask) -> new Answer<>(ask, capsule(id));
-            case StateInput.AskReceipts(var after, int limit, var ask) -> {
-                List<ReceiptFacts> receipts = Stream.concat(
-                                catalogue.receipts().after(after, limit).stream(), outbox.after(after))
+            case StateInput.AskReceipts(var capsuleId, var after, int limit, var ask) -> {
+                List<ReceiptFacts> stored = capsuleId
+                        .map(id -> catalogue.receipts().about(id, after, limit))
+                        .orElseGet(() -> catalogue.receipts().after(after, limit));
+                List<ReceiptFacts> receipts = Stream.concat(stored.stream(), outbox.after(after))
+                        .filter(receipt ->
+                                capsuleId.map(receipt.capsuleId()::equals).orElse(true))
                         .sorted(Comparator.comparing(ReceiptFacts::id))
                         .limit(limit)
                         .toList();

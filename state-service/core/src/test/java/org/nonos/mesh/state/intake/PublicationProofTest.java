@@ -223,7 +223,8 @@ class PublicationProofTest {
     }
 
     private static List<ReceiptFacts> receipts(Node node) {
-        return node.ask((Ask<RecordPage<ReceiptFacts>> ask) -> new StateInput.AskReceipts(Optional.empty(), 100, ask))
+        return node.ask((Ask<RecordPage<ReceiptFacts>> ask) ->
+                        new StateInput.AskReceipts(Optional.empty(), Optional.empty(), 100, ask))
                 .items();
     }
 

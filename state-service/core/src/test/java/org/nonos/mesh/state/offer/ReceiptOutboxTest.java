@@ -148,7 +148,8 @@ class ReceiptOutboxTest {
     }
 
     private List<ReceiptFacts> listed() {
-        return prover.<RecordPage<ReceiptFacts>>ask(ask -> new StateInput.AskReceipts(Optional.empty(), 10, ask))
+        return prover.<RecordPage<ReceiptFacts>>ask(
+                        ask -> new StateInput.AskReceipts(Optional.empty(), Optional.empty(), 10, ask))
                 .items();
     }
 

@@ -435,10 +435,13 @@ public final class StateRpc extends StateGrpc.StateImplBase {
 
     @Override
     public void receipts(PageRequest request, StreamObserver<ReceiptsResponse> answer) {
-        reply(
-                answer,
-                () -> StateViews.receipts(
-                        core().ask(ask -> new StateInput.AskReceipts(cursor(request), limit(request), ask))));
+        reply(answer, () -> {
+            Optional<Bytes32> capsuleId = Optional.of(request.getCapsuleId())
+                    .filter(it -> !it.isEmpty())
+                    .map(StateRpc::id);
+            return StateViews.receipts(
+                    core().ask(ask -> new StateInput.AskReceipts(capsuleId, cursor(request), limit(request), ask)));
+        });
     }
 
     @Override

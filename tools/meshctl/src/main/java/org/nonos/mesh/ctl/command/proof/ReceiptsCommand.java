@@ -1,16 +1,20 @@
 package org.nonos.mesh.ctl.command.proof;
 
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.PagedList;
 import org.nonos.mesh.admin.receipt.ReceiptApi;
 import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.command.capsule.CapsuleIds;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.NodeNames;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Lists the proof receipts that this node holds, all of them verified. */
 @Command(
@@ -22,12 +26,19 @@ public final class ReceiptsCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
 
+    @Option(names = "--capsule", paramLabel = "ID", description = "List only the receipts about this capsule.")
+    @Nullable
+    String capsule;
+
     @Override
     public Integer call() {
+        PagedList<ReceiptJson> list = capsule == null
+                ? ReceiptApi.list()
+                : ReceiptApi.list().where("capsule", CapsuleIds.resolve(node, capsule));
         try (NodeClient client = node.connect()) {
             Table receipts = new Table("RECEIPT", "KIND", "CAPSULE", "PROVER", "CYCLE", "EXPIRES");
             NodeNames names = new NodeNames(client);
-            node.showAll(System.out, client, ReceiptApi.list(), receipts, it -> row(it, names));
+            node.showAll(System.out, client, list, receipts, it -> row(it, names));
         }
         return ExitCode.OK;
     }
