@@ -48,6 +48,7 @@ const REASONS = {
   drained: 'its last transfer ended',
   lifetime: 'it reached its maximum age',
   distrusted: 'one of its relays is distrusted',
+  'uncertified-onion-key': 'the post-quantum key of one of its hops has not signed the key that was used',
   room: 'another circuit needed its place',
 };
 

@@ -1,10 +1,13 @@
 package org.nonos.mesh.routing;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.path.Path;
 
 /** A circuit under construction. Belongs to {@link CircuitBuilder}, which alone changes it. */
@@ -22,6 +25,8 @@ final class CircuitBuild {
 
     int hopsDone;
     private int hopsProven;
+    /** Holds the digest of the onion key under which each hop has answered. */
+    final List<Bytes32> onionKeys = new ArrayList<>();
     /** When the last request went out. */
     long askedAtMillis;
 
@@ -30,7 +35,7 @@ final class CircuitBuild {
     AskedHop asked;
 
     /** @param proven whether it was asked with an anchor of its own */
-    record AskedHop(CircuitHandshake.Pending handshake, boolean proven) {}
+    record AskedHop(CircuitHandshake.Pending handshake, boolean proven, Bytes32 onionKey) {}
 
     CircuitBuild(long handle, Path path, CircuitFare fare, Optional<CircuitRequest> request, long steadyMillis) {
         this.fare = fare;
@@ -45,6 +50,7 @@ final class CircuitBuild {
         CircuitBuild longer = new CircuitBuild(handle, whole, paying, Optional.of(asker), steadyMillis);
         longer.hopsDone = hopsDone;
         longer.hopsProven = hopsProven;
+        longer.onionKeys.addAll(onionKeys);
         return longer;
     }
 
@@ -65,7 +71,8 @@ final class CircuitBuild {
         return path.hops().get(Math.clamp(number, 0, path.hops().size() - 1));
     }
 
-    void answered(boolean proven) {
+    void answered(Bytes32 onionKey, boolean proven) {
+        onionKeys.add(onionKey);
         hopsDone++;
         hopsProven += proven ? 1 : 0;
         asked = null;
@@ -76,16 +83,18 @@ final class CircuitBuild {
     }
 
     OriginCircuit finished(long steadyMillis) {
-        return new OriginCircuit(handle, path, fare, hopsProven == hopsDone, startedAtMillis, steadyMillis);
+        return new OriginCircuit(
+                handle, path, List.copyOf(onionKeys), fare, hopsProven == hopsDone, startedAtMillis, steadyMillis);
     }
 
     /** @param aheadMillis what the time of day is more than the clock that only goes forward */
-    CircuitDescription describe(long aheadMillis) {
+    CircuitDescription describe(List<Boolean> postQuantum, long aheadMillis) {
         return new CircuitDescription(
                 handle,
                 CircuitDescription.State.BUILDING,
                 false,
                 path,
+                postQuantum,
                 false,
                 startedAtMillis + aheadMillis,
                 0,

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
+import org.nonos.mesh.onion.handshake.CertifiedKeys;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.Envelope;
 import org.nonos.mesh.protocol.core.Clocks;
@@ -17,6 +18,7 @@ import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.Vanguards;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
+import org.nonos.mesh.routing.topology.RelayPins;
 
 /**
  * Builds circuits: one handshake with each hop, through those before it. What ends a circuit is told to trust, to the
@@ -24,7 +26,11 @@ import org.nonos.mesh.routing.topology.Relay;
  */
 final class CircuitBuilder {
 
+    /** A hop is pinned, and its ML-DSA key has not signed the onion key that this node has or was given. */
+    static final String UNCERTIFIED = "uncertified-onion-key";
+
     private final Nodes nodes;
+    private final RelayPins pins;
     private final RelayEvidence evidence;
     private final Vanguards vanguards;
     private final CircuitHandshake handshake;
@@ -38,6 +44,7 @@ final class CircuitBuilder {
     /** @param keyBytes key material of a hop */
     CircuitBuilder(
             Nodes nodes,
+            RelayPins pins,
             RelayEvidence evidence,
             Vanguards vanguards,
             CircuitHandshake handshake,
@@ -46,6 +53,7 @@ final class CircuitBuilder {
             BuildPace pace,
             long firstHandle) {
         this.nodes = nodes;
+        this.pins = pins;
         this.evidence = evidence;
         this.vanguards = vanguards;
         this.handshake = handshake;
@@ -74,16 +82,41 @@ final class CircuitBuilder {
     }
 
     private Optional<BuildOutcome> askNext(CircuitBuild circuit, Clocks clocks, Effects<RoutingEffect> out) {
+        if (isRefuted(circuit, clocks)) {
+            return failed(circuit, BuildFailure.own(UNCERTIFIED), true, clocks, out);
+        }
         Optional<Relay> relay = nodes.hop(circuit.nextHop());
         if (relay.isEmpty()) {
             return failed(circuit, BuildFailure.own("hop-forgotten"), circuit.hopsDone > 0, clocks, out);
         }
-        if (circuit.hopsDone > 0 && !relay.get().hasOnionKey()) {
+        Optional<byte[]> key =
+                relay.get().onionKey().filter(it -> pins.allows(circuit.nextHop(), it, clocks.wallMillis()));
+        if (circuit.hopsDone > 0 && key.isEmpty()) {
             circuit.askedAtMillis = clocks.steadyMillis();
             out.add(new RoutingEffect.DialOrigin(circuit.handle, circuit.nextHop()));
             return Optional.empty();
         }
-        return shakeHands(circuit, relay.get(), relay.get().onionKey().orElse(new byte[0]), clocks, out);
+        if (key.isEmpty() && relay.get().hasOnionKey()) {
+            return failed(circuit, BuildFailure.own(UNCERTIFIED), false, clocks, out);
+        }
+        return shakeHands(circuit, relay.get(), key.orElse(new byte[0]), clocks, out);
+    }
+
+    /** A hop may have been pinned since its handshake, which for a stem was minutes ago. */
+    private boolean isRefuted(CircuitBuild circuit, Clocks clocks) {
+        return pins.refutes(circuit.path.hops(), circuit.onionKeys, clocks.wallMillis());
+    }
+
+    /** Returns a hop at which a build is bound to fail until a new certificate or record arrives. */
+    Optional<NodeId> uncertifiedHop(Path path, long nowMillis) {
+        NodeId first = path.hops().getFirst();
+        return nodes.hop(first)
+                .flatMap(Relay::onionKey)
+                .filter(key -> !pins.allows(first, key, nowMillis))
+                .map(_ -> first)
+                .or(() -> path.hops().stream()
+                        .filter(hop -> pins.hasLapsed(hop, nowMillis))
+                        .findFirst());
     }
 
     Optional<BuildOutcome> dialled(RoutingInput.OriginDialled dialled, Clocks clocks, Effects<RoutingEffect> out) {
@@ -93,6 +126,9 @@ final class CircuitBuilder {
         }
         Optional<Relay> next = nodes.hop(circuit.nextHop());
         Optional<byte[]> key = next.flatMap(hop -> PeerRecords.onionKey(hop, dialled.record(), clocks.wallMillis()));
+        if (key.isPresent() && !pins.allows(circuit.nextHop(), key.get(), clocks.wallMillis())) {
+            return failed(circuit, BuildFailure.ofHop(UNCERTIFIED), true, clocks, out);
+        }
         return key.isPresent()
                 ? shakeHands(circuit, next.orElseThrow(), key.get(), clocks, out)
                 : failed(circuit, BuildFailure.ofHop("dialled-record"), true, clocks, out);
@@ -104,7 +140,7 @@ final class CircuitBuilder {
         VerificationString verification = anchors.of(relay, clocks.wallMillis());
         return switch (handshake.begin(circuit.nextHop(), onionKey, new byte[0], verification.bytes())) {
             case Decoded.Ok<CircuitHandshake.Pending>(CircuitHandshake.Pending pending) -> {
-                circuit.asked = new AskedHop(pending, verification.proven());
+                circuit.asked = new AskedHop(pending, verification.proven(), CertifiedKeys.digestOf(onionKey));
                 circuit.askedAtMillis = clocks.steadyMillis();
                 out.add(request(circuit, new Envelope(Envelope.HYBRID, pending.request()).encode()));
                 yield Optional.empty();
@@ -133,11 +169,13 @@ final class CircuitBuilder {
                 pace.hopAnswered(clocks.steadyMillis() - circuit.askedAtMillis, clocks.steadyMillis());
                 evidence.answered(circuit.nextHop());
                 out.add(new RoutingEffect.InstallHop(handle, finished.keyMaterial()));
-                circuit.answered(asked.proven()
-                        || anchors.isProvenBy(
-                                finished.message(),
-                                nodes.hop(circuit.nextHop()).flatMap(Relay::anchor),
-                                clocks.wallMillis()));
+                circuit.answered(
+                        asked.onionKey(),
+                        asked.proven()
+                                || anchors.isProvenBy(
+                                        finished.message(),
+                                        nodes.hop(circuit.nextHop()).flatMap(Relay::anchor),
+                                        clocks.wallMillis()));
                 yield circuit.isComplete() ? built(circuit, clocks, out) : askNext(circuit, clocks, out);
             }
             case Decoded.Refused<CircuitHandshake.Finished>(String code, String ignored) ->
@@ -146,6 +184,9 @@ final class CircuitBuilder {
     }
 
     private Optional<BuildOutcome> built(CircuitBuild circuit, Clocks clocks, Effects<RoutingEffect> out) {
+        if (isRefuted(circuit, clocks)) {
+            return failed(circuit, BuildFailure.own(UNCERTIFIED), true, clocks, out);
+        }
         byHandle.remove(circuit.handle);
         history.add(true);
         pace.built();

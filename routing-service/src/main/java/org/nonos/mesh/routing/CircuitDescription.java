@@ -1,10 +1,12 @@
 package org.nonos.mesh.routing;
 
+import java.util.List;
 import org.nonos.mesh.routing.path.Path;
 
 /**
  * A circuit that starts here, for the operator.
  *
+ * @param postQuantum says for each hop whether it has answered under an onion key that its pinned ML-DSA key has signed
  * @param proven whether every hop was bound to a fresh cycle anchor of its own when it was built
  */
 public record CircuitDescription(
@@ -12,6 +14,7 @@ public record CircuitDescription(
         State state,
         boolean leased,
         Path path,
+        List<Boolean> postQuantum,
         boolean proven,
         long createdAtMillis,
         long buildMillis,

@@ -18,6 +18,7 @@ import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathRequest;
 import org.nonos.mesh.routing.path.PathSelection;
 import org.nonos.mesh.routing.path.Traffic;
+import org.nonos.mesh.routing.topology.RelayPins;
 
 /** The circuits that stand: lent to one user at a time, kept for the next, drained and destroyed when old. */
 final class CircuitPool {
@@ -29,6 +30,7 @@ final class CircuitPool {
     private static final long REPLACE_GRACE_MILLIS = 5_000;
 
     private final RoutingLimits limits;
+    private final RelayPins pins;
     private final FullPaths fullPaths;
     private final PathSelection paths;
     private final SpareDemand spares;
@@ -38,6 +40,7 @@ final class CircuitPool {
 
     CircuitPool(
             RoutingLimits limits,
+            RelayPins pins,
             PathSelection paths,
             FullPaths fullPaths,
             SpareDemand spares,
@@ -45,6 +48,7 @@ final class CircuitPool {
             BuildPace pace) {
         this.pace = pace;
         this.limits = limits;
+        this.pins = pins;
         this.paths = paths;
         this.fullPaths = fullPaths;
         this.spares = spares;
@@ -65,6 +69,14 @@ final class CircuitPool {
                 .filter(circuit -> paths.isOutdone(circuit.path, clocks.wallMillis()))
                 .toList()
                 .forEach(circuit -> destroy(circuit, "outdone", out));
+    }
+
+    /** Destroys the circuits that have a hop whose first certificate, which came after the handshake, names other onion keys. */
+    void dropRefuted(Clocks clocks, Effects<RoutingEffect> out) {
+        circuits()
+                .filter(circuit -> pins.refutes(circuit.path.hops(), circuit.onionKeys, clocks.wallMillis()))
+                .toList()
+                .forEach(circuit -> destroy(circuit, CircuitBuilder.UNCERTIFIED, out));
     }
 
     void clear() {

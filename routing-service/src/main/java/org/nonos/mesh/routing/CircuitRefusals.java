@@ -79,6 +79,13 @@ final class CircuitRefusals {
             return Decoded.refused(
                     "no-path", "no path to " + name + ": no known chain of relays leads there from a connected peer");
         }
+        if (last.equals(CircuitBuilder.UNCERTIFIED)) {
+            return Decoded.refused(
+                    "no-path",
+                    "no path to " + name
+                            + ": that node or a relay has no onion key that its pinned post-quantum key has signed;"
+                            + " if it has gone back to release 0.6.0, run mesh peers unpin with its address");
+        }
         String why = last.isEmpty() ? "" : "; the last failed with " + last;
         return Decoded.refused("build-failed", "no circuit to " + name + " was ready in time" + why);
     }

@@ -162,6 +162,14 @@ final class CircuitRequests {
             }
             return;
         }
+        Optional<NodeId> uncertified = builder.uncertifiedHop(path.get(), clocks.wallMillis());
+        if (uncertified.isPresent()) {
+            // After a long absence the certificates arrive within seconds, so this costs no attempt.
+            request.failed(CircuitBuilder.UNCERTIFIED);
+            uncertified.filter(hop -> !hop.equals(request.path.destination())).ifPresent(request.failedAt::add);
+            pause(request, clocks);
+            return;
+        }
         boolean hasTimeToSpare = clocks.steadyMillis() < request.deadlineMillis - limits.hopMillis();
         if ((patient && paths.isWorthWaiting(path.get(), clocks))
                 || (hasTimeToSpare && paths.awaitsDestinationsList(path.get(), clocks))) {

@@ -1,8 +1,10 @@
 package org.nonos.mesh.routing;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.Traffic;
 
@@ -11,6 +13,9 @@ final class OriginCircuit {
 
     final long handle;
     final Path path;
+    /** Holds the digest of the onion key under which each hop has answered. */
+    final List<Bytes32> onionKeys;
+
     final CircuitFare fare;
     /** Every hop answered to a fresh anchor of its own. */
     final boolean proven;
@@ -43,10 +48,18 @@ final class OriginCircuit {
     Traffic traffic;
 
     /** @param createdAtMillis when its first hop was asked; as all times here of the clock that only goes forward */
-    OriginCircuit(long handle, Path path, CircuitFare fare, boolean proven, long createdAtMillis, long readyAtMillis) {
+    OriginCircuit(
+            long handle,
+            Path path,
+            List<Bytes32> onionKeys,
+            CircuitFare fare,
+            boolean proven,
+            long createdAtMillis,
+            long readyAtMillis) {
         this.fare = fare;
         this.handle = handle;
         this.path = path;
+        this.onionKeys = onionKeys;
         this.proven = proven;
         this.createdAtMillis = createdAtMillis;
         this.readyAtMillis = readyAtMillis;
@@ -77,7 +90,7 @@ final class OriginCircuit {
     }
 
     /** @param aheadMillis what the time of day is more than the clock that only goes forward */
-    CircuitDescription describe(long aheadMillis) {
+    CircuitDescription describe(List<Boolean> postQuantum, long aheadMillis) {
         return new CircuitDescription(
                 handle,
                 state instanceof CircuitState.Draining
@@ -85,6 +98,7 @@ final class OriginCircuit {
                         : CircuitDescription.State.READY,
                 !isIdle(),
                 path,
+                postQuantum,
                 proven,
                 createdAtMillis + aheadMillis,
                 readyAtMillis - createdAtMillis,

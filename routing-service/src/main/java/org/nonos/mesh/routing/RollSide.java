@@ -3,6 +3,7 @@ package org.nonos.mesh.routing;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -43,9 +44,11 @@ final class RollSide {
     private final Recommendations recommendations;
     private final DialBack dialBack;
     private final Witnesses witnesses;
+    private final BiConsumer<NodeId, Clocks> heardOf;
     private boolean checking;
     private long guardsWaitUntilMillis = Long.MAX_VALUE;
 
+    /** @param heardOf is told the node of each entry that is added */
     RollSide(
             NodeId self,
             Roll roll,
@@ -53,7 +56,9 @@ final class RollSide {
             PeerRecords records,
             LinkStateExchange linkStates,
             RelayDialler dialler,
+            BiConsumer<NodeId, Clocks> heardOf,
             RandomGenerator random) {
+        this.heardOf = heardOf;
         this.witnesses = new Witnesses(roll, nodes, dialler, random);
         this.records = records;
         this.linkStates = linkStates;
@@ -106,6 +111,7 @@ final class RollSide {
 
     private void announce(RollLine proven, Clocks clocks) {
         witnesses.proven(proven, clocks.steadyMillis());
+        heardOf.accept(proven.node(), clocks);
         // What a newcomer proves first, its peers have proven long ago.
         if (nodes.hasChecked() || proven.node().equals(self)) {
             recommendations.add(proven);
@@ -158,7 +164,7 @@ final class RollSide {
     void signed(Optional<RollEntry> entry, Clocks clocks, Effects<RoutingEffect> out) {
         long nowMillis = clocks.wallMillis();
         entry.filter(own -> refusal(own, nowMillis).isEmpty()).ifPresent(own -> {
-            add(own, nowMillis);
+            add(own, clocks);
             if (own instanceof RollLine line) {
                 announce(line, clocks);
             }
@@ -186,25 +192,25 @@ final class RollSide {
 
     // Those of others
 
-    void gossiped(byte[] encoded, long nowMillis, Effects<RoutingEffect> out) {
+    void gossiped(byte[] encoded, Clocks clocks, Effects<RoutingEffect> out) {
         // A linked peer's own line counts as its recommendation.
         RollLine.read(encoded)
                 .asOptional()
                 .flatMap(line -> nodes.find(line.node()))
                 .filter(Relay::linked)
-                .ifPresent(peer -> recommendations.toldBy(peer, List.of(encoded), nowMillis));
-        if (take(encoded, nowMillis) instanceof Decoded.Refused<RollEntry>(String code, String _)) {
+                .ifPresent(peer -> recommendations.toldBy(peer, List.of(encoded), clocks.wallMillis()));
+        if (take(encoded, clocks) instanceof Decoded.Refused<RollEntry>(String code, String _)) {
             out.add(new RoutingEffect.Refused(code));
         }
     }
 
     /** Signatures are looked at last, and only those of lines that are news. */
-    private Decoded<RollEntry> take(byte[] encoded, long nowMillis) {
+    private Decoded<RollEntry> take(byte[] encoded, Clocks clocks) {
         Decoded<RollEntry> taken = RollEntry.read(encoded)
-                .then(entry -> refusal(entry, nowMillis)
+                .then(entry -> refusal(entry, clocks.wallMillis())
                         .<Decoded<RollEntry>>map(code -> Decoded.refused(code, "no news"))
                         .orElseGet(() -> RollEntry.decode(encoded)));
-        taken.asOptional().ifPresent(entry -> add(entry, nowMillis));
+        taken.asOptional().ifPresent(entry -> add(entry, clocks));
         return taken;
     }
 
@@ -212,10 +218,10 @@ final class RollSide {
      * Takes an entry of a peer's roll; true if it is news that gossip should have brought by now. Were younger ones to count,
      * each new line would make all nodes read whole rolls.
      */
-    private boolean wasMissed(byte[] encoded, long nowMillis) {
+    private boolean wasMissed(byte[] encoded, Clocks clocks) {
         return !holds(encoded)
-                && take(encoded, nowMillis) instanceof Decoded.Ok<RollEntry>(RollEntry entry)
-                && entry.issuedMillis() < nowMillis - GOSSIP_MILLIS;
+                && take(encoded, clocks) instanceof Decoded.Ok<RollEntry>(RollEntry entry)
+                && entry.issuedMillis() < clocks.wallMillis() - GOSSIP_MILLIS;
     }
 
     /** Nearly all that a peer's roll brings is known to the byte. Both kinds name their node after the first byte. */
@@ -236,14 +242,15 @@ final class RollSide {
         };
     }
 
-    private void add(RollEntry entry, long nowMillis) {
+    private void add(RollEntry entry, Clocks clocks) {
         switch (entry) {
             case RollLine line -> {
                 roll.add(line);
-                checker.listed(line, nowMillis);
+                checker.listed(line, clocks.wallMillis());
             }
             case DoorList list -> nodes.doors().add(list);
         }
+        heardOf.accept(entry.node(), clocks);
     }
 
     void frame(RoutingInput.FrameIn frame, Clocks clocks, Effects<RoutingEffect> out) {
@@ -258,7 +265,7 @@ final class RollSide {
             case Decoded.Ok<RollMessage>(RollMessage.SliceDigests digests) ->
                 responder.heard(frame.peer(), digests, clocks.steadyMillis());
             case Decoded.Ok<RollMessage>(RollMessage.Slices slices) ->
-                reader.heard(frame.peer(), slices, entry -> wasMissed(entry, clocks.wallMillis()), clocks, out);
+                reader.heard(frame.peer(), slices, entry -> wasMissed(entry, clocks), clocks, out);
             case Decoded.Ok<RollMessage>(RollMessage.Digest digest) -> reader.heard(frame.peer(), digest);
             case Decoded.Ok<RollMessage>(RollMessage.AskRecord()) ->
                 records.asked(frame.peer(), clocks.steadyMillis(), out);

@@ -12,6 +12,7 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Question;
+import org.nonos.mesh.protocol.core.Rows;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.fee.FareOrder;
@@ -41,6 +42,8 @@ import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Presence;
 import org.nonos.mesh.routing.topology.ProvenAddresses;
+import org.nonos.mesh.routing.topology.Relay;
+import org.nonos.mesh.routing.topology.RelayPins;
 import org.nonos.mesh.routing.topology.Roll;
 import org.nonos.mesh.routing.topology.Seniority;
 import org.nonos.mesh.routing.topology.TopologyTable;
@@ -60,7 +63,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             Roll.TABLE,
             ProvenAddresses.TABLE,
             DoorTable.TABLE,
-            FullPaths.TABLE);
+            FullPaths.TABLE,
+            RelayPins.TABLE);
 
     /** What has no deadline of its own, such as expiry and the retry of guards, is looked after this often. */
     private static final long UPKEEP_MILLIS = 120_000;
@@ -74,6 +78,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private final LinkStatePublisher publisher;
     private final LinkStateNeed linkStateNeed;
     private final RollSide rollSide;
+    private final RelayPins pins;
+    private final CertificateExchange certificates;
     private final Presence presence;
     private final RelayProbes probes;
     private final RelayDialler dialler;
@@ -100,6 +106,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
 
     /**
      * @param stored what was persisted before
+     * @param rows is the store itself, from which certificates are read when a peer asks for them
      * @param handshake with a secure random source of its own
      * @param keyBytes key material of a hop: what the relay cryptography takes, then the ratchet secret
      * @param random for paths, handles and filters; its secrecy hides which path is next
@@ -113,6 +120,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             GuardPolicy guardPolicy,
             RadiusRule radiusRule,
             List<Write> stored,
+            Rows rows,
             CircuitHandshake handshake,
             int keyBytes,
             RandomGenerator random) {
@@ -131,7 +139,9 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         this.probes = new RelayProbes(nodes, dialler, pace, random);
         this.records = new PeerRecords(nodes, dialler, limits);
         this.linkStates = new LinkStateExchange(nodes, topology, publisher);
-        this.rollSide = new RollSide(self, roll, nodes, records, linkStates, dialler, random);
+        this.pins = new RelayPins(nodes, rows, 2 * limits.maxNodes());
+        this.certificates = new CertificateExchange(nodes, pins, limits, random);
+        this.rollSide = new RollSide(self, roll, nodes, records, linkStates, dialler, certificates::heardOf, random);
         this.weights = new Weights(policy, nodes, topology);
         this.guards = new Guards(guardPolicy, policy, nodes, seen, weights, random);
         this.blocking = new BlockingGuards(guards);
@@ -152,9 +162,9 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         RelayEvidence evidence = new RelayEvidence(nodes, guards, blocking, suspects);
         PathSelection paths = new PathSelection(nodes, topology, chooser, blocking, suspects, vanguards);
         this.market = new FareMarket(chooser);
-        this.pool = new CircuitPool(limits, paths, fullPaths, spares, evidence, pace);
+        this.pool = new CircuitPool(limits, pins, paths, fullPaths, spares, evidence, pace);
         CircuitBuilder builder =
-                new CircuitBuilder(nodes, evidence, vanguards, handshake, anchors, keyBytes, pace, firstHandle);
+                new CircuitBuilder(nodes, pins, evidence, vanguards, handshake, anchors, keyBytes, pace, firstHandle);
         this.circuits = new CircuitRequests(
                 limits,
                 new CircuitRefusals(self, nodes),
@@ -167,7 +177,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 new CircuitStems(limits.idleMillis(), random),
                 pace);
         this.sets = new LegSets(circuits, pool, new TransferPaths(chooser), limits.maxWaiting());
-        this.report = new RoutingReport(nodes, topology, guards, blocking, pool, builder, circuits, fullPaths);
+        this.report = new RoutingReport(nodes, pins, topology, guards, blocking, pool, builder, circuits, fullPaths);
     }
 
     private void restore(Write row) {
@@ -186,13 +196,20 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             seen.restore(row.key(), value);
         } else if (value != null && row.table().equals(FullPaths.TABLE)) {
             fullPaths.restore(row.key(), value);
+        } else if (value != null && row.table().equals(RelayPins.TABLE)) {
+            pins.restore(row.key(), value);
         }
     }
 
     @Override
     public void step(RoutingInput input, Clocks clocks, Effects<RoutingEffect> out) {
-        if (input instanceof RoutingInput.Tick && idleMillis(clocks) > 0) {
-            return;
+        if (input instanceof RoutingInput.Tick) {
+            if (certificates.idleMillis(clocks) == 0) {
+                certificates.tick(clocks, out);
+            }
+            if (timer.idleMillis(clocks) > 0) {
+                return;
+            }
         }
         long version = nodes.version();
         take(input, clocks, out);
@@ -206,7 +223,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
 
     @Override
     public long idleMillis(Clocks clocks) {
-        return timer.idleMillis(clocks);
+        return Math.min(timer.idleMillis(clocks), certificates.idleMillis(clocks));
     }
 
     /** The frequent inputs do not, unless they change who can be a hop. */
@@ -222,6 +239,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     RoutingInput.OwnAnchor _,
                     RoutingInput.CycleClosed _,
                     RoutingInput.OwnRecord _,
+                    RoutingInput.OwnCertificate _,
+                    RoutingInput.LinkPinsAgree _,
                     RoutingInput.Reached _,
                     RoutingInput.LinkQuality _,
                     RoutingInput.LinkProbed _,
@@ -234,6 +253,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     RoutingInput.AskZoneNodes _,
                     RoutingInput.Describe _ -> false;
             case RoutingInput.LinkStateIn _ -> nodes.hasFewRelays();
+            case RoutingInput.FrameIn frame -> !CertificateMessage.hasNumber(frame.message());
             default -> true;
         };
     }
@@ -251,16 +271,28 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 nodes.ownOnionKey(ready.keys().publicKey());
                 rollSide.onionKeys(ready.keys().publicKey());
             }
+            case RoutingInput.OwnCertificate(byte[] encoded) -> certificates.ownCertificate(encoded, out);
+            case RoutingInput.LinkPinsAgree(var agreed) -> {
+                certificates.pin(agreed, clocks, out);
+                pool.dropRefuted(clocks, out);
+            }
+            case RoutingInput.Unpin(var ask, NodeId node) -> {
+                boolean wasPinned = pins.isPinned(node);
+                certificates.unpin(node, clocks, out);
+                out.add(new RoutingEffect.Unpinned(ask, wasPinned));
+            }
             case RoutingInput.Reached reached -> {
                 nodes.ownRelaying(reached.relays());
                 if (rollSide.reached(reached, clocks.steadyMillis())) {
                     timer.changed();
                 }
             }
-            case RoutingInput.RollLineIn line -> rollSide.gossiped(line.encoded(), nowMillis, out);
+            case RoutingInput.RollLineIn line -> rollSide.gossiped(line.encoded(), clocks, out);
             case RoutingInput.RollLineSigned line -> rollSide.signed(line.line(), clocks, out);
             case RoutingInput.RollLineUnpublished ignored -> rollSide.publishAgain(out);
             case RoutingInput.AddressChecked result -> rollSide.checked(result, clocks, out);
+            case RoutingInput.FrameIn frame
+            when CertificateMessage.hasNumber(frame.message()) -> certificates.frame(frame, clocks, out);
             case RoutingInput.FrameIn frame -> rollSide.frame(frame, clocks, out);
             case RoutingInput.OwnAnchor own -> {
                 responder.anchor(own.anchor());
@@ -272,6 +304,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.CircuitLineDown ignored -> circuits.lineDown();
             case RoutingInput.LinksUnknown ignored -> {
                 nodes.linked().forEach(peer -> rollSide.linkDown(peer.id()));
+                nodes.linked().forEach(peer -> certificates.linkDown(peer.id(), clocks));
                 nodes.allLinksDown();
             }
             case RoutingInput.LinkWanted(NodeId peer) -> dialler.wanted(peer, clocks.steadyMillis(), out);
@@ -291,12 +324,14 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 dialler.linked(up.peer());
                 records.linked(up.peer(), out);
                 linkStates.linked(up.peer(), out);
+                certificates.linkUp(up.peer(), out);
                 publisher.linksChanged(clocks.steadyMillis());
             }
             case RoutingInput.LinkDown down -> {
                 nodes.linkDown(down.peer());
                 blocking.linkChanged(down.peer());
                 rollSide.linkDown(down.peer());
+                certificates.linkDown(down.peer(), clocks);
                 publisher.linksChanged(clocks.steadyMillis());
             }
             case RoutingInput.LinkProbed probe -> {
@@ -311,7 +346,10 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 nodes.quality(quality.peer(), quality.rttMicros(), quality.bytesPerSecond());
                 publisher.measured(quality, clocks.wallMillis());
             }
-            case RoutingInput.RecordSeen record -> record(record, nowMillis);
+            case RoutingInput.RecordSeen record -> {
+                record(record, nowMillis);
+                certificates.heardOf(record.node(), clocks);
+            }
             case RoutingInput.Introduced introduced -> nodes.introduced(introduced.node(), introduced.introducer());
             case RoutingInput.BandwidthClaimed claim -> nodes.bandwidthClass(claim.node(), claim.bandwidthClass());
             case RoutingInput.AnchorSeen anchored -> nodes.anchor(anchored.node(), anchored.anchor());
@@ -437,7 +475,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             nodes.guest(record.node(), guest);
             nodes.recordGone(record.node());
         } else {
-            nodes.record(record.node(), record.onionKey(), record.endpoints());
+            nodes.record(record.node(), onionKeyToKeep(record, nowMillis), record.endpoints());
             nodes.capabilities(record.node(), record.capabilities());
             nodes.guest(record.node(), guest);
             if (guest) {
@@ -451,6 +489,17 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 seen.saw(record.node(), nowMillis);
             }
         }
+    }
+
+    /** A record has only an Ed25519 signature, so it cannot replace a certified onion key with another. */
+    private byte[] onionKeyToKeep(RoutingInput.RecordSeen record, long nowMillis) {
+        NodeId node = record.node();
+        return pins.allows(node, record.onionKey(), nowMillis)
+                ? record.onionKey()
+                : nodes.find(node)
+                        .flatMap(Relay::onionKey)
+                        .filter(held -> pins.allows(node, held, nowMillis))
+                        .orElse(record.onionKey());
     }
 
     private void signed(Optional<LinkState> signed, Clocks clocks, Effects<RoutingEffect> out) {

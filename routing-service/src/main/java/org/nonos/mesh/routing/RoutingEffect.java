@@ -3,6 +3,7 @@ package org.nonos.mesh.routing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.nonos.mesh.onion.handshake.OnionKeyCertificate;
 import org.nonos.mesh.protocol.core.Answered;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Durable;
@@ -139,6 +140,14 @@ public sealed interface RoutingEffect {
 
     /** A frame of this layer to a linked peer that understands it. */
     record Send(NodeId peer, RollMessage message) implements RoutingEffect {}
+
+    /** Sends a frame about certificates to one or more linked peers. */
+    record SendCertificates(List<NodeId> peers, CertificateMessage message) implements RoutingEffect {}
+
+    /** Asks the gateway whether a link or an invitation has pinned other keys for these nodes. */
+    record CompareWithLinkPins(List<OnionKeyCertificate> certificates) implements RoutingEffect {}
+
+    record Unpinned(Ask<Boolean> to, Boolean answer) implements RoutingEffect, Answered<Boolean> {}
 
     /** For trust's private tally, in class RELAY: MiB passed on, or circuits that failed at this node. */
     record Observe(NodeId subject, int positive, int negative, String reason) implements RoutingEffect {}

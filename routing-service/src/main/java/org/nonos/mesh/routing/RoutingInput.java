@@ -8,6 +8,7 @@ import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.onion.circuit.TransferLeg;
+import org.nonos.mesh.onion.handshake.OnionKeyCertificate;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.FromAfar;
@@ -35,6 +36,15 @@ public sealed interface RoutingInput {
 
     /** This node's own onion keys: from here on it can relay. */
     record OnionKeysReady(OnionKeys keys) implements RoutingInput {}
+
+    /** Gives this node's certificate of the present period, as the gateway has signed it. */
+    record OwnCertificate(byte[] encoded) implements RoutingInput {}
+
+    /** Answers {@link RoutingEffect.CompareWithLinkPins} with the certificates that contradict no pin. */
+    record LinkPinsAgree(List<OnionKeyCertificate> certificates) implements RoutingInput {}
+
+    /** The operator wants the node's post-quantum key forgotten. The answer says whether it was pinned. */
+    record Unpin(Ask<Boolean> ask, NodeId node) implements RoutingInput {}
 
     /** The line to the forwarding plane stands, and no circuit of before. */
     record CircuitLineUp() implements RoutingInput {}

@@ -3,14 +3,17 @@ package org.nonos.mesh.routing;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.path.BlockingGuards;
 import org.nonos.mesh.routing.path.FullPaths;
 import org.nonos.mesh.routing.path.Guards;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathChooser;
 import org.nonos.mesh.routing.topology.Nodes;
+import org.nonos.mesh.routing.topology.RelayPins;
 import org.nonos.mesh.routing.topology.TopologyTable;
 
 /** What routing tells of itself: numbers after each tick, lists when it is asked. */
@@ -19,6 +22,7 @@ final class RoutingReport {
     private static final int MAX_DESCRIBED_EDGES = 10_000;
 
     private final Nodes nodes;
+    private final RelayPins pins;
     private final TopologyTable topology;
     private final Guards guards;
     private final BlockingGuards blocking;
@@ -29,6 +33,7 @@ final class RoutingReport {
 
     RoutingReport(
             Nodes nodes,
+            RelayPins pins,
             TopologyTable topology,
             Guards guards,
             BlockingGuards blocking,
@@ -38,6 +43,7 @@ final class RoutingReport {
             FullPaths fullPaths) {
         this.fullPaths = fullPaths;
         this.nodes = nodes;
+        this.pins = pins;
         this.topology = topology;
         this.guards = guards;
         this.blocking = blocking;
@@ -49,11 +55,19 @@ final class RoutingReport {
     RoutingView view(Clocks clocks) {
         long aheadMillis = clocks.wallMillis() - clocks.steadyMillis();
         List<CircuitDescription> circuits = Stream.concat(
-                        pool.circuits().map(circuit -> circuit.describe(aheadMillis)),
-                        builder.circuits().map(circuit -> circuit.describe(aheadMillis)))
+                        pool.circuits().map(it -> it.describe(postQuantum(it.path, it.onionKeys, clocks), aheadMillis)),
+                        builder.circuits()
+                                .map(it -> it.describe(postQuantum(it.path, it.onionKeys, clocks), aheadMillis)))
                 .sorted(Comparator.comparingLong(CircuitDescription::handle))
                 .toList();
         return new RoutingView(circuits, topology.edges(MAX_DESCRIBED_EDGES, clocks.wallMillis()));
+    }
+
+    private List<Boolean> postQuantum(Path path, List<Bytes32> onionKeys, Clocks clocks) {
+        return IntStream.range(0, path.hops().size())
+                .mapToObj(hop -> hop < onionKeys.size()
+                        && pins.vouchesFor(path.hops().get(hop), onionKeys.get(hop), clocks.wallMillis()))
+                .toList();
     }
 
     /** @param onionKeyReady whether this node can be a hop */

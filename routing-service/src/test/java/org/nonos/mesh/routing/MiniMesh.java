@@ -11,16 +11,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
+import org.nonos.mesh.onion.handshake.OnionKeyCertificate;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.protocol.core.Rows;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.PostQuantumSigner;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.LinkState;
@@ -31,6 +35,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.routing.path.GuardPolicy;
 import org.nonos.mesh.routing.path.PathPolicy;
+import org.nonos.mesh.routing.topology.RelayPins;
 import org.nonos.mesh.simulation.SimulatedDisk;
 import org.nonos.mesh.simulation.SimulatedHost;
 import org.nonos.mesh.simulation.SimulatedLoop;
@@ -53,6 +58,7 @@ final class MiniMesh {
     private final VirtualTime time = new VirtualTime();
     private final Map<Integer, SimulatedHost> hosts = new HashMap<>();
     private final Map<Integer, SimulatedLoop<RoutingInput, RoutingEffect>> loops = new HashMap<>();
+    private final Map<Integer, SimulatedDisk> disks = new HashMap<>();
     private final SimulatedWire wire = new SimulatedWire(time, () -> 0);
 
     final Map<Integer, byte[]> secrets = new HashMap<>();
@@ -69,6 +75,13 @@ final class MiniMesh {
     UnaryOperator<byte[]> onExtend = UnaryOperator.identity();
 
     UnaryOperator<byte[]> onExtended = UnaryOperator.identity();
+
+    /** Holds the keys that links or invitations have pinned at every gateway. */
+    final Map<NodeId, Bytes32> linkPins = new HashMap<>();
+    /** Holds the signed records with which a hop answers DIAL. */
+    final Map<NodeId, byte[]> dialledRecords = new HashMap<>();
+    /** Says which frames about certificates a node passes on to the wire. */
+    BiPredicate<Integer, CertificateMessage> sends = (_, _) -> true;
 
     private final Map<Long, NodeId> firstHops = new HashMap<>();
     private int extensions;
@@ -95,20 +108,43 @@ final class MiniMesh {
             keys.put(node, OnionKeys.of(id(node), secret));
             seen.put(node, new ArrayList<>());
             hosts.put(node, new SimulatedHost(time, EPOCH_MILLIS));
-            start(node, core(node, random, seed, node == 0 ? stored : List.of(), policy));
+            disks.put(node, new SimulatedDisk(0));
+            start(node, core(node, random, seed, node == 0 ? stored : List.of(), disks.get(node), policy));
         }
-        loops.keySet().forEach(node -> {
-            give(node, new RoutingInput.OnionKeysReady(keys.get(node)));
-            for (int other = 0; other < size; other++) {
-                if (other != node) {
-                    give(node, new RoutingInput.LinkUp(id(other), "127.0.0.1:" + other));
-                    give(node, new RoutingInput.LinkQuality(id(other), 900, 1_000_000));
-                    give(node, record(other));
-                }
-            }
-            give(node, new RoutingInput.CircuitLineUp());
-        });
+        loops.keySet().forEach(this::introduce);
         pass(1_500);
+    }
+
+    private void introduce(int node) {
+        give(node, new RoutingInput.OnionKeysReady(keys.get(node)));
+        for (int other = 0; other < keys.size(); other++) {
+            if (other != node) {
+                give(node, new RoutingInput.LinkUp(id(other), "127.0.0.1:" + other));
+                give(node, new RoutingInput.LinkQuality(id(other), 900, 1_000_000));
+                give(node, record(other));
+            }
+        }
+        give(node, new RoutingInput.CircuitLineUp());
+    }
+
+    /** Starts the node again with what it has stored. */
+    void restart(int node) {
+        kill(node);
+        SimulatedDisk disk = disks.get(node);
+        start(node, core(node, new Random(node), node, disk.rows(RoutingCore.TABLES), disk, PathPolicy.DEFAULT));
+        introduce(node);
+    }
+
+    /** Gives the node its certificate of the present period. Its onion keys are the same in all periods. */
+    void certify(int node) {
+        give(
+                node,
+                new RoutingInput.OwnCertificate(OnionKeyCertificate.sign(
+                                key(node),
+                                new PostQuantumSigner(key(node), new Random(node)),
+                                RelayPins.periodOf(id(node), nowMillis()),
+                                _ -> keys.get(node).publicKey())
+                        .encode()));
     }
 
     /** What discovery tells of a node. */
@@ -158,6 +194,11 @@ final class MiniMesh {
     }
 
     static RoutingCore core(int node, Random keys, long seed, List<Write> stored, PathPolicy policy) {
+        return core(node, keys, seed, stored, new SimulatedDisk(0), policy);
+    }
+
+    private static RoutingCore core(
+            int node, Random keys, long seed, List<Write> stored, Rows rows, PathPolicy policy) {
         return new RoutingCore(
                 id(node),
                 new Realm("test"),
@@ -167,6 +208,7 @@ final class MiniMesh {
                 GuardPolicy.DEFAULT,
                 RadiusRule.ALWAYS_ZERO,
                 stored,
+                rows,
                 new CircuitHandshake(keys::nextBytes),
                 KEY_BYTES,
                 new Random(seed + node));
@@ -176,8 +218,7 @@ final class MiniMesh {
     void start(int node, RoutingCore core) {
         loops.put(
                 node,
-                new SimulatedLoop<>(
-                        core, new SimulatedDisk(0), hosts.get(node).start(), effect -> carryOut(node, effect)));
+                new SimulatedLoop<>(core, disks.get(node), hosts.get(node).start(), effect -> carryOut(node, effect)));
         loops.get(node).repeat(new RoutingInput.Tick(), 250);
     }
 
@@ -234,6 +275,21 @@ final class MiniMesh {
                         .filter(other -> id(other).equals(peer))
                         .forEach(other ->
                                 send(other, new RoutingInput.FrameIn(id(node), message.number(), message.encode())));
+            case RoutingEffect.SendCertificates(List<NodeId> peers, CertificateMessage message)
+            when sends.test(node, message) ->
+                peers.forEach(peer ->
+                        send(number(peer), new RoutingInput.FrameIn(id(node), message.number(), message.encode())));
+            case RoutingEffect.CompareWithLinkPins(List<OnionKeyCertificate> certificates) ->
+                send(
+                        node,
+                        new RoutingInput.LinkPinsAgree(certificates.stream()
+                                .filter(it -> linkPins.getOrDefault(
+                                                it.node(), it.keys().keyHash())
+                                        .equals(it.keys().keyHash()))
+                                .toList()));
+            case RoutingEffect.DialOrigin(long handle, NodeId next)
+            when dialledRecords.containsKey(next) ->
+                send(node, new RoutingInput.OriginDialled(handle, dialledRecords.get(next)));
             case RoutingEffect.CreateOrigin create ->
                 request(node, create.handle(), node, create.firstHop(), create.handshake(), 0);
             case RoutingEffect.ExtendOrigin extend ->

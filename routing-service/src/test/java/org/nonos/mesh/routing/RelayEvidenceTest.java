@@ -35,7 +35,8 @@ class RelayEvidenceTest {
     void aCircuitThatHasWorkedCountsOnceForEachRelayAndIsToldToNobody() {
         List<NodeId> hops = List.of(MiniMesh.id(1), MiniMesh.id(2), MiniMesh.id(3));
         hops.forEach(hop -> nodes.record(hop, new byte[32], List.of()));
-        OriginCircuit circuit = new OriginCircuit(1, new Path(hops, false, "3 hops"), CircuitFare.FREE, false, 0, 0);
+        OriginCircuit circuit =
+                new OriginCircuit(1, new Path(hops, false, "3 hops"), List.of(), CircuitFare.FREE, false, 0, 0);
         List<RoutingEffect> told = new ArrayList<>();
 
         for (int use = 0; use < 2; use++) {

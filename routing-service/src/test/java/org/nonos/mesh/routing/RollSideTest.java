@@ -58,6 +58,7 @@ class RollSideTest {
                             topology,
                             new LinkStatePublisher(RoutingLimits.DEFAULT, MiniMesh.CYCLES, nodes, topology)),
                     new RelayDialler(nodes, new BuildPace(RoutingLimits.DEFAULT)),
+                    (_, _) -> {},
                     new Random(number));
         }
 
@@ -204,9 +205,9 @@ class RollSideTest {
         RollMessage.Slices slices = new RollMessage.Slices(0, 256, List.of(good));
         newcomer.side.frame(
                 new RoutingInput.FrameIn(peer, slices.number(), slices.encode()), host.clocks(), newcomer::carryOut);
-        newcomer.side.gossiped(forged, host.clocks().wallMillis(), newcomer::carryOut);
+        newcomer.side.gossiped(forged, host.clocks(), newcomer::carryOut);
         assertThat(newcomer.roll.size()).isZero();
-        newcomer.side.gossiped(good, host.clocks().wallMillis(), newcomer::carryOut);
+        newcomer.side.gossiped(good, host.clocks(), newcomer::carryOut);
         assertThat(newcomer.roll.size()).isEqualTo(1);
     }
 

@@ -159,7 +159,11 @@ public final class PathChooser {
     }
 
     boolean canRelay(Relay node) {
-        return canServe(node) && node.relays() && node.isPresent() && !node.id().equals(self);
+        return canServe(node)
+                && node.relays()
+                && node.isPresent()
+                && !node.hasLapsedCertificate()
+                && !node.id().equals(self);
     }
 
     Optional<Relay> find(NodeId id) {

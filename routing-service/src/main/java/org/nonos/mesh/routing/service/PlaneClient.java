@@ -5,6 +5,8 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -25,8 +27,10 @@ import org.nonos.mesh.local.gateway.InstallHop;
 import org.nonos.mesh.local.gateway.InstallRelay;
 import org.nonos.mesh.local.gateway.OriginReady;
 import org.nonos.mesh.local.gateway.PeerRecord;
+import org.nonos.mesh.local.gateway.PinnedKeysRequest;
 import org.nonos.mesh.local.gateway.RefuseRelay;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
+import org.nonos.mesh.onion.handshake.OnionKeyCertificate;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.retry.Backoff;
@@ -74,6 +78,34 @@ final class PlaneClient implements AutoCloseable {
                 core.accept(new RoutingInput.AddressChecked(check.node(), check.endpoint(), proven));
             } catch (StatusRuntimeException e) {
                 // The gateway is down, which says nothing about the address; the core has a timeout.
+            }
+        });
+    }
+
+    /** @param contradicted runs for each certificate whose node is pinned to another key */
+    void compareWithLinkPins(RoutingEffect.CompareWithLinkPins compare, Runnable contradicted) {
+        List<OnionKeyCertificate> certificates = compare.certificates();
+        PinnedKeysRequest request = PinnedKeysRequest.newBuilder()
+                .addAllNodeIds(certificates.stream().map(it -> bytes(it.node())).toList())
+                .build();
+        Thread.ofVirtual().name("mesh-routing-pins").start(() -> {
+            try {
+                List<ByteString> pinned = GatewayGrpc.newBlockingStub(channels.to(Layer.GATEWAY))
+                        .withDeadlineAfter(CHECK_TIMEOUT)
+                        .pinnedKeys(request)
+                        .getKeyHashesList();
+                List<OnionKeyCertificate> agreed = new ArrayList<>();
+                for (int i = 0; i < certificates.size(); i++) {
+                    byte[] key = certificates.get(i).keys().keyHash().toArray();
+                    if (pinned.get(i).isEmpty() || pinned.get(i).equals(ByteString.copyFrom(key))) {
+                        agreed.add(certificates.get(i));
+                    } else {
+                        contradicted.run();
+                    }
+                }
+                core.accept(new RoutingInput.LinkPinsAgree(agreed));
+            } catch (StatusRuntimeException e) {
+                // Nothing is pinned without the gateway, and the core fetches these certificates again.
             }
         });
     }

@@ -108,6 +108,12 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
                         List.of(send.peer()),
                         send.message().number(),
                         send.message().encode());
+            case RoutingEffect.SendCertificates send ->
+                gateway.send(
+                        send.peers(), send.message().number(), send.message().encode());
+            case RoutingEffect.CompareWithLinkPins compare ->
+                line.compareWithLinkPins(compare, () -> metrics.refused("certificate-other-key"));
+            case RoutingEffect.Unpinned unpinned -> unpinned.deliver();
             case RoutingEffect.StorersChanged changed -> storers.changed(changed.storers());
             case RoutingEffect.Observe observe -> observe(observe);
             case RoutingEffect.Refused refused -> metrics.refused(refused.reason());

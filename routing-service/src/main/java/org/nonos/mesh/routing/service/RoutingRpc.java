@@ -30,6 +30,7 @@ import org.nonos.mesh.local.routing.SetAnchorRequest;
 import org.nonos.mesh.local.routing.SlowRelaysView;
 import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.local.routing.TopologyResponse;
+import org.nonos.mesh.local.routing.UnpinRelayRequest;
 import org.nonos.mesh.local.routing.ZoneNodeView;
 import org.nonos.mesh.local.routing.ZoneNodesView;
 import org.nonos.mesh.local.shared.Empty;
@@ -170,6 +171,18 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
         runtime.give(new RoutingInput.CycleClosed(
                 request.getCycle(), Bytes32.of(request.getAnchor().toByteArray())));
         answer(observer, Empty.getDefaultInstance());
+    }
+
+    @Override
+    public void unpin(UnpinRelayRequest request, StreamObserver<Empty> observer) {
+        Optional<NodeId> node = NodeId.decode(request.getNodeId().toByteArray()).asOptional();
+        if (node.isEmpty()) {
+            observer.onError(Status.INVALID_ARGUMENT
+                    .withDescription("a node id has 32 bytes")
+                    .asRuntimeException());
+            return;
+        }
+        runtime.unpin(node.get()).thenAccept(answer -> reply(observer, answer, _ -> Empty.getDefaultInstance()));
     }
 
     @Override
@@ -359,6 +372,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                 .setReducedAnonymity(circuit.path().reduced())
                 .setAnonymity(circuit.path().label())
                 .setProven(circuit.proven())
+                .addAllPostQuantum(circuit.postQuantum())
                 .setFare(circuit.fare())
                 .setPaidHops(circuit.paidHops())
                 .setSpentUnits(circuit.spentUnits())

@@ -107,7 +107,7 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
         this.clock = clock;
         this.gateway = new GatewayAttachment(Layer.ROUTING, channels, this);
         this.line = new PlaneClient(channels, this::fromGateway, clock);
-        this.key = new OnionKeyService(signer, channels, clock, keys -> give(new RoutingInput.OnionKeysReady(keys)));
+        this.key = new OnionKeyService(signer, channels, clock, this::give);
         this.watches = List.of(
                 records(),
                 ownRecord(),
@@ -176,6 +176,10 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
         return ask(ask -> new RoutingInput.AskSlowRelays(slow -> ask.answer(Decoded.ok(slow))), DESCRIBE_WAIT_MILLIS);
     }
 
+    CompletableFuture<Decoded<Boolean>> unpin(NodeId node) {
+        return ask(ask -> new RoutingInput.Unpin(was -> ask.answer(Decoded.ok(was)), node), DESCRIBE_WAIT_MILLIS);
+    }
+
     CompletableFuture<Decoded<RoutingView>> describe() {
         return ask(ask -> new RoutingInput.Describe(view -> ask.answer(Decoded.ok(view))), DESCRIBE_WAIT_MILLIS);
     }
@@ -220,6 +224,7 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
                 properties.guards().toPolicy(),
                 RadiusRule.ALWAYS_ZERO,
                 stored(),
+                store,
                 new CircuitHandshake(random::nextBytes),
                 RelayCryptography.production().seedBytes() + HopRenewal.SECRET_BYTES,
                 random);

@@ -116,6 +116,11 @@ public final class DoorTable {
         sweptAtMillis = nowMillis;
     }
 
+    /** Returns the nodes that have a list. */
+    public Stream<NodeId> owners() {
+        return byNode.keySet().stream();
+    }
+
     public Optional<DoorList> find(NodeId node) {
         return Optional.ofNullable(byNode.get(node));
     }

@@ -63,6 +63,7 @@ public final class Nodes {
     private Set<NodeId> absentListed = Set.of();
     private final Set<NodeId> guests = new HashSet<>();
     private Set<NodeId> banned = Set.of();
+    private final Set<NodeId> lapsed = new HashSet<>();
     private long absenceChanges;
     private int absentNetworks;
     private boolean fewRelays;
@@ -462,6 +463,11 @@ public final class Nodes {
     public void ban(Set<NodeId> all) {
         version += banned.equals(all) ? 0 : 1;
         banned = Set.copyOf(all);
+    }
+
+    /** Returns the pinned nodes that have no current certificate. {@link RelayPins} keeps this set up to date. */
+    Set<NodeId> lapsed() {
+        return lapsed;
     }
 
     public boolean isBanned(NodeId id) {

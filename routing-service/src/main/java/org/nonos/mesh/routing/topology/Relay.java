@@ -221,6 +221,11 @@ public final class Relay {
         return isBanned() ? TrustLevel.DISTRUSTED : verdict;
     }
 
+    /** Returns whether it is pinned and has no current certificate, so that none of its onion keys can be verified. */
+    public boolean hasLapsedCertificate() {
+        return nodes.lapsed().contains(id);
+    }
+
     public boolean isBanned() {
         return nodes.isBanned(id);
     }

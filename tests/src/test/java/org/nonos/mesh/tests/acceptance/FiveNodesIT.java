@@ -187,6 +187,7 @@ class FiveNodesIT {
                         "bytesIn",
                         "bytesOut",
                         "openStreams",
+                        "postQuantum",
                         "proven"));
         holds(
                 node.client().get("state"),

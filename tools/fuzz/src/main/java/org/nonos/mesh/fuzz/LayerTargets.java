@@ -7,16 +7,20 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.nonos.mesh.onion.handshake.OnionKeyCertificate;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
 import org.nonos.mesh.protocol.gossip.GossipItem;
+import org.nonos.mesh.protocol.identity.PostQuantumSigner;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.routing.CertificateMessage;
 import org.nonos.mesh.routing.CreatedMessage;
 import org.nonos.mesh.routing.RollMessage;
 import org.nonos.mesh.state.message.MessageFraming;
@@ -39,7 +43,19 @@ final class LayerTargets {
     private LayerTargets() {}
 
     static List<Target<?>> all() {
-        return List.of(gossip(), trust(), fees(), slot(), created(), roll(), roots(), size(), stream(), framing());
+        return List.of(
+                gossip(),
+                trust(),
+                fees(),
+                slot(),
+                created(),
+                roll(),
+                certificates(),
+                certificate(),
+                roots(),
+                size(),
+                stream(),
+                framing());
     }
 
     private static Target<GossipFrame> gossip() {
@@ -163,6 +179,35 @@ final class LayerTargets {
                         encoder.apply(new RollMessage.SliceDigests(Collections.nCopies(256, -9))),
                         encoder.apply(new RollMessage.OwnRecord(Samples.bytes(128, 96))),
                         encoder.apply(new RollMessage.Slices(7, 256, List.of(Samples.bytes(128, 96)))));
+    }
+
+    private static Target<CertificateMessage> certificates() {
+        Function<CertificateMessage, byte[]> encoder = it -> Samples.numbered(it.number(), it.encode());
+        List<CertificateMessage.Held> held = List.of(new CertificateMessage.Held(Samples.OTHER, 2_970));
+        return Target.<CertificateMessage>of(
+                        "certificate-message",
+                        8_192,
+                        input -> numbered(input, CertificateMessage::decode),
+                        "CertificateMessage.decode")
+                .holding(Oracle.canonical(encoder))
+                .seededWith(
+                        encoder.apply(new CertificateMessage.Offer(held)),
+                        encoder.apply(new CertificateMessage.Request(held)),
+                        encoder.apply(
+                                new CertificateMessage.Answer(List.of(Samples.bytes(OnionKeyCertificate.BYTES, 96)))));
+    }
+
+    private static Target<OnionKeyCertificate> certificate() {
+        PostQuantumSigner signer = new PostQuantumSigner(Samples.KEY, new Random(2));
+        return Target.of(
+                        "onion-key-certificate",
+                        OnionKeyCertificate.BYTES + 8,
+                        OnionKeyCertificate::decode,
+                        "OnionKeyCertificate.decode")
+                .within(new Bound(4_096 * 1_024, 0))
+                .holding(Oracle.canonical(OnionKeyCertificate::encode))
+                .seededWith(
+                        OnionKeyCertificate.issue(Samples.KEY, signer, 2_970).encode());
     }
 
     private static Target<CreatedMessage> created() {

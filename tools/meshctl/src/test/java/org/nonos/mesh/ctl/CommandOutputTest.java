@@ -346,15 +346,15 @@ class CommandOutputTest extends WithFakeNode {
     void circuitsShowsTheWay() {
         node.on("GET circuits", 200, """
                 {"items":[{"handle":7,"state":"ready","path":["%s","%s"],"buildMillis":12,"bytesIn":4000000,
-                  "bytesOut":4096,"openStreams":1,"proven":true,"anonymity":"3 hops",
+                  "bytesOut":4096,"openStreams":1,"proven":true,"postQuantum":[true,false],"anonymity":"3 hops",
                   "fare":2,"paidHops":1,"spentUnits":7840},
-                  {"handle":8,"state":"building","path":["%s"],"proven":false,
+                  {"handle":8,"state":"building","path":["%s"],"proven":false,"postQuantum":[false],
                   "anonymity":"reduced anonymity: 3 nodes known"}]}""".formatted(ALICE, BOB, BOB));
 
         assertThat(Ran.of("circuits", "--data", data.toString()).out()).isEqualTo("""
-                CIRCUIT  STATE     PATH                 BUILT IN  IN       OUT      STREAMS  CYCLE     FARE                              PRIVACY
-                7        ready     aliceali > bobbobbo  12 ms     4.00 MB  4.10 kB  1        proven    2, 1 of 2 hops paid, 7,840 units  3 hops
-                8        building  bobbobbo             0 ms      0 B      0 B      0        unproven  free                              reduced anonymity: 3 nodes known
+                CIRCUIT  STATE     PATH                 BUILT IN  IN       OUT      STREAMS  POST-QUANTUM  CYCLE     FARE                              PRIVACY
+                7        ready     aliceali > bobbobbo  12 ms     4.00 MB  4.10 kB  1        yes, no       proven    2, 1 of 2 hops paid, 7,840 units  3 hops
+                8        building  bobbobbo             0 ms      0 B      0 B      0        no            unproven  free                              reduced anonymity: 3 nodes known
                 """);
     }
 

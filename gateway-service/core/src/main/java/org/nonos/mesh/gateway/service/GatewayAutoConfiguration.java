@@ -366,6 +366,7 @@ public class GatewayAutoConfiguration {
     LocalService gatewayLocalService(
             CircuitConversations gatewayConversations,
             IdentityCustody gatewayIdentity,
+            HybridIdentity gatewayHybridIdentity,
             GatewayProperties properties,
             Links gatewayLinks,
             Attachments gatewayAttachments,
@@ -391,7 +392,7 @@ public class GatewayAutoConfiguration {
                 Layer.GATEWAY,
                 new GatewayGrpcService(
                         parts,
-                        new KeyService(gatewayIdentity.key()),
+                        new KeyService(gatewayIdentity.key(), gatewayHybridIdentity),
                         gatewayForwarding,
                         gatewayRoutingLines,
                         caller -> new OpenedStream(gatewayForwarding, channels, caller, acquireMillis),

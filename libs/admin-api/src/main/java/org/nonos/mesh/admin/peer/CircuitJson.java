@@ -10,6 +10,7 @@ import java.util.List;
  * @param proven each hop was bound to a fresh cycle anchor of its own
  * @param fare 0 to 3; paid once it has carried some cells
  * @param paidHops how many of its hops are paid now
+ * @param postQuantum says for each hop of the path whether its pinned ML-DSA key has signed the onion key that was used
  */
 public record CircuitJson(
         String handle,
@@ -25,4 +26,5 @@ public record CircuitJson(
         boolean proven,
         int fare,
         int paidHops,
-        long spentUnits) {}
+        long spentUnits,
+        List<Boolean> postQuantum) {}

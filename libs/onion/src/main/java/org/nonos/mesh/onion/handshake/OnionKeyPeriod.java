@@ -16,6 +16,11 @@ public record OnionKeyPeriod(long number, boolean previousServes) {
     public static final long PERIOD_MILLIS = 7 * 86_400_000L;
     public static final long GRACE_MILLIS = 86_400_000L;
 
+    /** Returns the label under which the secret of that period's onion keys is derived from the identity key. */
+    public static String secretLabel(long number) {
+        return "onion-key/" + number;
+    }
+
     public static OnionKeyPeriod at(NodeId node, long nowMillis) {
         long shift = Math.floorMod(ByteBuffer.wrap(node.toArray()).getLong(), PERIOD_MILLIS);
         long since = Math.max(0, nowMillis) + shift;

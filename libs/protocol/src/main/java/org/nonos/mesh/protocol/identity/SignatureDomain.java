@@ -27,7 +27,8 @@ public enum SignatureDomain {
     REPORT("report"),
     REPORT_ENVELOPE("report-envelope"),
     REPORT_SLOT("report-slot"),
-    KEY_REPORT("key-report");
+    KEY_REPORT("key-report"),
+    ONION_KEY_CERTIFICATE("onion-key-certificate");
 
     private final String label;
 

@@ -7,11 +7,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.routing.RoutingLimits;
+import org.nonos.mesh.routing.topology.RelayPins;
 import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.Reply;
@@ -39,9 +41,15 @@ final class Inspection {
                 .honest(0)
                 .forEach(node -> result.radii().add(node.program().storers().radius()));
         population.honest(0).forEach(node -> result.links().add(node.links().size()));
+        population
+                .honest(0)
+                .forEach(node -> result.pins()
+                        .add(node.disk(Layer.ROUTING)
+                                .rows(List.of(RelayPins.TABLE))
+                                .size()));
         for (SimulatedNode node : population.all()) {
             if (node.isHonest()) {
-                result.sent(node.traffic(), node.upMillis());
+                result.sent(node.traffic(), node.measuredMillis());
                 node.penalties().forEach(result::refused);
             }
         }

@@ -166,6 +166,7 @@ final class MeshRun {
                 operators.expectNothingFor(SETTLING_MILLIS);
             }
             case Scenario.Count() -> inspection.takeCensus();
+            case Scenario.Measure() -> population.all().forEach(SimulatedNode::measureAnew);
             case Scenario.Newcomer() -> {
                 List.of(Invariant.LISTED, Invariant.RINGED).forEach(result::expect);
                 newcomers.add(population.join(Conduct.HONEST, true));

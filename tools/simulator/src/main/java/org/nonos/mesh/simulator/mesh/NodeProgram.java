@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.discovery.BeaconTiming;
@@ -27,6 +28,8 @@ import org.nonos.mesh.gossip.GossipLimits;
 import org.nonos.mesh.gossip.ItemVerifiers;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.HopRenewal;
+import org.nonos.mesh.onion.handshake.OnionKeyCertificate;
+import org.nonos.mesh.onion.handshake.OnionKeyPeriod;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.ReceiptKind;
@@ -44,6 +47,7 @@ import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
 import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.PostQuantumSigner;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
@@ -91,6 +95,8 @@ final class NodeProgram {
 
     /** How often the gateway asks discovery for all records. */
     private static final long REACHABLE_MICROS = 3_000_000;
+    /** How often routing looks whether a new period of onion keys has begun. */
+    private static final long ONION_KEY_MICROS = 30_000_000;
 
     private final SimulatedNode node;
     private final MeshSettings settings;
@@ -115,6 +121,7 @@ final class NodeProgram {
     private RoutingFacts routingFacts = RoutingFacts.NONE;
     private List<NodeId> toldReachable = List.of();
     private Storers storers = Storers.NONE;
+    private long onionKeyPeriod = -1;
 
     NodeProgram(SimulatedNode node, MeshSettings settings, SimulatedProcess process) {
         this.node = node;
@@ -277,6 +284,7 @@ final class NodeProgram {
                 GuardPolicy.DEFAULT,
                 settings.radiusRule(),
                 node.disk(Layer.ROUTING).rows(RoutingCore.TABLES),
+                node.disk(Layer.ROUTING),
                 new CircuitHandshake(node.random()::nextBytes),
                 settings.cryptography().relays().seedBytes() + HopRenewal.SECRET_BYTES,
                 node.random());
@@ -314,8 +322,17 @@ final class NodeProgram {
         node.exposed().forEach(service -> services().expose(service));
     }
 
-    /** Keys last a week; they are told again each day. */
     private void renewOnionKeys() {
+        long period =
+                OnionKeyPeriod.at(node.id(), process.clocks().wallMillis()).number();
+        if (period != onionKeyPeriod) {
+            onionKeyPeriod = period;
+            tellOnionKeys();
+        }
+        process.after(ONION_KEY_MICROS, this::renewOnionKeys);
+    }
+
+    private void tellOnionKeys() {
         OnionKeys keys = node.onionKeys();
         routing.tell(new RoutingInput.OnionKeysReady(keys));
         byte[] both = keys.publicKey();
@@ -326,7 +343,11 @@ final class NodeProgram {
                 null,
                 null,
                 null));
-        process.after(86_400_000_000L, this::renewOnionKeys);
+        if (!node.isGuest() && node.conduct() != Conduct.SYBIL) {
+            PostQuantumSigner signer = new PostQuantumSigner(node.key(), new SplittableRandom(onionKeyPeriod));
+            routing.tell(new RoutingInput.OwnCertificate(OnionKeyCertificate.issue(node.key(), signer, onionKeyPeriod)
+                    .encode()));
+        }
     }
 
     // From the network
@@ -641,6 +662,11 @@ final class NodeProgram {
             case RoutingEffect.PublishRollLine(byte[] encoded) -> publish(GossipKind.ROLL_LINE, encoded);
             case RoutingEffect.Send(NodeId peer, var message) ->
                 node.send(List.of(peer), Layer.ROUTING, message.number(), message.encode());
+            case RoutingEffect.SendCertificates(List<NodeId> peers, var message) ->
+                node.send(peers, Layer.ROUTING, message.number(), message.encode());
+            // Simulated links pin no keys.
+            case RoutingEffect.CompareWithLinkPins(var certificates) ->
+                routing.tell(new RoutingInput.LinkPinsAgree(certificates));
             case RoutingEffect.Observe it ->
                 observePrivately(it.subject(), EvidenceClass.RELAY, it.positive(), it.negative(), it.reason());
             case RoutingEffect.StorersChanged(Storers now) -> {

@@ -24,6 +24,7 @@ final class RunResult {
     private final Distribution lookupMillis = new Distribution();
     private final Distribution radii = new Distribution();
     private final Distribution links = new Distribution();
+    private final Distribution pins = new Distribution();
     private final Distribution bytesPerSecond = new Distribution();
     private final Traffic traffic = new Traffic();
     private final Map<Invariant, Tally> tallies = new EnumMap<>(Invariant.class);
@@ -127,6 +128,10 @@ final class RunResult {
         return links;
     }
 
+    Distribution pins() {
+        return pins;
+    }
+
     /** All that one node sent in the time that it ran. */
     void sent(Traffic sent, long upMillis) {
         nodeMillis += upMillis;
@@ -174,6 +179,12 @@ final class RunResult {
                 it.counted())));
         rows.addAll(gossip.rows(nodeMillis));
         rows.add(row("links of a node: fewest, median, most", "%d, %d, %d", links.at(0), links.at(0.5), links.at(1)));
+        rows.add(row(
+                "nodes that a node has pinned: fewest, median, most",
+                "%d, %d, %d",
+                pins.at(0),
+                pins.at(0.5),
+                pins.at(1)));
         rows.add(row("sent by a node: median, most", "%d, %d B/s", bytesPerSecond.at(0.5), bytesPerSecond.at(1)));
         for (Layer layer : Layer.values()) {
             rows.add(row(

@@ -66,6 +66,8 @@ record Scenario(List<Happening> happenings) {
 
     record Count() implements Action {}
 
+    record Measure() implements Action {}
+
     record Share(int count, int kilobytes) implements Action {
         /** Three chunks. */
         static final int DEFAULT_KILOBYTES = 150;
@@ -112,6 +114,7 @@ record Scenario(List<Happening> happenings) {
             case MEET -> new Meet();
             case PART -> new Part();
             case COUNT -> new Count();
+            case MEASURE -> new Measure();
             case NEWCOMER -> new Newcomer();
             case SHARE -> new Share(words.count(), words.hasMore() ? words.count() : Share.DEFAULT_KILOBYTES);
             case READ -> new Read(words.count(), words.millis());
@@ -149,6 +152,7 @@ record Scenario(List<Happening> happenings) {
         SECOND,
         MEET,
         PART,
-        COUNT
+        COUNT,
+        MEASURE
     }
 }

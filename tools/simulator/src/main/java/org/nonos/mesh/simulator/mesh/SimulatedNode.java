@@ -62,6 +62,7 @@ final class SimulatedNode {
     private int maxLinks = LIMITS.maxLinks();
     private final ReferralBudget referrals = new ReferralBudget(LIMITS);
     private long earlierRunsMillis;
+    private long unmeasuredMillis;
 
     /** What makes one node differ from others. */
     record Traits(int number, String endpoint, boolean acceptsLinks, long clockAheadMillis, Conduct conduct) {
@@ -135,6 +136,17 @@ final class SimulatedNode {
         return traffic;
     }
 
+    /** Forgets what the node has sent so far. */
+    void measureAnew() {
+        traffic.clear();
+        unmeasuredMillis = upMillis();
+    }
+
+    /** Returns for how long the node has run while its {@link #traffic} was counted. */
+    long measuredMillis() {
+        return upMillis() - unmeasuredMillis;
+    }
+
     /** The hidden services that it hosts whenever it runs. */
     List<ExposedService> exposed() {
         return exposed;
@@ -161,8 +173,8 @@ final class SimulatedNode {
     /** Those of the present week. */
     OnionKeys onionKeys() {
         long period = OnionKeyPeriod.at(id(), clocks().wallMillis()).number();
-        return OnionKeys.of(id(), key.deriveSecret("onion-key/" + period))
-                .withPrevious(key.deriveSecret("onion-key/" + (period - 1)));
+        return OnionKeys.of(id(), key.deriveSecret(OnionKeyPeriod.secretLabel(period)))
+                .withPrevious(key.deriveSecret(OnionKeyPeriod.secretLabel(period - 1)));
     }
 
     /** False behind a router that lets nobody in. */

@@ -65,6 +65,10 @@ final class Traffic {
         account.ifPresent(it -> it.sent(layer, bytes));
     }
 
+    void clear() {
+        counts.values().forEach(kinds -> Arrays.setAll(kinds, _ -> new Count()));
+    }
+
     void add(Traffic other) {
         counts.forEach((layer, kinds) -> {
             for (int kind = 0; kind < KINDS; kind++) {

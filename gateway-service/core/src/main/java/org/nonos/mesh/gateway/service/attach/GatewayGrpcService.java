@@ -13,6 +13,8 @@ import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.kit.local.ListParts;
+import org.nonos.mesh.local.gateway.CertifyOnionKeysRequest;
+import org.nonos.mesh.local.gateway.CertifyOnionKeysResponse;
 import org.nonos.mesh.local.gateway.CheckAddressRequest;
 import org.nonos.mesh.local.gateway.CheckAddressResponse;
 import org.nonos.mesh.local.gateway.CircuitDown;
@@ -26,6 +28,8 @@ import org.nonos.mesh.local.gateway.LayerDown;
 import org.nonos.mesh.local.gateway.LayerUp;
 import org.nonos.mesh.local.gateway.LinkInfo;
 import org.nonos.mesh.local.gateway.LinksResponse;
+import org.nonos.mesh.local.gateway.PinnedKeysRequest;
+import org.nonos.mesh.local.gateway.PinnedKeysResponse;
 import org.nonos.mesh.local.gateway.SignRequest;
 import org.nonos.mesh.local.gateway.SignResponse;
 import org.nonos.mesh.local.gateway.TrafficLeftResponse;
@@ -91,6 +95,16 @@ public final class GatewayGrpcService extends GatewayGrpc.GatewayImplBase {
     @Override
     public void deriveSecret(DeriveSecretRequest request, StreamObserver<DeriveSecretResponse> response) {
         answer(response, () -> keys.derive(request));
+    }
+
+    @Override
+    public void certifyOnionKeys(CertifyOnionKeysRequest request, StreamObserver<CertifyOnionKeysResponse> response) {
+        answer(response, () -> keys.certify(request));
+    }
+
+    @Override
+    public void pinnedKeys(PinnedKeysRequest request, StreamObserver<PinnedKeysResponse> response) {
+        answer(response, () -> keys.pinnedKeys(request));
     }
 
     @Override

@@ -28,8 +28,18 @@ public final class CircuitsCommand implements Callable<Integer> {
     }
 
     private static void print(Page<CircuitJson> answer, NodeNames names) {
-        Table circuits =
-                new Table("CIRCUIT", "STATE", "PATH", "BUILT IN", "IN", "OUT", "STREAMS", "CYCLE", "FARE", "PRIVACY");
+        Table circuits = new Table(
+                "CIRCUIT",
+                "STATE",
+                "PATH",
+                "BUILT IN",
+                "IN",
+                "OUT",
+                "STREAMS",
+                "POST-QUANTUM",
+                "CYCLE",
+                "FARE",
+                "PRIVACY");
         for (CircuitJson circuit : answer.items()) {
             circuits.row(
                     circuit.handle(),
@@ -39,6 +49,11 @@ public final class CircuitsCommand implements Callable<Integer> {
                     Sizes.bytes(circuit.bytesIn()),
                     Sizes.bytes(circuit.bytesOut()),
                     String.valueOf(circuit.openStreams()),
+                    String.join(
+                            ", ",
+                            circuit.postQuantum().stream()
+                                    .map(verified -> verified ? "yes" : "no")
+                                    .toList()),
                     circuit.proven() ? "proven" : "unproven",
                     fare(circuit),
                     circuit.anonymity());

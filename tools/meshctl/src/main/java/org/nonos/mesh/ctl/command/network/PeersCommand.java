@@ -233,7 +233,7 @@ public final class PeersCommand implements Callable<Integer> {
     @Command(
             name = "unpin",
             mixinStandardHelpOptions = true,
-            description = "Forgets the post-quantum key of a node, which may then connect with another one.")
+            description = "Forgets the post-quantum key of a node, which may then connect and relay with another one.")
     int unpin(@Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = NODE) String other) {
         return node.changeNode("unpinned", other, PeerApi::unpin);
     }

@@ -24,6 +24,7 @@ final class CircuitMapper {
                 circuit.getProven(),
                 circuit.getFare(),
                 circuit.getPaidHops(),
-                circuit.getSpentUnits());
+                circuit.getSpentUnits(),
+                circuit.getPostQuantumList());
     }
 }
