@@ -76,7 +76,7 @@ declare namespace Api {
   interface Changes { added: number; changed: number; removed: number; identical: boolean; contentId: string }
   interface Check { topic: string; sentence: string; remedy: string }
   interface CheckedProof { proof: AttachedProof; encoded: string; warning?: string | null }
-  interface Circuit { handle: string; state: string; path: string[]; createdAtMillis: number; buildMillis: number; bytesIn: number; bytesOut: number; openStreams: number; reducedAnonymity: boolean; anonymity: string; proven: boolean; fare: number; paidHops: number; spentUnits: number }
+  interface Circuit { handle: string; state: string; path: string[]; createdAtMillis: number; buildMillis: number; bytesIn: number; bytesOut: number; openStreams: number; reducedAnonymity: boolean; anonymity: string; proven: boolean; fare: number; paidHops: number; spentUnits: number; postQuantum: boolean[] }
   interface Class { evidenceClass: string; alpha: number; beta: number; mean: number; lowerBound: number }
   interface ClientKey { address: string; key: string }
   interface Clients { clients?: string[] | null }
@@ -176,11 +176,11 @@ declare namespace Api {
   interface Run { runId: string; capsuleId: string; state: string; exitCode?: number | null; steps: number; mostSteps: number; failure?: string | null; startedAtMillis: number; outputFiles?: number | null }
   interface RunStatement { text: string; cycle: number; expiresCycle: number }
   interface Runnable { kind: string; asks: string[]; memoryMib: number }
-  interface Running { capsuleId: string; digest: string; sinceMillis: number; reported: boolean; kind: string; address: string; localPort: number; replacedCapsuleId?: string | null; expiresAtMillis?: number | null }
+  interface Running { capsuleId: string; digest: string; sinceMillis: number; reported: boolean; kind: string; address: string; localPort: number; replacedCapsuleId?: string | null; expiresAtMillis?: number | null; postQuantumAddress: string }
   interface RunningReport { digest?: string | null; sinceMillis?: number | null; leaseSeconds?: number | null }
   interface Score { onionAddress: string; verdict: string; score: number; tier: number; banned: boolean }
   interface Selection { leftOut: Record<string, string> }
-  interface Service { id: string; address: string; atNode: boolean; port: number; targetPort: number; clients: string[]; state: string; introductionPoints: number; directories: number; targetHost: string }
+  interface Service { id: string; address: string; atNode: boolean; port: number; targetPort: number; clients: string[]; state: string; introductionPoints: number; directories: number; targetHost: string; postQuantumAddress: string }
   interface Services { socks: string; items: Service[] }
   interface Setting { key: string; value: string; layers: string[] }
   interface SettingChanges { changes?: Record<string, string> | null }

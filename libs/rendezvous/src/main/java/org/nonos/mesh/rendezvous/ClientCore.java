@@ -16,7 +16,7 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.identity.ServiceAddress;
 
 /**
  * The client's way to onion services. Connections of one isolation token to one service form a queue: the first finds the way,
@@ -39,7 +39,8 @@ public final class ClientCore implements LayerCore<ClientInput, ClientEffect> {
     private final RandomGenerator random;
     private int connecting;
 
-    private record Destination(String isolation, Bytes32 service) {}
+    /** A post-quantum address shares nothing with the plain one, whose way may lead to an impostor. */
+    private record Destination(String isolation, ServiceAddress service) {}
 
     private record Waiting(ClientInput.Connect wanted, long untilMicros) {}
 
@@ -64,10 +65,7 @@ public final class ClientCore implements LayerCore<ClientInput, ClientEffect> {
                                 EndReason.RESOURCE_LIMIT,
                                 "this node has reached its limit of simultaneous connection attempts")));
             case ClientInput.Connect wanted ->
-                queues.computeIfAbsent(
-                                new Destination(
-                                        wanted.isolation(), wanted.address().key()),
-                                ConnectQueue::new)
+                queues.computeIfAbsent(new Destination(wanted.isolation(), wanted.address()), ConnectQueue::new)
                         .add(wanted, now, out);
             case VerifiedRelays verified -> nodes.knowVerified(verified.nodes());
             case ReachableNodes(List<NodeId> others) -> nodes.know(others);

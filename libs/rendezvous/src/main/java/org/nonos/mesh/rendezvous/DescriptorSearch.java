@@ -50,6 +50,7 @@ final class DescriptorSearch {
     private int tries;
     private int asked;
     private int answered;
+    private boolean sawOtherKey;
     private @Nullable RequestFailure lastTry;
 
     private record Lookup(NodeId directory, NodeId blindedKey) {}
@@ -168,6 +169,10 @@ final class DescriptorSearch {
 
     /** One answer says little about the service, because it may come from this node's own directory or from a substitute. */
     private String whyNothingWasFound() {
+        if (sawOtherKey) {
+            return "the service's descriptor lacks the post-quantum key that its address names: the address is mistyped,"
+                    + " the host runs release 0.6.0, or somebody poses as the service";
+        }
         return 2 * answered >= asked
                 ? "no node keeps a descriptor of that address: there is no such service, or it is offline"
                 : "most of the nodes that store the service's descriptor did not answer, so the service may still be online;"
@@ -176,6 +181,12 @@ final class DescriptorSearch {
 
     private void open(ServiceDescriptor descriptor, Clocks now, Effects<ClientEffect> out) {
         switch (descriptor.open(wanted.address().key(), wanted.key())) {
+            case Decoded.Ok<DescriptorContent>(DescriptorContent content)
+            when !content.points().stream().allMatch(it -> ServiceKeys.fits(wanted.address(), it.handshakeKey())) -> {
+                // Another directory may still have the true descriptor, even with a lower revision.
+                sawOtherKey = true;
+                askOthers(now, out);
+            }
             case Decoded.Ok<DescriptorContent>(DescriptorContent content) -> {
                 stopAsking(out);
                 tries++;

@@ -39,6 +39,7 @@ final class HostedPoint {
     HostedPoint(
             NodeId node,
             int drawnAmong,
+            OnionKeys serviceKeys,
             RequestTable<HostEffect> requests,
             IntroductionHandler introductions,
             BiConsumer<Clocks, Effects<HostEffect>> settled,
@@ -49,7 +50,7 @@ final class HostedPoint {
         this.introductions = introductions;
         this.settled = settled;
         this.key = new IdentityKey(bytes(random, IdentityKey.SEED_BYTES));
-        this.handshakeKeys = OnionKeys.of(key.nodeId(), bytes(random, IdentityKey.DERIVED_BYTES));
+        this.handshakeKeys = serviceKeys.withPoint(key.nodeId(), bytes(random, IdentityKey.DERIVED_BYTES));
     }
 
     private static byte[] bytes(RandomGenerator random, int count) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.IdentityKey;
@@ -24,6 +25,7 @@ final class HostedService {
     private static final long ROUND_MICROS = 2_000_000;
 
     private final String id;
+    private final OnionKeys handshakeKeys;
     private final RequestTable<HostEffect> requests;
     private final DirectoryView nodes;
     private final Function<NodeId, StreamRoute> newCircuit;
@@ -48,6 +50,7 @@ final class HostedService {
             RandomGenerator random,
             Clocks now) {
         this.id = service.id();
+        this.handshakeKeys = ServiceKeys.handshakeKeys(key);
         this.requests = requests;
         this.nodes = nodes;
         this.newCircuit = newCircuit;
@@ -135,7 +138,7 @@ final class HostedService {
             return Optional.empty();
         }
         NodeId node = candidates.get(random.nextInt(candidates.size()));
-        points.add(new HostedPoint(node, nodes.size(), requests, introductions, this::proceed, random));
+        points.add(new HostedPoint(node, nodes.size(), handshakeKeys, requests, introductions, this::proceed, random));
         return Optional.of(points.getLast());
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,12 +13,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.onion.handshake.CircuitHandshake;
+import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.onionservice.ClientKey;
 import org.nonos.mesh.protocol.onionservice.DescriptorRing;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.rendezvous.ConnectResult.Connected;
 import org.nonos.mesh.rendezvous.HostEffect.Purpose;
 import org.nonos.mesh.rendezvous.HostEffect.Reachability;
@@ -41,7 +45,7 @@ class RendezvousMeshTest {
     private final Node server = mesh.nodes.getFirst();
     private final Node caller = mesh.nodes.getLast();
     private final IdentityKey key = ServiceKeys.ofService(server.identity, service());
-    private final ServiceAddress address = ServiceKeys.address(key);
+    private ServiceAddress address = ServiceKeys.address(key);
     private final ClientKey callerKey = ServiceKeys.ofClient(caller.identity, address);
     private final List<ConnectResult> results = new ArrayList<>();
     private long tookMillis;
@@ -90,6 +94,49 @@ class RendezvousMeshTest {
 
     private List<NodeId> asked(Class<? extends ServiceRequest> kind) {
         return mesh.sent(kind).stream().map(sent -> sent.route().node()).toList();
+    }
+
+    @Test
+    void aPostQuantumAddressLeadsToItsService() {
+        expose();
+        address = ServiceKeys.postQuantumAddress(key);
+
+        assertConnects();
+    }
+
+    /** Whoever has the service's Ed25519 key but not its seed has another ML-KEM key, and is in the position of this server. */
+    @Test
+    void aServiceWithoutTheNamedKeyIsNotEvenIntroducedToAlthoughItsPlainAddressHasJustWorked() {
+        expose();
+        assertConnects();
+        int introductions = mesh.sent(Introduce.class).size();
+        address = address.boundTo(
+                ServiceKeys.postQuantumAddress(caller.identity).postQuantumKey().orElseThrow());
+
+        assertFails(EndReason.FAILED, "lacks the post-quantum key");
+        assertThat(mesh.sent(Introduce.class)).hasSize(introductions);
+    }
+
+    /** A forged descriptor may pair the true ML-KEM key with the forger's X25519 key. */
+    @Test
+    void copyingTheNamedKeyIntoADescriptorDoesNotLetAForgerAnswer() {
+        OnionKeys forged = ServiceKeys.handshakeKeys(caller.identity);
+        byte[] published = ServiceKeys.handshakeKeys(key).publicKey();
+        System.arraycopy(forged.publicKey(), 0, published, 0, OnionKeys.POINT_BYTES);
+        CircuitHandshake handshake = new CircuitHandshake(new Random(1)::nextBytes);
+        byte[] none = new byte[0];
+        byte[] request = handshake
+                .begin(forged.nodeId(), published, none, none)
+                .asOptional()
+                .orElseThrow()
+                .request();
+
+        assertThat(ServiceKeys.fits(ServiceKeys.postQuantumAddress(key), published))
+                .isTrue();
+        assertThat(handshake
+                        .answer(request, forged, List.of(none), Decoded::ok, 32)
+                        .refusalCode())
+                .isEqualTo("handshake-authentication");
     }
 
     private static boolean opens(SealedRecords from, SealedRecords to) {

@@ -19,6 +19,8 @@ final class LabelCodec {
 
     /** Its value is the id and the source. A source that repeats the previous one is left out, so private labels need hardly more room. */
     private static final int PRIVATE_CAPSULE = 5;
+    /** Its value is the service's key and the hash of its ML-KEM key. */
+    private static final int POST_QUANTUM_SERVICE = 6;
 
     private LabelCodec() {}
 
@@ -40,6 +42,13 @@ final class LabelCodec {
                     lastSource = source.get();
                 }
                 case LabelTarget.Capsule(Bytes32 id, var _) -> out.u8(CAPSULE).var(id.toArray());
+                case LabelTarget.Service(ServiceAddress(Bytes32 key, Optional<Bytes32> hash, String _))
+                when hash.isPresent() ->
+                    out.u8(POST_QUANTUM_SERVICE)
+                            .var(new ByteWriter()
+                                    .bytes32(key)
+                                    .bytes32(hash.get())
+                                    .toArray());
                 case LabelTarget.Service(ServiceAddress address) ->
                     out.u8(SERVICE).var(address.key().toArray());
                 case LabelTarget.Node(NodeId node) -> out.u8(NODE).var(node.toArray());
@@ -57,7 +66,7 @@ final class LabelCodec {
             String text = in.text(Label.MAX_CHARS);
             int kind = in.u8();
             byte[] value = in.var(ZoneContent.MAX_LABEL_BYTES);
-            boolean known = kind >= ZONE && kind <= NODE;
+            boolean known = (kind >= ZONE && kind <= NODE) || kind == POST_QUANTUM_SERVICE;
             if (!Label.isValid(text) || text.compareTo(previous) <= 0) {
                 in.fail("bad-label", "a label is malformed, repeated or out of order");
             } else if (kind == PRIVATE_CAPSULE) {
@@ -68,7 +77,7 @@ final class LabelCodec {
                     in.fail("bad-label", "a label's target has the wrong length");
                 }
                 labels.put(new Label(text), new LabelTarget.Capsule(id, source));
-            } else if (known && value.length != (kind == ZONE ? ZoneAddress.BYTES : Bytes32.LENGTH)) {
+            } else if (known && value.length != lengthOf(kind)) {
                 in.fail("bad-label", "a label's target has the wrong length");
             } else if (known) {
                 labels.put(new Label(text), target(kind, value));
@@ -78,11 +87,24 @@ final class LabelCodec {
         return labels;
     }
 
+    private static int lengthOf(int kind) {
+        return switch (kind) {
+            case ZONE -> ZoneAddress.BYTES;
+            case POST_QUANTUM_SERVICE -> 2 * Bytes32.LENGTH;
+            default -> Bytes32.LENGTH;
+        };
+    }
+
     private static LabelTarget target(int kind, byte[] value) {
         return switch (kind) {
             case ZONE -> new LabelTarget.Zone(new ZoneAddress(value));
             case CAPSULE -> new LabelTarget.Capsule(Bytes32.of(value));
             case SERVICE -> new LabelTarget.Service(ServiceAddress.of(Bytes32.of(value)));
+            case POST_QUANTUM_SERVICE -> {
+                ByteReader fields = new ByteReader(value);
+                yield new LabelTarget.Service(
+                        ServiceAddress.of(fields.bytes32()).boundTo(fields.bytes32()));
+            }
             default -> new LabelTarget.Node(NodeId.of(value));
         };
     }

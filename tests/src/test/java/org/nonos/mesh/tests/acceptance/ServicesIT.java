@@ -24,7 +24,9 @@ import org.nonos.mesh.admin.expose.NewServiceJson;
 import org.nonos.mesh.admin.expose.ServiceJson;
 import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** A web server behind one node is read from another through SOCKS5: under the node's address, and under one of its own. */
 @UsesSharedMesh
@@ -110,6 +112,38 @@ class ServicesIT {
         assumeCurl();
         assertThat(Arrays.mismatch(curl(mesh.node(4), "http://" + address + "/"), PAGE))
                 .isEqualTo(-1);
+    }
+
+    @Test
+    void aLabelBindsAHiddenServiceToItsPostQuantumKeyAndEveryHopIsVerified(TestMesh mesh) throws Exception {
+        TestNode host = mesh.node(2);
+        TestNode visitor = mesh.node(4);
+        ServiceJson added = expose(host, false);
+        ServiceAddress otherKey =
+                ServiceAddress.parse(added.address()).asOptional().orElseThrow().boundTo(Bytes32.ZERO);
+        visitor.mesh("zone", "set", "quantum", "right", added.postQuantumAddress())
+                .done();
+        visitor.mesh("zone", "set", "quantum", "wrong", otherKey.text()).done();
+        await("it can be reached")
+                .atMost(2, TimeUnit.MINUTES)
+                .until(() -> host.client().send(ExposeApi.list()).items().stream()
+                        .anyMatch(service -> service.id().equals(added.id())
+                                && service.introductionPoints() == 3
+                                && service.directories() == SharedMesh.NODES));
+
+        assertThat(Arrays.mismatch(get(visitor, "right.quantum.mesh"), PAGE)).isEqualTo(-1);
+        assertThat(Arrays.mismatch(get(visitor, added.address()), PAGE)).isEqualTo(-1);
+        assertThat(new String(get(visitor, "wrong.quantum.mesh"), StandardCharsets.ISO_8859_1))
+                .contains("No web server answered");
+        assertThat(visitor.client().send(PeerApi.circuits(200)).items())
+                .filteredOn(circuit -> !circuit.state().equals("building"))
+                .isNotEmpty()
+                .allSatisfy(circuit -> assertThat(circuit.postQuantum())
+                        .hasSameSizeAs(circuit.path())
+                        .containsOnly(true));
+        // Other tests need the pins of the shared nodes.
+        visitor.mesh("peers", "unpin", new NodeId(Bytes32.ZERO).onionAddress().text())
+                .done();
     }
 
     /** By Java's own SOCKS client, which leaves the name to the proxy. */

@@ -68,9 +68,13 @@ final class AddressTargets {
                                 Samples.bytes(99, 56),
                                 Samples.text("0x" + HexFormat.of().formatHex(Samples.bytes(99, 56))),
                                 Samples.text(Base64.getMimeEncoder().encodeToString(Samples.bytes(99, 56)))),
-                Target.of("service-address", 96, text(ServiceAddress::parse), "ServiceAddress.parse")
+                Target.of("service-address", 160, text(ServiceAddress::parse), "ServiceAddress.parse")
                         .holding(Oracle.settles(it -> Samples.text(it.text())))
-                        .seededWith(Samples.text(service)),
+                        .seededWith(
+                                Samples.text(service),
+                                Samples.text(ServiceAddress.of(Samples.hash(50))
+                                        .boundTo(Samples.hash(51))
+                                        .text())),
                 Target.of("blinded-key", 40, AddressTargets::blinded, "BlindedKey.publicKey", "EdwardsPoints.decode")
                         .within(new Bound(4_096 * 1_024, 0))
                         .seededWith(Samples.OTHER.toArray()),

@@ -69,6 +69,17 @@ class ExposeCommandTest extends WithFakeNode {
     }
 
     @Test
+    void thePostQuantumAddressIsListedOnRequest() {
+        node.on("GET services", 200, """
+                {"socks":"","items":[{"id":"0123456789abcdef","address":"%s","postQuantumAddress":"pq-key.%1$s",
+                  "port":80,"clients":[],"state":"reachable","targetHost":""}]}""".formatted(ADDRESS));
+
+        assertThat(expose().out()).contains(ADDRESS).doesNotContain("pq-key");
+        assertThat(expose("--post-quantum").out()).contains("pq-key." + ADDRESS);
+        assertThat(expose("8080", "--public", "--post-quantum").err()).contains("only a hidden service");
+    }
+
+    @Test
     void whoeverIsAllowedIsNamedOrEveryone() {
         String changed = "{\"address\":\"%s\",\"port\":80,\"clients\":[]}".formatted(ADDRESS);
         node.on("PUT services/0123456789abcdef/clients", 200, changed);

@@ -8,6 +8,7 @@ import java.util.List;
  * @param state public, starting or reachable
  * @param directories nodes that hold its descriptor
  * @param targetHost the container or host on which it listens; empty for the node's own machine
+ * @param postQuantumAddress also names the service's post-quantum key; it is empty for a public service
  */
 public record ServiceJson(
         String id,
@@ -19,4 +20,5 @@ public record ServiceJson(
         String state,
         int introductionPoints,
         int directories,
-        String targetHost) {}
+        String targetHost,
+        String postQuantumAddress) {}

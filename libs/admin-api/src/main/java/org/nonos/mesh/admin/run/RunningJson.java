@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param address of a site or web capsule
  * @param replacedCapsuleId in the answer to a start: the earlier version, whose address it has taken over
  * @param expiresAtMillis when the lease of a report ends; null without a lease
+ * @param postQuantumAddress also names the post-quantum key of a hidden site; otherwise it is empty
  */
 public record RunningJson(
         String capsuleId,
@@ -20,4 +21,5 @@ public record RunningJson(
         String address,
         int localPort,
         @Nullable String replacedCapsuleId,
-        @Nullable Long expiresAtMillis) {}
+        @Nullable Long expiresAtMillis,
+        String postQuantumAddress) {}

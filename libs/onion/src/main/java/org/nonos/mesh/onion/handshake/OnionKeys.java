@@ -39,6 +39,16 @@ public final class OnionKeys {
         return new OnionKeys(nodeId, current, Optional.of(Pair.of(secret)));
     }
 
+    /** Returns keys of another identity that have a new X25519 half and share this ML-KEM half. */
+    public OnionKeys withPoint(NodeId owner, byte[] secret) {
+        byte[] pointSecret =
+                FUNCTIONS.kdf("secret_keys", NtorFunctions.encap(secret)).take(POINT_BYTES);
+        return new OnionKeys(
+                owner,
+                new Pair(pointSecret, KeyExchange.current().pointOf(pointSecret), current.kem, current.kemKeyHash),
+                Optional.empty());
+    }
+
     public NodeId nodeId() {
         return nodeId;
     }

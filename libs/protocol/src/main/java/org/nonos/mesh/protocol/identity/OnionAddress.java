@@ -19,7 +19,7 @@ public record OnionAddress(NodeId nodeId, String text) {
     private static final String WWW = "www.";
     private static final int VERSION = 1;
     private static final int BODY_CHARS = 56;
-    private static final int MAX_TYPED_CHARS = 1_024;
+    static final int MAX_TYPED_CHARS = 1_024;
     private static final byte[] CHECKSUM_DOMAIN = ".nonos mesh checksum".getBytes(StandardCharsets.US_ASCII);
 
     public static OnionAddress of(NodeId nodeId) {
@@ -56,7 +56,7 @@ public record OnionAddress(NodeId nodeId, String text) {
     }
 
     /** Without what browsers show around a host's name: scheme, port, path, and www, which every service answers to. */
-    private static String host(String url) {
+    static String host(String url) {
         int scheme = url.indexOf("://");
         String rest = scheme < 0 ? url : url.substring(scheme + 3);
         int end = 0;

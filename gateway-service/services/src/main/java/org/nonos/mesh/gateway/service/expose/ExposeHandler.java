@@ -41,10 +41,16 @@ public final class ExposeHandler implements StreamServices {
      * What an operator is shown of a service.
      *
      * @param address what callers name
+     * @param postQuantumAddress also names the service's post-quantum key; it is empty for a service at the node's own address
      * @param introductionPoints that stand now; 0 for a service at the node's own address
      * @param directories nodes that keep its descriptor
      */
-    public record View(ExposedService service, String address, int introductionPoints, int directories) {}
+    public record View(
+            ExposedService service,
+            String address,
+            String postQuantumAddress,
+            int introductionPoints,
+            int directories) {}
 
     private ExposeHandler(
             OnionServices hidden, ExposedServiceStore store, ServiceLimits limits, RandomGenerator random) {
@@ -73,7 +79,7 @@ public final class ExposeHandler implements StreamServices {
 
     /** How it stands now. */
     public View view(ExposedService service) {
-        return service.atNode() ? new View(service, self.onionAddress().text(), 0, 0) : hidden.view(service);
+        return service.atNode() ? new View(service, self.onionAddress().text(), "", 0, 0) : hidden.view(service);
     }
 
     /**

@@ -12,6 +12,7 @@ import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.rendezvous.ExposedService;
 import org.nonos.mesh.rendezvous.HostCore;
 import org.nonos.mesh.rendezvous.HostEffect;
@@ -41,7 +42,7 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
     /** @param handler takes the streams of a feature's service, which has no target port */
     private record Hosted(
             ExposedService service,
-            String address,
+            ServiceAddress address,
             Reachability reachability,
             Optional<Consumer<ByteStream>> handler) {}
 
@@ -67,7 +68,8 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
     void expose(ExposedService service, IdentityKey key, Optional<Consumer<ByteStream>> handler) {
         hosted.put(
                 service.id(),
-                new Hosted(service, ServiceKeys.address(key).text(), new Reachability(service.id(), 0, 0), handler));
+                new Hosted(
+                        service, ServiceKeys.postQuantumAddress(key), new Reachability(service.id(), 0, 0), handler));
         // A feature's streams have no flow control of their own, which channels need.
         tell(new HostInput.Expose(service, key, handler.isEmpty()));
     }
@@ -80,10 +82,11 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
     ExposeHandler.View view(ExposedService service) {
         Hosted one = hosted.get(service.id());
         return one == null
-                ? new ExposeHandler.View(service, "", 0, 0)
+                ? new ExposeHandler.View(service, "", "", 0, 0)
                 : new ExposeHandler.View(
                         service,
-                        one.address(),
+                        ServiceAddress.of(one.address().key()).text(),
+                        one.address().text(),
                         one.reachability().introductionPoints(),
                         one.reachability().directories());
     }

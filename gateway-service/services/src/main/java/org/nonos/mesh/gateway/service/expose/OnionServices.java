@@ -160,14 +160,14 @@ public final class OnionServices implements AutoCloseable {
     /** Blocks until the service has answered, over a standing rendezvous or a new one. */
     public ByteStream connect(ServiceAddress address, int port, String isolation, Set<NodeId> avoid, long deadlineNanos)
             throws StreamFailure {
-        return pool.connect(new RendezvousPool.Key(address.key(), isolation), port, deadlineNanos, () -> {
+        return pool.connect(new RendezvousPool.Key(address, isolation), port, deadlineNanos, () -> {
             nodes.update();
             return client.connect(address, clientKey(address), port, isolation, avoid, deadlineNanos);
         });
     }
 
     Optional<ByteStream> connectOptimistically(ServiceAddress address, int port, String isolation) {
-        return pool.connectOptimistically(new RendezvousPool.Key(address.key(), isolation), port);
+        return pool.connectOptimistically(new RendezvousPool.Key(address, isolation), port);
     }
 
     /** By which this node shows itself to that service alone. */

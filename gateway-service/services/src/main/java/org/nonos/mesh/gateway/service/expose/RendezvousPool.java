@@ -11,7 +11,7 @@ import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.protocol.bound.BoundedMap;
-import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.identity.ServiceAddress;
 
 /** One rendezvous for each service and isolation token. While it is being made, further connections wait for it. */
 final class RendezvousPool {
@@ -20,7 +20,8 @@ final class RendezvousPool {
     /** For a standing rendezvous to answer, before a new one is made. */
     private static final long ACCEPT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    record Key(Bytes32 service, String isolation) {}
+    /** A post-quantum address shares no rendezvous with the plain one, which may have reached an impostor. */
+    record Key(ServiceAddress service, String isolation) {}
 
     record Made(ByteStream records, boolean multiplexed) {}
 

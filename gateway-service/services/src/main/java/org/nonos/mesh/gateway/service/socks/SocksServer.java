@@ -30,6 +30,7 @@ import org.nonos.mesh.gateway.service.stream.StreamEnd;
 import org.nonos.mesh.gateway.service.stream.TcpBridge;
 import org.nonos.mesh.gateway.stream.ServiceLimits;
 import org.nonos.mesh.platform.net.LoopbackCaller;
+import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,7 +73,7 @@ public final class SocksServer implements AutoCloseable {
     public interface Reach {
 
         /**
-         * @param host in lower case, with one dot: that before "mesh"
+         * @param host is an address in lower case, without subdomains
          * @param isolation connections with different ones share no circuit
          * @return connected to the far service
          */
@@ -228,7 +229,7 @@ public final class SocksServer implements AutoCloseable {
         Function<SocksReply, byte[]> replies = reply -> reply.encode(request.version());
         LocalNames names = localNames.filter(it -> it.isName(host)).orElse(null);
         if (names == null) {
-            bridge(connection, request, address(host), replies);
+            bridge(connection, request, ServiceAddress.withoutSubdomains(host), replies);
         } else if (request.port() == SSH_PORT
                 || (request.port() != HTTP_PORT && !request.isolation().isEmpty())) {
             String address = names.addressOf(host, isOwnAccount)
@@ -284,12 +285,6 @@ public final class SocksServer implements AutoCloseable {
             throw new SocksRequest.Refused(SocksRefusal.UNREACHABLE, replies.apply(SocksReply.of(e.reason())));
         }
         TcpBridge.run(connection, stream, replies.apply(SocksReply.SUCCEEDED));
-    }
-
-    /** What stands before an address, as in "www.ADDRESS.mesh", is for the service to tell its sites apart by. */
-    private static String address(String host) {
-        int dot = host.lastIndexOf('.', host.length() - SUFFIX.length() - 1);
-        return host.substring(dot + 1);
     }
 
     /** "127.0.0.1:port", or empty when it does not listen. */

@@ -81,6 +81,13 @@ public final class ExposeCommand implements Callable<Integer> {
     boolean reducedAnonymity;
 
     @Option(
+            names = "--post-quantum",
+            description =
+                    "Print hidden addresses in their longer form, which also names the service's post-quantum key."
+                            + " Give that form to mesh zone set.")
+    boolean postQuantum;
+
+    @Option(
             names = "--overlay",
             description = "Also give the service an address in Tor or Anyone, for people who use that network and"
                     + " have no mesh node.")
@@ -135,7 +142,7 @@ public final class ExposeCommand implements Callable<Integer> {
                         client.exchange(ExposeApi.clientKey(foreign)),
                         answer -> System.out.println(answer.key()));
             } else {
-                node.show(System.out, client.exchange(ExposeApi.list()), ExposeCommand::print);
+                node.show(System.out, client.exchange(ExposeApi.list()), this::print);
             }
         }
         return ExitCode.OK;
@@ -168,6 +175,9 @@ public final class ExposeCommand implements Callable<Integer> {
         if (host != null && (targetPort == null || overlay)) {
             throw usage(
                     "--host needs a port and cannot be combined with --overlay; for example, run mesh expose 8080 --host web");
+        }
+        if (postQuantum && atNode) {
+            throw usage("only a hidden service has a post-quantum address; leave out --public or --post-quantum");
         }
         if (!clients.isEmpty() && atNode) {
             throw usage("a --public service is visible to everyone who knows this node, so it cannot be limited"
@@ -222,7 +232,7 @@ public final class ExposeCommand implements Callable<Integer> {
                 System.out.println(OverlayCommand.service(inOverlay.value()));
             }
             System.out.println(audience(answer));
-            String address = answer.address();
+            String address = addressOf(answer);
             int named = answer.port();
             System.out.println((clients.isEmpty() ? "From any node: " : "From a client's node: ")
                     + ServiceReach.command(address, named, target, "127.0.0.1:" + USUAL_SOCKS_PORT));
@@ -241,9 +251,13 @@ public final class ExposeCommand implements Callable<Integer> {
     }
 
     /** Port 80 goes without saying. */
-    private static String name(ServiceJson service) {
+    private String name(ServiceJson service) {
         int port = service.port();
-        return service.address() + (port == STANDARD_PORT ? "" : ":" + port);
+        return addressOf(service) + (port == STANDARD_PORT ? "" : ":" + port);
+    }
+
+    private String addressOf(ServiceJson service) {
+        return postQuantum && !service.atNode() ? service.postQuantumAddress() : service.address();
     }
 
     private static String hostOf(ServiceJson service) {
@@ -257,7 +271,7 @@ public final class ExposeCommand implements Callable<Integer> {
                 : "It is for " + Plurals.count(clients, "client") + " only; nobody else can find it.";
     }
 
-    private static void print(ServicesJson answer) {
+    private void print(ServicesJson answer) {
         Table services = new Table("ID", "ADDRESS", "REACHES", "STATE", "FOR");
         for (ServiceJson service : answer.items()) {
             int clients = service.clients().size();

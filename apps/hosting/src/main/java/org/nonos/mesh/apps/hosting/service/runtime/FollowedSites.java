@@ -75,6 +75,7 @@ public final class FollowedSites implements AutoCloseable {
                     now.kind(),
                     now.sinceMillis(),
                     exposed.view(service).address(),
+                    exposed.view(service).postQuantumAddress(),
                     listener.port());
         }
     }

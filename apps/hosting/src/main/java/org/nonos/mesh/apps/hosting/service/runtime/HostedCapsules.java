@@ -200,6 +200,7 @@ public final class HostedCapsules implements AutoCloseable {
                         it.stored().kind(),
                         it.sinceMillis(),
                         exposed.view(it.service()).address(),
+                        exposed.view(it.service()).postQuantumAddress(),
                         it.listener().port()));
         return Stream.concat(started, followed.activities());
     }

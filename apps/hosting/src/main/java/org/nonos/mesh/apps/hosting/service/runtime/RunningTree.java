@@ -28,7 +28,13 @@ public final class RunningTree {
     private @Nullable Map<Bytes32, Boolean> told;
 
     /** @param address empty for a program, whose local port is 0 */
-    public record Activity(Bytes32 capsuleId, String kind, long sinceMillis, String address, int localPort) {}
+    public record Activity(
+            Bytes32 capsuleId,
+            String kind,
+            long sinceMillis,
+            String address,
+            String postQuantumAddress,
+            int localPort) {}
 
     RunningTree(CapsuleClient capsules, RunTable runs, HostedCapsules hosted, byte[] secret, String nodeAddress) {
         this.capsules = capsules;
@@ -44,7 +50,7 @@ public final class RunningTree {
                         hosted.activities(),
                         runs.running().stream()
                                 .map(run -> new Activity(
-                                        run.program(), CapsuleKind.PROGRAM.id(), run.startedAtMillis(), "", 0)))
+                                        run.program(), CapsuleKind.PROGRAM.id(), run.startedAtMillis(), "", "", 0)))
                 .collect(Collectors.toMap(
                         Activity::capsuleId,
                         it -> it,

@@ -23,7 +23,8 @@ final class ServiceMapper {
                 state(view),
                 view.introductionPoints(),
                 view.directories(),
-                view.service().targetHost());
+                view.service().targetHost(),
+                view.postQuantumAddress());
     }
 
     private static String state(ExposeHandler.View view) {

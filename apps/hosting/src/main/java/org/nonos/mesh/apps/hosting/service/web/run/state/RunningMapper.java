@@ -31,7 +31,8 @@ final class RunningMapper {
                 "",
                 0,
                 null,
-                running.getExpiresAtMillis() == 0 ? null : running.getExpiresAtMillis());
+                running.getExpiresAtMillis() == 0 ? null : running.getExpiresAtMillis(),
+                "");
     }
 
     static RunningJson of(RunningTree.Activity it, RunningTree tree, Optional<String> replaced) {
@@ -44,7 +45,8 @@ final class RunningMapper {
                 it.address(),
                 it.localPort(),
                 replaced.orElse(null),
-                null);
+                null,
+                it.postQuantumAddress());
     }
 
     /** In the order of their ids. */
