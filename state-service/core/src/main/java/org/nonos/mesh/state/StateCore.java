@@ -510,6 +510,9 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         if (item.kind() == GossipKind.MANIFEST || item.kind() == GossipKind.RECEIPT) {
             exchange.gossiped(result, time.steadyMillis());
         }
+        if (result == Result.NEW && (item.kind() == GossipKind.MANIFEST || item.kind() == GossipKind.HOLDER)) {
+            missingHolders.gossiped(time.steadyMillis());
+        }
         if (result == Result.FALSE) {
             item.source().ifPresent(source -> {
                 out.add(new StateEffect.Accuse(source, "gossiped-forgery"));

@@ -8,11 +8,17 @@ final class GossipLead {
     static final long FIRST_PAUSE_MILLIS = 10_000;
     static final long MAX_PAUSE_MILLIS = 60_000;
 
-    /** An overloaded mesh needs about this long to deliver what is under way. */
-    static final long PATIENT_PAUSE_MILLIS = 120_000;
+    /** An overloaded mesh has needed over three minutes to deliver what was under way. */
+    static final long PATIENT_PAUSE_MILLIS = 300_000;
+
+    /** In an overloaded mesh, the first record of a stream may reach one node this much later than its peer. */
+    private static final long PATIENT_START_MILLIS = 20_000;
 
     /** An overloaded node may get nothing from gossip for this long. */
-    static final long PATIENT_GAP_MILLIS = 20_000;
+    static final long PATIENT_GAP_MILLIS = 40_000;
+
+    /** A peer that has fewer records catches up by itself, and then has more if it has any that this node lacks. */
+    private static final long SMALLER_PEER_MILLIS = 600_000;
 
     /** A peer with so many more records supplies them faster than gossip would, even if a circuit must be built first. */
     static final int FAR_AHEAD = 256;
@@ -82,16 +88,26 @@ final class GossipLead {
         return lead > 0 ? Math.min(gossipedMillis + quietMillis, reconciledMillis + pauseMillis) : Long.MIN_VALUE;
     }
 
-    /**
-     * Among many peers, the first one waits too, because all nodes of the mesh would begin theirs at once.
-     *
-     * @param patient whether the difference is probably only what gossip has under way
-     */
-    long notBeforeAmongManyMillis(boolean patient) {
-        long pausedUntilMillis = Math.max(reconciledMillis, streamBeganMillis)
-                + Math.max(pauseMillis, patient ? PATIENT_PAUSE_MILLIS : MIN_PAUSE_AMONG_MANY_MILLIS);
+    /** Among many peers, the first one waits too, because all nodes of the mesh would begin theirs at once. */
+    long notBeforeAmongManyMillis() {
+        long pausedUntilMillis =
+                Math.max(reconciledMillis, streamBeganMillis) + Math.max(pauseMillis, MIN_PAUSE_AMONG_MANY_MILLIS);
         return lead > -GOSSIPED_PER_LEARNED * RECORDS_UNDER_WAY
-                ? Math.min(gossipedMillis + (patient ? PATIENT_GAP_MILLIS : STREAM_GAP_MILLIS), pausedUntilMillis)
+                ? Math.min(gossipedMillis + STREAM_GAP_MILLIS, pausedUntilMillis)
                 : Long.MIN_VALUE;
+    }
+
+    /**
+     * Returns when to ask one of many peers whose trees are growing and not {@linkplain #FAR_AHEAD far ahead}. The difference is then
+     * probably what gossip has under way, and a mesh that is merely slow must not build circuits, whose relays dial further links.
+     */
+    long notBeforeNearPeerMillis(long differsSinceMillis, boolean isSmaller) {
+        if (isSmaller) {
+            return differsSinceMillis + SMALLER_PEER_MILLIS;
+        }
+        long pausedUntilMillis = Math.max(reconciledMillis, differsSinceMillis) + PATIENT_PAUSE_MILLIS;
+        return Math.max(
+                differsSinceMillis + PATIENT_START_MILLIS,
+                Math.min(gossipedMillis + PATIENT_GAP_MILLIS, pausedUntilMillis));
     }
 }

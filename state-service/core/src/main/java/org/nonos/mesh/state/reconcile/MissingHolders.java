@@ -36,6 +36,7 @@ public final class MissingHolders {
     private final RandomGenerator random;
     private long nextRoundMillis = Long.MIN_VALUE;
     private int vainRounds;
+    private long gossipedMillis = Long.MIN_VALUE / 2;
 
     /** @param linked a live view of the linked peers */
     public MissingHolders(
@@ -53,11 +54,23 @@ public final class MissingHolders {
         this.random = random;
     }
 
+    /** Notes that gossip has brought a new manifest or holder record. */
+    public void gossiped(long nowMillis) {
+        gossipedMillis = nowMillis;
+    }
+
     /** Returns when {@link #tick} has something to do. */
     public long dueMillis() {
-        return linked.isEmpty()
-                ? Long.MAX_VALUE
-                : Math.max(nextRoundMillis, intake.holderless().dueMillis());
+        long dueMillis = Math.max(nextRoundMillis, intake.holderless().dueMillis());
+        if (linked.isEmpty() || dueMillis == Long.MAX_VALUE) {
+            return Long.MAX_VALUE;
+        }
+        if (linked.size() < RootAnnouncer.MANY_PEERS) {
+            return dueMillis;
+        }
+        // In a large mesh the circuit makes relays dial, and a slow gossip probably has the record under way.
+        return Math.clamp(
+                gossipedMillis + GossipLead.PATIENT_GAP_MILLIS, dueMillis, dueMillis + GossipLead.PATIENT_PAUSE_MILLIS);
     }
 
     public void tick(long nowMillis, Effects<StateEffect> out) {

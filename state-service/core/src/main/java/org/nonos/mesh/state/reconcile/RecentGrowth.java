@@ -3,6 +3,8 @@ package org.nonos.mesh.state.reconcile;
 /** Measures by how many records the trees have grown within the last two to four minutes. */
 final class RecentGrowth {
 
+    private static final long PERIOD_MILLIS = 120_000;
+
     private long size = -1;
     private long olderSize;
     private long newerSize;
@@ -15,7 +17,7 @@ final class RecentGrowth {
             newerSize = records;
             newerAtMillis = nowMillis;
         }
-        long periods = (nowMillis - newerAtMillis) / GossipLead.PATIENT_PAUSE_MILLIS;
+        long periods = (nowMillis - newerAtMillis) / PERIOD_MILLIS;
         if (periods > 0) {
             olderSize = periods > 1 ? size : newerSize;
             newerSize = size;

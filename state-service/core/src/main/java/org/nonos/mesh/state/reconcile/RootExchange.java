@@ -100,7 +100,6 @@ public final class RootExchange implements Reconciliation.Listener {
         long pauseMillis;
         boolean reconciling;
         boolean agreed;
-        boolean agreedOnThisLink;
 
         /** Is the size that came with its last roots, or 0 if its trees have not grown lately. */
         long size;
@@ -258,7 +257,6 @@ public final class RootExchange implements Reconciliation.Listener {
         }
         peer.differs = !agrees;
         peer.agreed = agrees;
-        peer.agreedOnThisLink |= agrees;
     }
 
     public void tick(long nowMillis, Effects<StateEffect> out) {
@@ -269,7 +267,7 @@ public final class RootExchange implements Reconciliation.Listener {
         seenCycle = cycles.current();
         RootsFrame ours = ours();
         recent.update(ours);
-        growth.update((long) parts.catalogue().tree(Tree.MANIFESTS).size() + parts.catalogue().tree(Tree.RECEIPTS).size(), nowMillis);
+        noteSize(nowMillis);
         Map<NodeId, Peer> compared = announcer.hasManyPeers() ? unexplained : peers;
         compared.values().forEach(peer -> settle(peer, ours, nowMillis));
         unexplained.values().removeIf(peer -> !mayHaveMore(peer));
@@ -283,6 +281,11 @@ public final class RootExchange implements Reconciliation.Listener {
                 dueMillis = Math.min(dueMillis, atMillis);
             }
         }
+    }
+
+    private void noteSize(long nowMillis) {
+        Catalogue catalogue = parts.catalogue();
+        growth.update((long) catalogue.tree(Tree.MANIFESTS).size() + catalogue.tree(Tree.RECEIPTS).size(), nowMillis);
     }
 
     /** By sketches, and by a walk when they found nothing: that finds whatever there is. */
@@ -334,23 +337,21 @@ public final class RootExchange implements Reconciliation.Listener {
         }
         long atMillis = peer.differsSinceMillis + parts.timing().reconcileDelayMillis();
         long afterGossipMillis = gossip.notBeforeMillis(parts.timing().reconcileDelayMillis());
-        // A reconciliation's circuit makes relays dial, so a mesh that is merely slow must not begin one.
-        boolean patient = announcer.hasManyPeers() && peer.agreedOnThisLink && peer.size - growth.size() <= GossipLead.FAR_AHEAD;
         if (announcer.hasManyPeers()) {
+            if (peer.size > 0 && peer.size - growth.size() <= GossipLead.FAR_AHEAD) {
+                long patientMillis = gossip.notBeforeNearPeerMillis(peer.differsSinceMillis, peer.size < growth.size());
+                return Math.max(Math.max(patientMillis, pace.notBeforeMillis()), peer.notBeforeMillis);
+            }
             atMillis = Math.max(atMillis + parts.timing().rootsChangedMillis(), pace.notBeforeMillis());
-            afterGossipMillis = Math.max(afterGossipMillis, gossip.notBeforeAmongManyMillis(patient));
+            afterGossipMillis = Math.max(afterGossipMillis, gossip.notBeforeAmongManyMillis());
         } else if (Objects.requireNonNull(peer.roots).cycle() != cycles.current()) {
             return Long.MAX_VALUE;
-        }
-        if (patient) {
-            boolean catchingUp = peer.size > 0 && peer.size < growth.size();
-            atMillis = Math.max(atMillis, peer.differsSinceMillis + (catchingUp ? GossipLead.PATIENT_PAUSE_MILLIS : GossipLead.PATIENT_GAP_MILLIS));
         }
         // Gossip is far behind a peer whose roots still differ long after their last change. Many peers announce
         // rarely, so only a repeated announcement shows that there.
         long stillAtMillis = peer.changedAtMillis + GossipLead.FIRST_PAUSE_MILLIS;
         boolean asked = peer.askedAbout != null && peer.askedAbout.sharesWith(Objects.requireNonNull(peer.roots));
-        if (!patient && !asked && (!announcer.hasManyPeers() || peer.heardAtMillis >= stillAtMillis)) {
+        if (!asked && (!announcer.hasManyPeers() || peer.heardAtMillis >= stillAtMillis)) {
             afterGossipMillis = Math.min(afterGossipMillis, stillAtMillis);
         }
         atMillis = Math.max(atMillis, afterGossipMillis);
@@ -391,6 +392,11 @@ public final class RootExchange implements Reconciliation.Listener {
         }
         if (learned > 0) {
             announcer.learned();
+            if (peer != null && announcer.hasManyPeers()) {
+                // That peer may be waiting for this node to catch up, before it asks for what it lacks itself.
+                noteSize(nowMillis);
+                announcer.answer(from, ours(), false, nowMillis, out);
+            }
             out.add(new Notify(
                     "reconciled",
                     Map.of("peer", from.onionAddress().text(), "records", Integer.toString(learned)),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.RootsInfo;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.catalogue.CatalogueTables;
 
 /** Nodes with eight peers each. */
 class ManyPeersTest {
@@ -70,6 +72,19 @@ class ManyPeersTest {
     }
 
     @Test
+    void halvesThatHaveJustPublishedAgreeWithinThreeMinutes() {
+        left.getFirst().publish("left", new byte[] {1});
+        IntStream.range(0, 3).forEach(i -> right.get(i).publish("right " + i, new byte[] {2}));
+        mesh.run(10_000);
+
+        mesh.gossip = false;
+        mesh.link(left.getLast(), right.getLast());
+        mesh.run(3 * MINUTE);
+
+        assertThat(mesh.nodes).allMatch(node -> node.roots().manifests() == 4);
+    }
+
+    @Test
     void rootsThatAlwaysDifferCostTwoReconciliationsAMinuteAndAgreeInTheEnd() {
         mesh.gossip = false;
         for (int i = 0; i < 120; i++) {
@@ -86,15 +101,48 @@ class ManyPeersTest {
 
     @ParameterizedTest(name = "within {0} ms")
     @ValueSource(ints = {6_000, 10_000, 20_000})
-    void aStreamThatGossipCarriesSlowlyCausesFewReconciliations(int delayMillis) {
-        assertThat(reconciliationsDuringStream(80, delayMillis)).isLessThanOrEqualTo(2L * left.size());
+    void aStreamThatGossipCarriesSlowlyCausesNoReconciliation(int delayMillis) {
+        assertThat(reconciliationsDuringStream(80, delayMillis)).isZero();
         mesh.run(MINUTE);
         assertThat(left).allMatch(node -> node.roots().receipts() == 80);
     }
 
     @Test
-    void aStreamThatASlowMeshDeliversWithinTwoMinutesCausesNoReconciliation() {
-        assertThat(reconciliationsDuringStream(45, 10_000)).isZero();
+    void aRecordThatAnEndlessStreamHasLostArrivesWithinSixMinutes() {
+        mesh.gossip = false;
+        StateInput lost = gossipedReceipt(999);
+        left.subList(1, left.size()).forEach(node -> node.step(lost));
+
+        for (int i = 0; i < 36; i++) {
+            StateInput gossiped = gossipedReceipt(i);
+            left.forEach(node -> node.step(gossiped));
+            mesh.run(10_000);
+        }
+
+        assertThat(left).allMatch(node -> node.roots().receipts() == 37);
+    }
+
+    @ParameterizedTest(name = "gossip brings it: {0}")
+    @ValueSource(booleans = {true, false})
+    void aHolderRecordIsAskedForOnlyOnceGossipHasFallenSilent(boolean arrives) {
+        mesh.gossip = false;
+        Node publisher = left.getFirst();
+        publisher.publish("slow", new byte[] {1});
+        for (StateEffect effect : List.copyOf(publisher.seen)) {
+            if (effect instanceof StateEffect.Gossip(GossipKind kind, byte[] payload)
+                    && (arrives || kind != GossipKind.HOLDER)) {
+                StateInput gossiped = new StateInput.Gossiped(kind, payload, Optional.of(publisher.id()), false);
+                left.subList(1, left.size())
+                        .forEach(node -> mesh.time.afterMillis(
+                                kind == GossipKind.HOLDER ? 30_000 : 1, () -> node.step(gossiped)));
+            }
+        }
+
+        mesh.run(2 * MINUTE);
+
+        assertThat(left)
+                .allMatch(node -> node.storedRecords(CatalogueTables.HOLDERS).size() == 1);
+        assertThat(count(left, StateEffect.SendRequest.class) == 0).isEqualTo(arrives);
     }
 
     @Test
