@@ -35,7 +35,7 @@ final class MemberRates {
 
     /** Blocks. The members that answer soonest go first, so that a slow one cannot use up the time before there is anything to compare it with. */
     synchronized void measure(Map<NodeId, Integer> roundTripMillis) {
-        if (!last.bytesPerSecond().isEmpty() && last.isYoungerThan(PAUSE)) {
+        if (last.bytesPerSecond().values().stream().anyMatch(rate -> rate > 0) && last.isYoungerThan(PAUSE)) {
             return;
         }
         List<NodeId> order = roundTripMillis.entrySet().stream()
@@ -47,14 +47,13 @@ final class MemberRates {
         Map<NodeId, Integer> rates = new HashMap<>();
         long begunAtNanos = System.nanoTime();
         for (NodeId member : order) {
-            if (System.nanoTime() - begunAtNanos < MAX_TIME.toNanos()) {
-                rates.put(member, links.measureRate(member).join());
-            }
+            boolean hasTime = System.nanoTime() - begunAtNanos < MAX_TIME.toNanos();
+            rates.put(member, hasTime ? links.measureRate(member).join() : 0);
         }
-        rates.values().removeIf(rate -> rate == 0);
         last = new Result(Map.copyOf(rates), System.nanoTime());
     }
 
+    /** A member that has given no result has the rate 0. */
     Map<NodeId, Integer> recent() {
         Result result = last;
         return result.isYoungerThan(MAX_AGE) ? result.bytesPerSecond() : Map.of();

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.doctor;
 
+import java.util.List;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import org.nonos.mesh.protocol.text.Plurals;
  * Tells a slow relay from a slow line of this node. All peers share this node's line, so one quick peer shows that the line is not to blame.
  *
  * @param roundTripMillis has the linked peers by their onion addresses
- * @param bytesPerSecond has the members whose rate was measured a moment ago
+ * @param bytesPerSecond has the members that were asked a moment ago, with 0 for those that have given no result
  */
 record PeerSpeeds(
         Map<String, Integer> roundTripMillis, Map<String, Integer> bytesPerSecond, UnaryOperator<String> names) {
@@ -26,7 +27,8 @@ record PeerSpeeds(
 
     /** Returns the result of the last measurement, if there is one. */
     Optional<CheckJson> check() {
-        if (bytesPerSecond.isEmpty()) {
+        List<Integer> rates = bytesPerSecond.values().stream().filter(rate -> rate > 0).toList();
+        if (rates.isEmpty()) {
             return Optional.empty();
         }
         String slow = bytesPerSecond.keySet().stream()
@@ -34,15 +36,27 @@ record PeerSpeeds(
                 .flatMap(it -> slowRate(it).stream())
                 .collect(Collectors.joining(" "));
         if (!slow.isEmpty()) {
-            return Optional.of(new CheckJson("relays", slow, SLOW_RELAY_REMEDY));
+            return Optional.of(new CheckJson("relays", slow + unmeasured(), SLOW_RELAY_REMEDY));
         }
         return Optional.of(new CheckJson(
                 "relays",
-                "This node has measured " + Plurals.count(bytesPerSecond.size(), "member") + ", and receives at least "
-                        + DiskRoom.text(Collections.min(bytesPerSecond.values())) + "/s from each.",
-                bytesPerSecond.size() > 1 && fastestRate() < SLOW_BYTES_PER_SECOND
+                "This node has measured " + Plurals.count(rates.size(), "member") + ", and receives at least "
+                        + DiskRoom.text(Collections.min(rates)) + "/s from each." + unmeasured(),
+                rates.size() > 1 && fastestRate() < SLOW_BYTES_PER_SECOND
                         ? "All of them are slow, so check this machine's own connection."
                         : ""));
+    }
+
+    /** A very slow member is the likeliest to give no result, so it must not pass as healthy. */
+    private String unmeasured() {
+        String members = bytesPerSecond.entrySet().stream()
+                .filter(it -> it.getValue() == 0)
+                .map(it -> names.apply(it.getKey()))
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return members.isEmpty()
+                ? ""
+                : " No result came from " + members + ". Such a member is very slow or busy, or sends no probes. Try again in half a minute.";
     }
 
     /** Returns a sentence that names the peer, if it is clearly slower than another one. */
@@ -56,7 +70,7 @@ record PeerSpeeds(
 
     private Optional<String> slowRate(String peer) {
         return Optional.ofNullable(bytesPerSecond.get(peer))
-                .filter(rate -> rate < SLOW_BYTES_PER_SECOND && CLEAR_FACTOR * rate < fastestRate())
+                .filter(rate -> rate > 0 && rate < SLOW_BYTES_PER_SECOND && CLEAR_FACTOR * rate < fastestRate())
                 .map(rate -> "The node " + names.apply(peer) + " is slow: it sends " + DiskRoom.text(rate)
                         + "/s, and another member sends " + DiskRoom.text(fastestRate()) + "/s.");
     }

@@ -23,6 +23,15 @@ class PeerSpeedsTest {
     }
 
     @Test
+    void aMemberWithoutAResultIsNamedAndNotCountedAsMeasured() {
+        PeerSpeeds speeds = speeds(Map.of("bob", 5, "carol", 5), Map.of("bob", 0, "carol", 3_000_000));
+
+        assertThat(speeds.check().orElseThrow().sentence()).contains("measured 1 member", "No result came from bob.");
+        assertThat(speeds.slowness("bob")).isEmpty();
+        assertThat(speeds(Map.of("bob", 1), Map.of("bob", 0)).check()).isEmpty();
+    }
+
+    @Test
     void oneQuickPeerShowsThatTheOwnLineIsNotToBlame() {
         PeerSpeeds speeds = speeds(Map.of("bob", 408, "carol", 2), Map.of());
 
