@@ -9,6 +9,7 @@ x-container: &container
   security_opt: ["no-new-privileges:true"]
   tmpfs: ["/tmp:exec,nosuid,nodev,size=128m,mode=1777"]
   mem_limit: 768m
+  stop_grace_period: 30s
 
 x-settings: &settings
   MESH_REALM: fleet-example
