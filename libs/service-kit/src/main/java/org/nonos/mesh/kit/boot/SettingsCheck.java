@@ -11,12 +11,11 @@ import org.springframework.core.env.Environment;
 final class SettingsCheck {
     private static final String ARGUMENT = "check-settings";
 
-    SettingsCheck(MeshProperties mesh, Environment environment) {
-        // A whole node may get its key file from an option of its start, so mesh config check judges a missing one.
+    SettingsCheck(Environment environment) {
+        Binder settings = Binder.get(environment);
         boolean wholeNode = environment.getProperty("mesh.layers", "").contains(",");
-        if (!wholeNode || mesh.realmKeyFile() != null) {
-            SettingsRule.all().forEach(rule -> rule.check(Binder.get(environment)));
-        }
+        SettingsRule.all()
+                .forEach(wholeNode ? rule -> rule.checkWithoutOptions(settings) : rule -> rule.check(settings));
     }
 
     static boolean isAskedFor(String[] args) {

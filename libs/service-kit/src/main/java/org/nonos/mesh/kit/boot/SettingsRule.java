@@ -10,6 +10,11 @@ public interface SettingsRule {
     /** Throws what a start with these settings would throw, and changes nothing. */
     void check(Binder settings);
 
+    /** Checks the settings of a stopped node that runs in one process, whose start may add options that are not known here. */
+    default void checkWithoutOptions(Binder settings) {
+        check(settings);
+    }
+
     static List<SettingsRule> all() {
         return SpringFactoriesLoader.loadFactories(SettingsRule.class, SettingsRule.class.getClassLoader());
     }

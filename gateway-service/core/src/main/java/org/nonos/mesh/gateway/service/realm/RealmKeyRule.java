@@ -10,4 +10,12 @@ public final class RealmKeyRule implements SettingsRule {
     public void check(Binder settings) {
         RealmKeyFile.atStart(settings.bindOrCreate("mesh", MeshProperties.class));
     }
+
+    /** The key file may come from an option of the start, so {@code mesh config check} judges a missing one. */
+    @Override
+    public void checkWithoutOptions(Binder settings) {
+        if (settings.bindOrCreate("mesh", MeshProperties.class).realmKeyFile() != null) {
+            check(settings);
+        }
+    }
 }
