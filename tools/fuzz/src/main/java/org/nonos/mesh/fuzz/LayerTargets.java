@@ -1,6 +1,5 @@
 package org.nonos.mesh.fuzz;
 
-import org.nonos.mesh.state.message.SizeFrame;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -21,6 +20,7 @@ import org.nonos.mesh.routing.CreatedMessage;
 import org.nonos.mesh.routing.RollMessage;
 import org.nonos.mesh.state.message.MessageFraming;
 import org.nonos.mesh.state.message.RootsFrame;
+import org.nonos.mesh.state.message.SizeFrame;
 import org.nonos.mesh.state.message.StreamCodec;
 import org.nonos.mesh.state.message.StreamMessage;
 import org.nonos.mesh.state.message.SwarmOffer;

@@ -11,7 +11,9 @@ import org.springframework.boot.context.properties.bind.Binder;
 public final class NamedFilesRule implements SettingsRule {
     @Override
     public void check(Binder settings) {
-        require("passphrase-file", settings.bindOrCreate("mesh.gateway", GatewayProperties.class).passphraseFile());
+        require(
+                "passphrase-file",
+                settings.bindOrCreate("mesh.gateway", GatewayProperties.class).passphraseFile());
         for (String name : new String[] {"admin-token-file", "read-token-file"}) {
             settings.bind("mesh.gateway." + name, Path.class).ifBound(file -> require(name, file));
         }
@@ -19,7 +21,8 @@ public final class NamedFilesRule implements SettingsRule {
 
     private static void require(String name, @Nullable Path file) {
         if (file != null && (Files.notExists(file) || Files.isDirectory(file))) {
-            throw new OperatorError("file-missing", "mesh.gateway." + name + " names " + file + ", but there is no such file");
+            throw new OperatorError(
+                    "file-missing", "mesh.gateway." + name + " names " + file + ", but there is no such file");
         }
     }
 }

@@ -34,7 +34,10 @@ class NamedFilesRuleTest {
     @Test
     void anOptionalPassphraseMayBeMissing(@TempDir Path folder) {
         Map<String, String> settings = Map.of(
-                "mesh.gateway.passphrase-file", folder.resolve("none").toString(), "mesh.gateway.passphrase-optional", "true");
+                "mesh.gateway.passphrase-file",
+                folder.resolve("none").toString(),
+                "mesh.gateway.passphrase-optional",
+                "true");
 
         assertThatCode(() -> check(settings)).doesNotThrowAnyException();
     }

@@ -1,7 +1,5 @@
 package org.nonos.mesh.state.reconcile;
 
-import org.nonos.mesh.state.message.SizeFrame;
-import org.nonos.mesh.state.message.StreamMessage.Tree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +26,8 @@ import org.nonos.mesh.state.api.Timing;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.intake.RecordIntake;
 import org.nonos.mesh.state.message.RootsFrame;
+import org.nonos.mesh.state.message.SizeFrame;
+import org.nonos.mesh.state.message.StreamMessage.Tree;
 import org.nonos.mesh.state.remote.Sessions;
 import org.nonos.mesh.state.remote.SourceRanking;
 import org.nonos.mesh.state.sketch.SketchKey;
@@ -195,7 +195,7 @@ public final class RootExchange implements Reconciliation.Listener {
         if (peer != null && message == SizeFrame.MESSAGE) {
             switch (SizeFrame.decode(payload)) {
                 case Decoded.Ok<SizeFrame>(SizeFrame size) -> peer.sizeOfNextRoots = size.records();
-                case Decoded.Refused<SizeFrame>(String code, _) -> out.add(new Refused(code));
+                case Decoded.Refused<SizeFrame>(String code, String ignored) -> out.add(new Refused(code));
             }
             return;
         }
@@ -285,7 +285,10 @@ public final class RootExchange implements Reconciliation.Listener {
 
     private void noteSize(long nowMillis) {
         Catalogue catalogue = parts.catalogue();
-        growth.update((long) catalogue.tree(Tree.MANIFESTS).size() + catalogue.tree(Tree.RECEIPTS).size(), nowMillis);
+        growth.update(
+                (long) catalogue.tree(Tree.MANIFESTS).size()
+                        + catalogue.tree(Tree.RECEIPTS).size(),
+                nowMillis);
     }
 
     /** By sketches, and by a walk when they found nothing: that finds whatever there is. */

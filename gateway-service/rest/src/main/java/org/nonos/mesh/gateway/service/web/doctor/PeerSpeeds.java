@@ -1,7 +1,7 @@
 package org.nonos.mesh.gateway.service.web.doctor;
 
-import java.util.List;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -27,7 +27,8 @@ record PeerSpeeds(
 
     /** Returns the result of the last measurement, if there is one. */
     Optional<CheckJson> check() {
-        List<Integer> rates = bytesPerSecond.values().stream().filter(rate -> rate > 0).toList();
+        List<Integer> rates =
+                bytesPerSecond.values().stream().filter(rate -> rate > 0).toList();
         if (rates.isEmpty()) {
             return Optional.empty();
         }
@@ -56,7 +57,8 @@ record PeerSpeeds(
                 .collect(Collectors.joining(", "));
         return members.isEmpty()
                 ? ""
-                : " No result came from " + members + ". Such a member is very slow or busy, or sends no probes. Try again in half a minute.";
+                : " No result came from " + members
+                        + ". Such a member is very slow or busy, or sends no probes. Try again in half a minute.";
     }
 
     /** Returns a sentence that names the peer, if it is clearly slower than another one. */

@@ -18,7 +18,8 @@ final class LayerFindings {
         return Finding.critical(
                 "GATEWAY-LAYER-DOWN",
                 "The " + layer.id() + " layer cannot be reached.",
-                "Start the " + layer.id() + " service, or restart it if it is frozen. If it stops again, its log gives the reason.");
+                "Start the " + layer.id()
+                        + " service, or restart it if it is frozen. If it stops again, its log gives the reason.");
     }
 
     static Finding busy(Layer layer) {
