@@ -74,7 +74,7 @@ import org.springframework.core.env.Environment;
 /** Wires the gateway's core: keys, links and forwarding. Features add themselves; see {@link GatewayFeature}. */
 @AutoConfiguration(afterName = "org.nonos.mesh.kit.boot.KitAutoConfiguration")
 @ConditionalOnBooleanProperty(name = "mesh.gateway.enabled", matchIfMissing = true)
-@EnableConfigurationProperties(GatewayProperties.class)
+@EnableConfigurationProperties({GatewayProperties.class, ReplicaProperties.class})
 @Import(EventConfiguration.class)
 public class GatewayAutoConfiguration {
 

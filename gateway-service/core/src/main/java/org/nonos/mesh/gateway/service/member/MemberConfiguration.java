@@ -21,14 +21,12 @@ import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import reactor.core.publisher.Mono;
 
 /** Wires the list of members. */
 @GatewayFeature
-@EnableConfigurationProperties(ReplicaProperties.class)
 public class MemberConfiguration {
 
     @Bean
