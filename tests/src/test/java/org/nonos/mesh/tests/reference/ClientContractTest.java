@@ -34,6 +34,7 @@ import org.nonos.mesh.admin.capsule.FetchOptions;
 import org.nonos.mesh.admin.capsule.ProofApi;
 import org.nonos.mesh.admin.event.EventApi;
 import org.nonos.mesh.admin.event.EventType;
+import org.nonos.mesh.admin.receipt.ReceiptApi;
 import org.nonos.mesh.admin.rollout.ApprovalsJson;
 import org.nonos.mesh.admin.rollout.RolloutApi;
 import org.nonos.mesh.admin.run.RunApi;
@@ -136,6 +137,7 @@ class ClientContractTest {
                 .where("held", "true")
                 .where("order", "newest")
                 .page(1, "x"));
+        calls.add(ReceiptApi.list().where("capsule", "x").page(1, "x"));
         return calls;
     }
 

@@ -8,7 +8,7 @@ public final class ReceiptApi {
 
     private ReceiptApi() {}
 
-    /** The stored receipts. */
+    /** Lists the stored receipts. {@code where("capsule", id)} keeps those about one capsule. */
     public static PagedList<ReceiptJson> list() {
         return new PagedList<>(ReceiptJson.class, "receipts");
     }

@@ -16,6 +16,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.file.Target;
+import org.nonos.mesh.ctl.option.CapsuleIds;
 import org.nonos.mesh.ctl.option.FareOptions;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.publish.FolderCapsule;

@@ -19,6 +19,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.option.CapsuleIds;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.RealmText;
 import org.nonos.mesh.ctl.view.Terminal;

@@ -13,6 +13,7 @@ import org.nonos.mesh.admin.capsule.ProofApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.option.CapsuleIds;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

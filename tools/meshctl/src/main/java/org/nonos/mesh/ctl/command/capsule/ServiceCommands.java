@@ -16,6 +16,7 @@ import org.nonos.mesh.admin.run.RunningJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.option.CapsuleIds;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.FollowText;
 import org.nonos.mesh.ctl.view.Table;

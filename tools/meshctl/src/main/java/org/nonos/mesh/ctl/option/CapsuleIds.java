@@ -1,19 +1,17 @@
-package org.nonos.mesh.ctl.command.capsule;
+package org.nonos.mesh.ctl.option;
 
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.ctl.option.NodeOptions;
-import org.nonos.mesh.ctl.option.ShortIds;
 import org.nonos.mesh.protocol.text.ShortId;
 import org.nonos.mesh.protocol.text.TypedId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Reads the id of a capsule as the user typed it. The node is asked only to complete a short id. */
 public final class CapsuleIds {
-    static final String HELP = "The capsule's id, or at least its first 8 digits if this node knows it.";
+    public static final String HELP = "The capsule's id, or at least its first 8 digits if this node knows it.";
 
     private CapsuleIds() {}
 
@@ -27,7 +25,7 @@ public final class CapsuleIds {
                 .orElseGet(() -> whole(typed));
     }
 
-    static String resolve(NodeClient client, String typed) {
+    public static String resolve(NodeClient client, String typed) {
         return ShortId.of(typed).map(id -> expand(client, id)).orElseGet(() -> whole(typed));
     }
 
