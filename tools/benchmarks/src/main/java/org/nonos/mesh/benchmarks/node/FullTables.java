@@ -97,14 +97,14 @@ public final class FullTables {
             FilledStore.copy(filledStore, six.folder());
             six.start(FullTables::containerOptions, settings);
             for (Layer layer : Layer.values()) {
-                groups.limit(six.pids().get(layer.ordinal()), composeMib(layer));
+                groups.limit(six.pid(layer), composeMib(layer));
             }
             Waiting.until("the services are ready", six::ready);
             try (LocalApi api = six.localApi()) {
                 fillAndRead("six services", api, six.folder());
             }
             for (Layer layer : Layer.values()) {
-                memory(layer.id(), six.pids().get(layer.ordinal()), composeMib(layer));
+                memory(layer.id(), six.pid(layer), composeMib(layer));
             }
         }
     }

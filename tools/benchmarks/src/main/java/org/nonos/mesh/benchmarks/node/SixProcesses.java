@@ -115,6 +115,10 @@ final class SixProcesses implements AutoCloseable {
         return new LocalApi(home.resolve("local-token"), localPorts::get);
     }
 
+    long pid(Layer layer) {
+        return pids().get(List.of(Layer.values()).indexOf(layer));
+    }
+
     /** Returns the ids in the order of the layers. */
     List<Long> pids() {
         return processes.stream().map(Process::pid).toList();
