@@ -315,8 +315,12 @@ class TwoClustersIT {
         assertThat(invited.getExitCode()).as(invited.getStderr()).isZero();
         assertThat(invited.getStderr()).doesNotContain("JDK_JAVA_OPTIONS", "MESH_ADVERTISED");
         String ticket = invited.getStdout().strip();
+        String publishedPort = green.container("gateway")
+                .execInContainer("printenv", "MESH_GATEWAY_PUBLISHEDPORT")
+                .getStdout()
+                .strip();
         assertThat(Ticket.parse(ticket).asOptional().flatMap(Ticket::contact).map(Contact::addresses))
-                .contains(NodeCluster.HOST_NAME + ":40511");
+                .contains(NodeCluster.HOST_NAME + ":" + publishedPort + ", " + NodeCluster.HOST_NAME + ":40511");
         MirrorJson mirror = blueClient.send(MirrorApi.use(ticket));
         assertThat(mirror.reached()).isTrue();
         assertThat(mirror.quotaBytes()).isEqualTo(5_000_000_000L);
