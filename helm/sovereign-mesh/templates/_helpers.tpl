@@ -44,7 +44,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version }}
 {{- if and .Values.serviceAccount.create .Values.serviceAccount.readScale }}true{{ end -}}
 {{- end -}}
 
-{{/* The number of pods that have a Service for outside peers. */}}
+{{/* Returns the number of pods that have a Service for outside peers. */}}
 {{- define "mesh.externalLinks" -}}
 {{- max (include "mesh.replicas" .) (.Values.externalLinks.count | default 0) -}}
 {{- end -}}

@@ -101,9 +101,10 @@ public final class RootExchange implements Reconciliation.Listener {
         boolean reconciling;
         boolean agreed;
 
-        /** Is the size that came with its last roots, or 0 if its trees have not grown lately. */
+        /** The peer has sent this number of records with its last roots. The value is 0 if the peer has sent no number. */
         long size;
 
+        /** A SIZE frame comes before its ROOTS frame, and its number waits here until then. */
         long sizeOfNextRoots;
 
         /** Reconciliations in a row that found nothing to take. */

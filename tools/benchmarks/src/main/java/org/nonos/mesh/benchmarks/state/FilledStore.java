@@ -128,7 +128,7 @@ public final class FilledStore {
         return filled;
     }
 
-    /** As {@link #in}, but the holder records and the receipts that no manifest requires are at their default limits too. */
+    /** Returns a store with that many capsules, in which the holder records and the receipts that no manifest requires are at their default limits. */
     public static Path crowdedIn(Path stores, int capsules) throws IOException {
         Path crowded = stores.resolve("crowded-" + capsules + ".db");
         if (Files.notExists(crowded)) {
