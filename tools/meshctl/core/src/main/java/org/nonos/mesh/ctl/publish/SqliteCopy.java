@@ -21,6 +21,7 @@ import org.nonos.mesh.install.Databases;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 
 /**
  * Copies an SQLite database with its committed changes into one file that needs no journal.
@@ -33,6 +34,7 @@ final class SqliteCopy {
     /** Without a write-ahead log, a reader makes all writers wait. A larger copy could outlast their timeouts. */
     private static final long MAX_BLOCKING_BYTES = 256L << 20;
 
+    private static final int MAX_ATTEMPTS = 20;
     private static final int BUSY_TIMEOUT_MILLIS = 10_000;
     private static final long COARSE_TIME_MILLIS = 2_000;
     private static final int WRITE_VERSION_OFFSET = 18;
@@ -43,7 +45,24 @@ final class SqliteCopy {
 
     private SqliteCopy() {}
 
+    /**
+     * A reader takes a journal for that of a crash if the writer begins a transaction between SQLite's look at the lock and its look at
+     * the journal. A read-only connection then fails, so the copy begins again. That also copies the files of a writer that has crashed.
+     */
     static void make(Path database, Path target) throws IOException, SQLException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                copy(database, target);
+                return;
+            } catch (SQLiteException e) {
+                if (e.getResultCode() != SQLiteErrorCode.SQLITE_READONLY_ROLLBACK || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static void copy(Path database, Path target) throws IOException, SQLException {
         try {
             copyAtRest(database, target);
         } catch (FileChanged | NoSuchFileException _) {

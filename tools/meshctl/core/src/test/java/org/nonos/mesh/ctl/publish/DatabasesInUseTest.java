@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -184,6 +186,30 @@ class DatabasesInUseTest {
             assertThat(inspect(publishedFile(database))).isEqualTo("ok 100 0");
             assertThat(versions()).isEqualTo(before);
         }
+    }
+
+    /** Each change of the file sends one attempt through a read-only connection, which refuses the journal. */
+    @Test
+    void aCopyBeginsAgainIfSqliteFindsTheJournalOfACrash() throws Exception {
+        try (DatabaseWriter writer = new DatabaseWriter(database).run(FILL)) {
+            writer.run("pragma cache_size=1; begin; update head set n = 7; insert into rows select * from rows");
+        }
+        SqliteDriver.load();
+        Path copy = work.resolve("copy");
+        Files.setLastModifiedTime(database, FileTime.fromMillis(0));
+        FutureTask<Path> changes = new FutureTask<>(() -> {
+            for (int change = 1; change <= 10; change++) {
+                Thread.sleep(10);
+                Files.setLastModifiedTime(database, FileTime.fromMillis(change));
+            }
+            return database;
+        });
+        Thread.ofPlatform().start(changes);
+
+        SqliteCopy.make(database, copy);
+
+        changes.get();
+        assertThat(inspect(Files.readAllBytes(copy))).isEqualTo("ok 100 0");
     }
 
     private List<FileVersion> versions() throws IOException {
