@@ -32,10 +32,10 @@ public final class ReceiptsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PagedList<ReceiptJson> list = capsule == null
-                ? ReceiptApi.list()
-                : ReceiptApi.list().where("capsule", CapsuleIds.resolve(node, capsule));
         try (NodeClient client = node.connect()) {
+            PagedList<ReceiptJson> list = capsule == null
+                    ? ReceiptApi.list()
+                    : ReceiptApi.list().where("capsule", CapsuleIds.resolve(client, capsule));
             Table receipts = new Table("RECEIPT", "KIND", "CAPSULE", "PROVER", "CYCLE", "EXPIRES");
             NodeNames names = new NodeNames(client);
             node.showAll(System.out, client, list, receipts, it -> row(it, names));
