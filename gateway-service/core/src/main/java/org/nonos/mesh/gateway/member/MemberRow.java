@@ -65,13 +65,19 @@ public record MemberRow(
                 cause.isEmpty()
                         ? "The operator has retired it on this node."
                         : "It has said goodbye for good, because it was scaled away.";
-            case UNLINKED ->
-                cause.isEmpty()
-                        ? "This node has not had a link with it."
-                        : "One of the two nodes has closed the link on purpose.";
+            case UNLINKED -> cause.map(MemberRow::whyUnlinked).orElse("This node has not had a link with it.");
             case MISSING ->
                 cause.map(MemberRow::whyMissing)
                         .orElse("It has not been reached since this node has started or has expected it again.");
+        };
+    }
+
+    private static String whyUnlinked(LinkEnd cause) {
+        return switch (cause) {
+            case REPLACED, DUPLICATE_LINK -> "The two nodes had made two links, and this one was closed.";
+            case UNUSED -> "This node no longer needed the link.";
+            case TRAFFIC_LIMIT -> "This node has reached its monthly traffic limit.";
+            default -> "One of the two nodes has closed the link without a fault, for example because it had another.";
         };
     }
 
