@@ -9,25 +9,25 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-class NamedFilesRuleTest {
+class PassphraseRuleTest {
     private static void check(Map<String, String> settings) {
-        new NamedFilesRule().check(new Binder(new MapConfigurationPropertySource(settings)));
+        new PassphraseRule().check(new Binder(new MapConfigurationPropertySource(settings)));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"passphrase-file", "admin-token-file", "read-token-file"})
-    void aMisspeltPathIsRefusedUntilItsFileExists(String name, @TempDir Path folder) throws IOException {
+    @Test
+    void aPathIsRefusedUntilItsFileHoldsAPassphrase(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("typo");
-        Map<String, String> settings = Map.of("mesh.gateway." + name, file.toString());
+        Map<String, String> settings = Map.of("mesh.gateway.passphrase-file", file.toString());
 
-        assertThatThrownBy(() -> check(settings)).hasMessageContainingAll(name, file.toString());
+        assertThatThrownBy(() -> check(settings)).hasMessageContainingAll("passphrase-file", file.toString());
 
         Files.createFile(file);
+        assertThatThrownBy(() -> check(settings)).hasMessageContaining("is empty");
+
+        Files.writeString(file, "secret");
         assertThatCode(() -> check(settings)).doesNotThrowAnyException();
     }
 

@@ -9,12 +9,19 @@ import org.nonos.mesh.gateway.identity.Passphrase;
 import org.nonos.mesh.kit.health.OperatorError;
 
 /** Reads the file that mesh.gateway.passphrase-file names, or the one that the node made for itself. */
-final class PassphraseFile {
+public final class PassphraseFile {
 
     /** Room for 1,024 characters in any encoding, and its mark. */
     private static final int MAX_BYTES = 4 * 1024 + 4;
 
     private PassphraseFile() {}
+
+    /** Throws what {@link #read} would. A pipe is not read, because the start could not read it again. */
+    public static void check(Path file) {
+        if (Files.isRegularFile(file) || Files.isDirectory(file) || Files.notExists(file)) {
+            read(file).close();
+        }
+    }
 
     /** @throws OperatorError when there is no such file, or nothing in it */
     static Passphrase read(Path file) {

@@ -113,14 +113,30 @@ public final class AdminToken {
         String admin = inFile(Kind.ADMIN);
         String read = inFile(Kind.READ);
         // A folder whose own two files are equal has always started.
-        if (admin.equals(read) && !sources.isEmpty()) {
-            throw new OperatorError(
-                    "admin-token-bad",
-                    "The read token equals the admin token, so it would allow every change. Supply two different tokens.");
+        if (!sources.isEmpty()) {
+            requireDifferent(admin, read);
         }
         boolean adminChanged = adopt(Kind.ADMIN, admin);
         boolean readChanged = adopt(Kind.READ, read);
         return adminChanged || readChanged;
+    }
+
+    /** Throws what a start with these files would throw, and changes nothing. */
+    public static void checkSupplied(@Nullable Path adminSource, @Nullable Path readSource) {
+        List<String> tokens = Stream.concat(Stream.ofNullable(adminSource), Stream.ofNullable(readSource))
+                .map(AdminToken::supplied)
+                .toList();
+        if (tokens.size() == 2) {
+            requireDifferent(tokens.getFirst(), tokens.getLast());
+        }
+    }
+
+    private static void requireDifferent(String admin, String read) {
+        if (admin.equals(read)) {
+            throw new OperatorError(
+                    "admin-token-bad",
+                    "The read token equals the admin token, so it would allow every change. Supply two different tokens.");
+        }
     }
 
     private String inFile(Kind kind) {

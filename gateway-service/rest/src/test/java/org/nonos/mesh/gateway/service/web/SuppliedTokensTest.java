@@ -14,8 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.gateway.service.admin.TokenFilesRule;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.protocol.realm.RealmKeys;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 class SuppliedTokensTest {
     private static final String ADMIN = "a".repeat(32);
@@ -67,6 +70,25 @@ class SuppliedTokensTest {
         assertThat(folder.resolve(AdminToken.FILE)).hasContent(next);
         assertThatThrownBy(() -> guard.check("It", next)).hasMessageContaining("admin token");
         assertThat(tokens.renew(AdminToken.Kind.ADMIN)).isEmpty();
+    }
+
+    @Test
+    void theCheckOfSettingsRefusesWhatAStartWould() throws IOException {
+        Path admin = Files.writeString(folder.resolve("a"), ADMIN);
+        Path read = folder.resolve("r");
+        Binder settings = new Binder(new MapConfigurationPropertySource(Map.of(
+                "mesh.gateway.admin-token-file", admin.toString(), "mesh.gateway.read-token-file", read.toString())));
+        Runnable check = () -> new TokenFilesRule().check(settings);
+
+        assertThatThrownBy(check::run).hasMessageContaining(read + " cannot be read");
+        Files.writeString(read, "too-short");
+        assertThatThrownBy(check::run).hasMessageContaining(read + " must hold one token");
+        Files.writeString(read, ADMIN);
+        assertThatThrownBy(check::run).hasMessageContaining("two different tokens");
+
+        Files.writeString(read, READ);
+        check.run();
+        assertThat(folder.resolve(AdminToken.FILE)).doesNotExist();
     }
 
     @Test
