@@ -43,6 +43,9 @@ public final class Links implements AutoCloseable {
     private final LinkAcceptor acceptor;
     private final AtomicBoolean closed = new AtomicBoolean();
 
+    /** Dials wait for this, because a listener that is added later would never learn of a link that is already up. */
+    private final CompletableFuture<Boolean> started = new CompletableFuture<>();
+
     public Links(
             LinkSettings settings,
             GatewayLimits limits,
@@ -95,9 +98,18 @@ public final class Links implements AutoCloseable {
         this.acceptor = new LinkAcceptor(node, sockets, table, dialer);
     }
 
-    /** Listens. @throws OperatorError when the port is taken */
+    /** Listens, and begins the dials that were asked for until now. @throws OperatorError when the port is taken */
     public void start() {
         acceptor.start();
+        started.complete(true);
+    }
+
+    private void onceStarted(Runnable dial) {
+        if (started.isDone()) {
+            dial.run();
+        } else {
+            started.thenRun(dial);
+        }
     }
 
     /** From now on this node measures its peers' rates, one at a time, and lets them measure its own. */
@@ -131,7 +143,7 @@ public final class Links implements AutoCloseable {
 
     /** @param named targets whose host names the operator gave */
     public void dial(NodeId peer, Collection<String> targets, Collection<String> named) {
-        dialer.dial(peer, targets, named);
+        onceStarted(() -> dialer.dial(peer, targets, named));
     }
 
     /**
@@ -141,7 +153,7 @@ public final class Links implements AutoCloseable {
      */
     public void punch(NodeId peer, String endpoint, Optional<NodeId> seenBy, int waitMillis, int retryMillis) {
         Endpoints.parse(endpoint, false)
-                .ifPresent(address -> dialer.punch(peer, address, seenBy, waitMillis, retryMillis));
+                .ifPresent(address -> onceStarted(() -> dialer.punch(peer, address, seenBy, waitMillis, retryMillis)));
     }
 
     /** Whether that node answers a TLS handshake at that address. Makes no link, and leaves one that stands alone. */
@@ -344,6 +356,6 @@ public final class Links implements AutoCloseable {
 
     /** Tries the last addresses of a missing member. Any other dial or punch replaces this one, and {@link #isDialling} leaves it out. */
     public void redial(NodeId peer, Collection<String> targets) {
-        dialer.redial(peer, targets);
+        onceStarted(() -> dialer.redial(peer, targets));
     }
 }
