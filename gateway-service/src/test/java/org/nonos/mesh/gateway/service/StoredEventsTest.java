@@ -34,8 +34,10 @@ class StoredEventsTest {
             assertThat(restarted.call("GET", "operator-events", "").body())
                     .contains("maintenance", "\"postQuantum\":true");
             assertThat(restarted.call("GET", "pins", "").body()).contains(address);
-            assertThat(restarted.call("DELETE", "pins/" + address, "").statusCode())
-                    .isEqualTo(204);
+            // Routing keeps a pin too, and does not run here, so the call must not report success.
+            assertThat(restarted.call("DELETE", "pins/" + address, ""))
+                    .matches(answer ->
+                            answer.statusCode() == 503 && answer.body().contains("routing"));
             assertThat(temp.resolve("later/gateway/pins")).isEmptyFile();
         }
     }
