@@ -98,5 +98,8 @@ save_logs() {
   kubectl get events >"$CLUSTER_LOGS/events.log"
   for pod in $(kubectl get pods -o name); do
     kubectl logs "$pod" --all-containers --prefix --ignore-errors >"$CLUSTER_LOGS/${pod#*/}.log" 2>&1 || true
+    for path in status follows circuits gossip; do
+      api "${pod#*/}" $path --max-time 10 >"$CLUSTER_LOGS/${pod#*/}.$path.json" 2>&1 || true
+    done
   done
 }
