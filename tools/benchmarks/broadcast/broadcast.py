@@ -237,6 +237,8 @@ async def overload(nodes: list[Node], name: str) -> None:
         _, delays = await paced(
             nodes, send_capsule, OVERLOAD_CAPSULES, OVERLOAD_PER_SECOND
         )
+        if "inf" in delays:
+            raise OSError(f"{name}: not all capsules have reached every node")
         row(f"{name}: capsules reach all", delays)
 
 
