@@ -38,6 +38,7 @@ public final class RateProbe {
     private volatile long askAtMillis = Long.MIN_VALUE;
     private long serveAtMillis = Long.MIN_VALUE;
     private long serveMemberAtMillis = Long.MIN_VALUE;
+    private long recentUntilMillis = Long.MIN_VALUE;
     private long burstEndsMillis;
     private int unsent;
     private volatile int peerRate;
@@ -69,6 +70,7 @@ public final class RateProbe {
         peerRate = Math.clamp(1_000L * timed * FRAME_BYTES / millis, 1, MAX_BYTES_PER_SECOND);
         asked = false;
         arrived = 0;
+        recentUntilMillis = nowMillis + MEMBER_GAP_MILLIS;
         askAtMillis = nowMillis + AGAIN_MILLIS;
         return Optional.of(
                 frame(LinkMessage.PROBE_RESULT, new ByteWriter().u32(peerRate).toArray()));
@@ -132,7 +134,12 @@ public final class RateProbe {
         return peerRate;
     }
 
-    /** Likewise, as the peer reports it. */
+    /** Returns the rate while the peer would refuse a further burst, and 0 after that. */
+    public int recentPeerRate(long nowMillis) {
+        return nowMillis < recentUntilMillis ? peerRate : 0;
+    }
+
+    /** Returns this node's rate as the peer reports it, or 0. */
     public int ownRate() {
         return ownRate;
     }

@@ -28,6 +28,8 @@ class RateProbeTest {
 
         assertThat(sender.nextOfBurst(60_000)).isEmpty();
         assertThat(asker.peerRate()).isEqualTo(sender.ownRate()).isEqualTo(rate);
+        assertThat(asker.recentPeerRate(10_000)).isEqualTo(rate);
+        assertThat(asker.recentPeerRate(30_000)).isZero();
         assertThat(asker.isDue(3_600_000)).isFalse();
         assertThat(sender.serve(budget, 3_600_000)).isFalse();
     }

@@ -383,10 +383,19 @@ final class NettyLink implements Link {
     CompletableFuture<Integer> measureRate() {
         CompletableFuture<Integer> rate = new CompletableFuture<>();
         channel.eventLoop().execute(() -> {
-            if (leavesMachine() && node.probes().isOpen() && !probe.isArriving() && !isCheckingRate()) {
+            if (probe.isArriving()) {
+                // The peer sends no second burst soon after this node's own probe, so that probe gives the result.
+                channel.eventLoop()
+                        .schedule(
+                                () -> rate.complete(probe.recentPeerRate(node.now())),
+                                RateCheck.MAX_MILLIS,
+                                TimeUnit.MILLISECONDS);
+            } else if (probe.recentPeerRate(node.now()) > 0) {
+                rate.complete(probe.peerRate());
+            } else if (leavesMachine() && node.probes().isOpen() && !isCheckingRate()) {
                 RateCheck check = new RateCheck(rate, node.now());
                 rateCheck = check;
-                send(check.begin(channel.eventLoop(), 1_500 + 2L * roundTrip.micros() / 1_000));
+                check.begin(channel.eventLoop(), roundTrip.micros() / 1_000, this::send);
             } else {
                 rate.complete(0);
             }

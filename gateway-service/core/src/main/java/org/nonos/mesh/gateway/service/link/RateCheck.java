@@ -3,6 +3,8 @@ package org.nonos.mesh.gateway.service.link;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.nonos.mesh.gateway.link.ProbeBudget;
 import org.nonos.mesh.gateway.link.RateProbe;
 import org.nonos.mesh.protocol.layer.Frame;
 
@@ -11,7 +13,7 @@ import org.nonos.mesh.protocol.layer.Frame;
  * the link's event loop.
  */
 final class RateCheck {
-    private static final long MAX_MILLIS = 8_000;
+    static final long MAX_MILLIS = 8_000;
 
     private final RateProbe probe = new RateProbe();
     private final CompletableFuture<Integer> rate;
@@ -24,11 +26,21 @@ final class RateCheck {
         this.begunAtMillis = nowMillis;
     }
 
-    /** Returns the request for the burst. A burst that is too slow to end in time is judged by what has arrived. */
-    Frame begin(EventLoop loop, long firstFrameMillis) {
-        loop.schedule(() -> bytes == 0 && rate.complete(0), firstFrameMillis, TimeUnit.MILLISECONDS);
+    /**
+     * Asks for the burst, and asks once more if none comes, because a peer ignores requests just after its burst to another node. A burst
+     * that is too slow to end in time is judged by what has arrived.
+     */
+    void begin(EventLoop loop, long roundTripMillis, Consumer<Frame> send) {
+        long firstFrameMillis = ProbeBudget.GAP_MILLIS + 2 * roundTripMillis;
+        Runnable ask = () -> {
+            if (bytes == 0) {
+                send.accept(probe.ask(begunAtMillis));
+            }
+        };
+        ask.run();
+        loop.schedule(ask, firstFrameMillis, TimeUnit.MILLISECONDS);
+        loop.schedule(() -> bytes == 0 && rate.complete(0), 2 * firstFrameMillis, TimeUnit.MILLISECONDS);
         loop.schedule(() -> rate.complete((int) (bytes * 1_000 / MAX_MILLIS)), MAX_MILLIS, TimeUnit.MILLISECONDS);
-        return probe.ask(begunAtMillis);
     }
 
     void arrived(byte[] payload, long nowMillis) {
