@@ -105,7 +105,8 @@ public final class StatusCommand implements Callable<Integer> {
             String facts = layer.facts().entrySet().stream()
                     .map(fact -> fact.getKey() + " " + fact.getValue())
                     .collect(Collectors.joining(", "));
-            layers.row(layer.name(), layer.state(), facts);
+            boolean frozen = layer.findings().stream().anyMatch(it -> it.code().equals("GATEWAY-LAYER-BUSY"));
+            layers.row(layer.name(), frozen ? "frozen" : layer.state(), facts);
         }
         layers.print(System.out, "");
     }
