@@ -18,6 +18,8 @@ x-settings: &settings
   MESH_GATEWAY_ADMINADDRESS: 0.0.0.0
   MESH_GATEWAY_ADMINHOSTS: publisher,berlin,lagos,tokyo
   MESH_GATEWAY_ADMINNETWORKTRUSTED: "true"
+  # The dashboards show the names of members and labels instead of pseudonyms.
+  MESH_GATEWAY_METRICSSHOWNAMES: "true"
 
 x-follower: &follower
   <<: *container
