@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.onion.handshake.OnionKeyCertificate;
 import org.nonos.mesh.protocol.bound.TokenBucket;
@@ -134,7 +133,7 @@ final class CertificateExchange {
 
     /** A newcomer's peers are at first the only nodes that can get its certificate. */
     private Offer ownOffer() {
-        return new Offer(Stream.ofNullable(own)
+        return new Offer(Optional.ofNullable(own).stream()
                 .map(it -> new Held(it.node(), it.keys().period()))
                 .toList());
     }

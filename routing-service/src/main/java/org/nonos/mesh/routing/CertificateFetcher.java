@@ -122,7 +122,7 @@ final class CertificateFetcher {
             }
         }
         missing.forEach(node -> queue.missed(node, peer, clocks.steadyMillis()));
-        return news;
+        return List.copyOf(news);
     }
 
     private Decoded<OnionKeyCertificate> judged(OnionKeyCertificate certificate, Set<NodeId> missing, long nowMillis) {
