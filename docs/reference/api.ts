@@ -140,7 +140,7 @@ declare namespace Api {
   interface Overlay { network: string; only: boolean; control: string; version: string; trouble: string; address: string; reachableSinceMillis: number; links: number; services: OverlayService[] }
   interface OverlayService { id: string; address: string; port: number; targetPort: number; reachable: boolean }
   interface PatchProgress { finished: boolean; queued: boolean; doneBytes: number; totalBytes: number; problem?: string | null }
-  interface Path { path: string[]; state: string }
+  interface Path { path: string[]; state: string; postQuantum: boolean[] }
   interface Peer { onionAddress: string; shortName: string; linked: boolean; inbound?: boolean | null; postQuantum?: boolean | null; remoteAddress?: string | null; rttMillis?: number | null; bytesIn?: number | null; bytesOut?: number | null; circuits?: number | null; penalty?: number | null; endpoints: string[]; channel: string; heardAtMillis: number; trust: Trust }
   interface PeerName { onionAddress: string; name: string }
   interface PeerRoot { onionAddress: string; root: string; agrees: boolean; heardAtMillis: number; difference: string }

@@ -2,7 +2,7 @@ import { brief } from '../format.js';
 
 /**
  * Says which hops of one path were verified with a post-quantum key in all its circuits. One that is still being built counts only if there is no other.
- * @param {Api.Circuit[]} circuits
+ * @param {Api.Path[]} circuits
  */
 export function postQuantumHops(circuits) {
   const built = circuits.filter(circuit => circuit.state !== 'building');

@@ -173,6 +173,7 @@ class PageIT {
 
     private static void highlightsACircuit(PageUser user) throws IOException {
         user.press("#parts", "Routing");
+        user.sees("#circuits", "all");
         user.press("#circuits", "Show");
         shows(user.browser(), "document.querySelectorAll('svg .circuit.selected').length", "1");
         user.browser().screenshot(Path.of("target", "page-circuit.png"));

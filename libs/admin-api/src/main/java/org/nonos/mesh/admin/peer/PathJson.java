@@ -3,4 +3,4 @@ package org.nonos.mesh.admin.peer;
 import java.util.List;
 
 /** A circuit in the topology. */
-public record PathJson(List<String> path, String state) {}
+public record PathJson(List<String> path, String state, List<Boolean> postQuantum) {}

@@ -62,7 +62,7 @@ final class ShowTopology {
         Mono<List<PathJson>> circuits = layers.routing(RoutingGrpc.RoutingStub::circuits, EMPTY)
                 .map(answer -> answer.getCircuitsList().stream()
                         .map(CircuitMapper::of)
-                        .map(circuit -> new PathJson(circuit.path(), circuit.state()))
+                        .map(circuit -> new PathJson(circuit.path(), circuit.state(), circuit.postQuantum()))
                         .toList())
                 .onErrorReturn(List.of());
         Mono<List<TransferJson>> transfers = layers.state(StateGrpc.StateStub::transfers, EMPTY, LayerCalls.QUICK)
