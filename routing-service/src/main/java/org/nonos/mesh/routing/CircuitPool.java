@@ -217,7 +217,7 @@ final class CircuitPool {
             return false;
         }
         circuit.use = use;
-        evidence.used(circuit, out);
+        evidence.used(circuit, clocks, out);
         if (circuit.firstAnswer.arrives(use, clocks.steadyMillis())) {
             evidence.carried(circuit, clocks);
         }

@@ -11,7 +11,8 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.routing.path.Path;
 
 /**
- * All but the last hop of a visitor's next circuits to nodes, directories and introduction points, built ahead. Each serves once.
+ * Holds all but the last hop of a visitor's next circuits to nodes, directories, introduction points and rendezvous points.
+ * Each stem is built ahead and serves once.
  * A host uses none: its visitors could tell by the delay which nodes a stem has.
  */
 final class CircuitStems {
@@ -19,7 +20,7 @@ final class CircuitStems {
     /** A zone's lookup takes as many, and a visit half of them. */
     private static final int STOCK = 6;
 
-    /** Of those with two hops, for nodes. Only those count that fitted the last visit, or the others would fill the stock. */
+    /** Of those with two hops, for nodes and rendezvous points. Only those count that fitted the last visit, or the others would fill the stock. */
     private static final int SHORT_STOCK = 2;
 
     private static final int MAX_SHORT = 8;
@@ -41,6 +42,7 @@ final class CircuitStems {
     static boolean serve(CircuitRequest request, Path drawn) {
         boolean usual = switch (request.purpose) {
             case DIRECTORY, CLIENT_INTRODUCTION -> drawn.hops().size() == Path.FULL_HOPS + 1;
+            case CLIENT_RENDEZVOUS -> drawn.hops().size() == Path.FULL_HOPS;
             case GENERAL -> request.path.isVisit() && drawn.hops().size() == Path.FULL_HOPS;
             default -> false;
         };

@@ -26,6 +26,8 @@ final class OriginCircuit {
     CircuitPurpose purpose = CircuitPurpose.GENERAL;
     final FirstAnswer firstAnswer = new FirstAnswer();
 
+    final CircuitRate rate;
+
     CircuitState state;
     RoutingInput.CircuitUse use;
     /** How much of its use has become evidence. */
@@ -63,6 +65,7 @@ final class OriginCircuit {
         this.proven = proven;
         this.createdAtMillis = createdAtMillis;
         this.readyAtMillis = readyAtMillis;
+        this.rate = new CircuitRate(readyAtMillis);
         this.state = new CircuitState.Idle(readyAtMillis);
         this.use = new RoutingInput.CircuitUse(handle, 0, 0, 0);
     }

@@ -10,6 +10,7 @@ import org.nonos.mesh.routing.path.BlockingGuards;
 import org.nonos.mesh.routing.path.Guards;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.Suspects;
+import org.nonos.mesh.routing.path.Weights;
 import org.nonos.mesh.routing.topology.Nodes;
 
 /**
@@ -21,11 +22,13 @@ final class RelayEvidence {
     private static final int MOST_AT_ONCE = 10_000;
 
     private final Nodes nodes;
+    private final Weights weights;
     private final Guards guards;
     private final BlockingGuards blocking;
     private final Suspects suspects;
 
-    RelayEvidence(Nodes nodes, Guards guards, BlockingGuards blocking, Suspects suspects) {
+    RelayEvidence(Nodes nodes, Weights weights, Guards guards, BlockingGuards blocking, Suspects suspects) {
+        this.weights = weights;
         this.blocking = blocking;
         this.nodes = nodes;
         this.guards = guards;
@@ -149,8 +152,9 @@ final class RelayEvidence {
         }
     }
 
-    /** One unit for every MiB that the relays passed on. */
-    void used(OriginCircuit circuit, Effects<RoutingEffect> out) {
+    /** The relays earn one unit for every MiB that they passed on, and the circuit's rate shows how fast they are at least. */
+    void used(OriginCircuit circuit, Clocks clocks, Effects<RoutingEffect> out) {
+        weights.carried(circuit.path, circuit.rate.measure(circuit.use, clocks.steadyMillis()), clocks.wallMillis());
         long mebibytes = Math.max(0, circuit.use.bytesIn() + circuit.use.bytesOut()) >> 20;
         int fresh = Math.clamp(mebibytes - circuit.observedMebibytes, 0, MOST_AT_ONCE);
         circuit.observedMebibytes = Math.max(mebibytes, circuit.observedMebibytes);

@@ -159,7 +159,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         AnchorChoice anchors = new AnchorChoice(realm, cycles);
         Suspects suspects = new Suspects();
         SpareDemand spares = new SpareDemand();
-        RelayEvidence evidence = new RelayEvidence(nodes, guards, blocking, suspects);
+        RelayEvidence evidence = new RelayEvidence(nodes, weights, guards, blocking, suspects);
         PathSelection paths = new PathSelection(nodes, topology, chooser, blocking, suspects, vanguards);
         this.market = new FareMarket(chooser);
         this.pool = new CircuitPool(limits, pins, paths, fullPaths, spares, evidence, pace);

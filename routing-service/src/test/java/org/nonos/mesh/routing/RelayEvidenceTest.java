@@ -29,7 +29,8 @@ class RelayEvidenceTest {
     private final Weights weights = new Weights(PathPolicy.DEFAULT, nodes, new TopologyTable(8));
     private final Guards guards =
             new Guards(GuardPolicy.DEFAULT, PathPolicy.DEFAULT, nodes, new FirstSeen(8), weights, new Random(1));
-    private final RelayEvidence evidence = new RelayEvidence(nodes, guards, new BlockingGuards(guards), new Suspects());
+    private final RelayEvidence evidence =
+            new RelayEvidence(nodes, weights, guards, new BlockingGuards(guards), new Suspects());
 
     @Test
     void aCircuitThatHasWorkedCountsOnceForEachRelayAndIsToldToNobody() {

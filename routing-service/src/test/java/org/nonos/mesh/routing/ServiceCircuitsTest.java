@@ -56,11 +56,7 @@ class ServiceCircuitsTest {
     }
 
     private int guard() {
-        NodeId first = use(0, CircuitPurpose.CLIENT_RENDEZVOUS).path().hops().getFirst();
-        return IntStream.range(0, NODES)
-                .filter(node -> id(node).equals(first))
-                .findFirst()
-                .orElseThrow();
+        return indexOf(use(0, CircuitPurpose.CLIENT_RENDEZVOUS).path().hops().getFirst());
     }
 
     private void unlink(BiPredicate<Integer, Integer> which) {
@@ -117,14 +113,7 @@ class ServiceCircuitsTest {
                         IntStream.range(1, 9).mapToObj(MiniMesh::id).filter(node -> !guards.contains(node)))
                 .limit(3)
                 .toList();
-        for (int node = 0; node < 9; node++) {
-            for (int peer = 0; peer < 9; peer++) {
-                mesh.give(
-                        node,
-                        new RoutingInput.LinkProbed(id(peer), slow.contains(id(peer)) ? rate : 4_000_000, 4_000_000));
-            }
-        }
-        mesh.pass(15_000);
+        probeAll(slow, rate);
 
         List<List<NodeId>> paths = Stream.generate(() -> join(0)).limit(100).toList();
 
@@ -134,6 +123,91 @@ class ServiceCircuitsTest {
                         .filteredOn(hops -> slow.contains(hops.get(position)))
                         .hasSizeLessThan(15));
         assertThat(paths).anyMatch(hops -> !Collections.disjoint(hops, slow));
+    }
+
+    @Test
+    @Tag("slow")
+    void aRelayThatHasCarriedATransferQuicklyIsNoLongerAvoided() {
+        mesh = new MiniMesh(9, SEED);
+        NodeId doubted = id(guard() == 1 ? 2 : 1);
+        probeAll(List.of(doubted), 500_000);
+        assertThat(pathsThrough(doubted, 100)).isLessThan(10);
+
+        carryThrough(doubted, 4_000_000);
+
+        // An even draw makes about 25.
+        assertThat(pathsThrough(doubted, 100)).isGreaterThan(12);
+    }
+
+    @Test
+    @Tag("slow")
+    void aRelayWhoseTrafficConfirmsItsSlowProbesIsAvoidedMoreStrictly() {
+        mesh = new MiniMesh(9, SEED);
+        NodeId slow = id(guard() == 1 ? 2 : 1);
+        probeAll(List.of(slow), 1_450_000);
+        long before = pathsThrough(slow, 800);
+
+        carryThrough(slow, 1_200_000);
+
+        // The factor falls from about 1/4 to 1/16.
+        assertThat(pathsThrough(slow, 800)).isLessThan(before / 2);
+    }
+
+    @Test
+    @Tag("slow")
+    void aDestinationThatSendsSlowlyPushesNoFastRelayOffThePaths() {
+        mesh = new MiniMesh(9, SEED);
+        NodeId framed = id(guard() == 1 ? 2 : 1);
+        probeAll(List.of(), 0);
+
+        carryThrough(framed, 100_000);
+
+        assertThat(pathsThrough(framed, 100)).isGreaterThan(12);
+    }
+
+    private static int indexOf(NodeId node) {
+        return IntStream.range(0, 9)
+                .filter(it -> id(it).equals(node))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Lets each of nine nodes measure the slow ones at this rate, and the others at 4 MB/s. */
+    private void probeAll(List<NodeId> slow, int rate) {
+        for (int node = 0; node < 9; node++) {
+            for (int peer = 0; peer < 9; peer++) {
+                mesh.give(
+                        node,
+                        new RoutingInput.LinkProbed(id(peer), slow.contains(id(peer)) ? rate : 4_000_000, 4_000_000));
+            }
+        }
+        mesh.pass(15_000);
+    }
+
+    private long pathsThrough(NodeId relay, int draws) {
+        return Stream.generate(() -> join(0))
+                .limit(draws)
+                .filter(hops -> hops.contains(relay))
+                .count();
+    }
+
+    /** Draws circuits until one passes the relay, and reports five seconds of a download on that circuit. */
+    private void carryThrough(NodeId relay, long bytesPerSecond) {
+        for (int attempt = 0; attempt < 500; attempt++) {
+            ask(0, CircuitPurpose.SERVICE_RENDEZVOUS);
+            LentCircuit circuit = mesh.lentSets(0).getLast().legs().getFirst();
+            boolean passes = circuit.path().relays().contains(relay);
+            if (passes) {
+                mesh.pass(4_500);
+                mesh.give(0, new RoutingInput.CircuitUse(circuit.handle(), 5 * bytesPerSecond, 4_096, 1));
+            }
+            mesh.give(0, new RoutingInput.Release(circuit.handle(), CircuitOutcome.WORKED));
+            if (passes) {
+                mesh.pass(15_000);
+                return;
+            }
+        }
+        throw new AssertionError("No circuit passed the relay.");
     }
 
     @Test
@@ -267,6 +341,20 @@ class ServiceCircuitsTest {
             middles.add(circuit.path().hops().get(1));
         });
         assertThat(middles).hasSizeGreaterThan(3);
+    }
+
+    @Test
+    void aVisitorsLaterCircuitToARendezvousPointLacksOnlyItsLastHop() {
+        mesh = new MiniMesh(12, SEED);
+        LentCircuit first = use(1, CircuitPurpose.CLIENT_RENDEZVOUS);
+        assertThat(wasBegunAhead(first)).isFalse();
+        mesh.pass(10_000);
+
+        int point = first.path().hops().getFirst().equals(id(2)) ? 3 : 2;
+        LentCircuit later = use(point, CircuitPurpose.CLIENT_RENDEZVOUS);
+
+        assertThat(wasBegunAhead(later)).isTrue();
+        assertThat(later.path().hops()).hasSize(3).doesNotHaveDuplicates().endsWith(id(point));
     }
 
     @Test

@@ -100,7 +100,7 @@ public final class Guards implements FirstHops {
         if (completion < LAST_RESORT) {
             return 4;
         }
-        return (primary ? 0 : 2) + (completion <= DEMOTE || weights.speed(guard.id) <= TOO_SLOW ? 1 : 0);
+        return (primary ? 0 : 2) + (completion <= DEMOTE || weights.publishedSpeed(guard.id) <= TOO_SLOW ? 1 : 0);
     }
 
     /** In the order of first service, then in that of drawing: the first few are the primary ones. */
@@ -219,7 +219,10 @@ public final class Guards implements FirstHops {
         List<Relay> open = candidates.beside(byId.keySet(), weights, nowMillis);
         if (!open.isEmpty()) {
             keep(
-                    open.get(draw.pick(open, node -> weights.speed(node.id()) * weights.of(node), weights.branches()))
+                    open.get(draw.pick(
+                                    open,
+                                    node -> weights.publishedSpeed(node.id()) * weights.of(node),
+                                    weights.branches()))
                             .id(),
                     nowMillis);
         }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.topology.Nodes;
@@ -14,7 +15,8 @@ import org.nonos.mesh.routing.topology.TopologyTable;
 /**
  * The relays that peers have measured at less than the median rate, each with the factor by which it is drawn less
  * often in every position. At least half of the measured relays keep their weight, so speed at most doubles a share of the
- * even draws. Only published figures count, this node's own too, so all nodes draw alike.
+ * even draws. Only published figures, this node's own among them, can make a relay slow. A destination sets the pace of a circuit,
+ * and could otherwise push honest relays off this node's paths.
  */
 final class SlowRelays {
 
@@ -44,13 +46,17 @@ final class SlowRelays {
         return rates;
     }
 
-    static Map<NodeId, Double> of(Map<Relay, Double> rates, PathPolicy policy) {
+    /** @param carried gives the highest rate of this node's own circuits through a relay, or 0 */
+    static Map<NodeId, Double> of(Map<Relay, Double> rates, ToDoubleFunction<NodeId> carried, PathPolicy policy) {
         double enough = Math.min(FAST_BYTES_PER_SECOND, median(rates));
         Map<NodeId, Double> factors = new HashMap<>();
-        rates.forEach((node, rate) -> {
+        rates.forEach((node, probed) -> {
+            double seen = carried.applyAsDouble(node.id());
+            double rate = Math.max(probed, seen);
             if (rate < enough && policy.bandwidthExponent() > 0) {
+                boolean confirmed = rate <= enough / 2 && seen >= probed / 2;
                 // Squared, because one slow relay among six slows the whole path.
-                factors.put(node.id(), Math.max(MIN_FACTOR, Math.pow(rate / enough, 2)));
+                factors.put(node.id(), confirmed ? MIN_FACTOR : Math.max(MIN_FACTOR, Math.pow(rate / enough, 2)));
             }
         });
         return Map.copyOf(factors);

@@ -36,7 +36,10 @@ public final class Weights {
     /** Of those above the floor. */
     private final Map<NodeId, Long> observed = new HashMap<>();
 
+    private final CarriedRates carried = new CarriedRates();
+
     private Map<NodeId, Double> slow = Map.of();
+    private Map<NodeId, Double> slowByProbes = Map.of();
     private Map<Relay, Double> probed = Map.of();
     private int observedHops;
     private double cap = Double.MAX_VALUE;
@@ -67,7 +70,8 @@ public final class Weights {
 
     private void observe(long nowMillis) {
         probed = SlowRelays.rates(nodes, topology, policy, nowMillis);
-        slow = SlowRelays.of(probed, policy);
+        slow = SlowRelays.of(probed, relay -> carried.of(relay, nowMillis), policy);
+        slowByProbes = SlowRelays.of(probed, _ -> 0, policy);
         observed.clear();
         observedHops = nodes.hops();
         for (Relay node : topology.size() == 0 ? nodes.linked() : nodes.all()) {
@@ -130,11 +134,21 @@ public final class Weights {
         return slow.getOrDefault(node, 1.0);
     }
 
-    /** Returns the relays that have at most half of the median rate. */
+    /** Returns the factor without what this node's circuits have shown, so that no destination can influence it. */
+    double publishedSpeed(NodeId node) {
+        return slowByProbes.getOrDefault(node, 1.0);
+    }
+
+    /** Notes that one of this node's circuits has run at this rate. The rate counts from the next {@link #refresh} on. */
+    public void carried(Path path, long bytesPerSecond, long nowMillis) {
+        path.relays().forEach(relay -> carried.add(relay, bytesPerSecond, nowMillis));
+    }
+
+    /** Returns the relays whose published rate is at most half of the median. */
     Set<NodeId> verySlow(long nowMillis) {
         refresh(nowMillis);
-        return slow.keySet().stream()
-                .filter(node -> speed(node) <= Guards.TOO_SLOW)
+        return slowByProbes.keySet().stream()
+                .filter(node -> publishedSpeed(node) <= Guards.TOO_SLOW)
                 .collect(Collectors.toSet());
     }
 
