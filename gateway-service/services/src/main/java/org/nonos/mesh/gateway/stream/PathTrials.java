@@ -13,12 +13,22 @@ final class PathTrials {
     /** The slow line may be an end's own, and a server can feign one to make its visitor build circuits. */
     private static final int MAX_TRIALS = 2;
 
-    private static final long MIN_PERIOD_MICROS = 3_000_000;
-    /** So that windows have grown. */
-    private static final int PERIOD_ROUND_TRIPS = 6;
+    /** A single leg's rate is measured over periods of this length, or of two round trips if those are longer. */
+    private static final long MIN_PERIOD_MICROS = 1_000_000;
+
+    private static final int PERIOD_ROUND_TRIPS = 2;
+
+    /** Two legs are compared over so many periods, so that the new one's windows have grown. */
+    private static final int TRIAL_PERIODS = 3;
 
     private static final long MIN_BULK_BYTES_PER_SECOND = 150_000;
-    private static final long MAX_SLOW_BYTES_PER_SECOND = 1_000_000;
+
+    /** Routing calls a relay with at most this rate very slow. */
+    private static final long MAX_SLOW_BYTES_PER_SECOND = 1_500_000;
+
+    /** A leg whose rate has grown by this factor since the period before is still opening its windows. */
+    private static final double STILL_GROWING = 1.2;
+
     /** Without a queue it is the program that sends slowly. */
     private static final long MIN_QUEUE_MICROS = 200_000;
 
@@ -26,6 +36,7 @@ final class PathTrials {
     private final List<BondEffect> effects;
     private List<StreamLeg> watched = List.of();
     private long sinceMicros;
+    private long lastBytesPerSecond;
     private int trials;
 
     PathTrials(LegTable legs, List<BondEffect> effects) {
@@ -40,12 +51,13 @@ final class PathTrials {
                 .toList();
         boolean same = fresh.equals(watched);
         long micros = nowMicros - sinceMicros;
-        if (same
-                && (micros < MIN_PERIOD_MICROS
-                        || fresh.stream().anyMatch(leg -> micros < PERIOD_ROUND_TRIPS * leg.shortestRttMicros()))) {
+        int periods = fresh.size() > 1 ? TRIAL_PERIODS : 1;
+        if (same && fresh.stream().anyMatch(leg -> micros < periods * periodMicros(leg))) {
             return Optional.empty();
         }
-        boolean begins = same && fresh.size() == 1 && trials < MAX_TRIALS && isSlow(fresh.getFirst(), micros);
+        long rate = same && fresh.size() == 1 ? 1_000_000 * fresh.getFirst().carriedBytes / micros : 0;
+        boolean begins = trials < MAX_TRIALS && isSlow(rate) && fresh.getFirst().queueMicros() >= MIN_QUEUE_MICROS;
+        lastBytesPerSecond = rate;
         if (same && fresh.size() > 1) {
             List<StreamLeg> slowestFirst = fresh.stream()
                     .sorted(Comparator.comparingLong(leg -> leg.carriedBytes))
@@ -59,10 +71,14 @@ final class PathTrials {
         return begins ? Optional.of(new BondEffect.TryPath(++trials)) : Optional.empty();
     }
 
-    private static boolean isSlow(StreamLeg leg, long micros) {
-        long rate = 1_000_000 * leg.carriedBytes / micros;
-        return rate >= MIN_BULK_BYTES_PER_SECOND
-                && rate < MAX_SLOW_BYTES_PER_SECOND
-                && leg.queueMicros() >= MIN_QUEUE_MICROS;
+    private static long periodMicros(StreamLeg leg) {
+        return Math.max(MIN_PERIOD_MICROS, PERIOD_ROUND_TRIPS * leg.shortestRttMicros());
+    }
+
+    /** The period before must have been slow too, because the last period of a fast transfer carries little. */
+    private boolean isSlow(long bytesPerSecond) {
+        return bytesPerSecond >= MIN_BULK_BYTES_PER_SECOND
+                && Math.max(bytesPerSecond, lastBytesPerSecond) < MAX_SLOW_BYTES_PER_SECOND
+                && bytesPerSecond < STILL_GROWING * lastBytesPerSecond;
     }
 }

@@ -35,6 +35,31 @@ class PathTrialsTest {
         assertThat(bond.ends[TestBond.SERVER].resent).isZero();
     }
 
+    /** Flow control lets a circuit queue what it delivers in 250 ms. */
+    @ParameterizedTest
+    @CsvSource({"1.2, 2", "2, 1"})
+    void aPathWithAFullQueueIsLeftOnlyIfRoutingWouldCallItVerySlow(double rate, int opened) {
+        bond.legDelayMicros = DELAY_MICROS;
+        bond.bytesPerMicro = 4;
+        TestBond.Wire first = bond.leg(DELAY_MICROS, rate);
+        bond.pass(1_000_000);
+        first.pipes[TestBond.SERVER].queueMicros = 250_000;
+        bond.new Writer(TestBond.SERVER, 20_000_000, 32_000);
+        bond.pass(30_000_000);
+
+        assertThat(bond.legsOpened).isEqualTo(opened);
+    }
+
+    @Test
+    void theTrialBeginsWithinFiveSecondsOfTheFirstByte() {
+        bond.leg(DELAY_MICROS, 0.5);
+        bond.pass(1_000_000);
+        bond.new Writer(TestBond.SERVER, 5_000_000, 32_000);
+        bond.pass(5_000_000);
+
+        assertThat(bond.legsOpened).isEqualTo(2);
+    }
+
     @Test
     void aProgramThatSendsSlowlyCausesNoTrial() {
         bond.leg(DELAY_MICROS, 3);

@@ -114,10 +114,12 @@ final class TestBond {
         final SimulatedWire way;
         boolean busy;
         boolean closing;
+        /** Messages wait this long in the relays' queues. */
+        long queueMicros;
 
         Pipe(long delayMicros, double rate) {
             intake = new SimulatedWire(time, () -> 0, (long) (rate * 1_000_000));
-            way = new SimulatedWire(time, () -> delayMicros);
+            way = new SimulatedWire(time, () -> delayMicros + queueMicros);
         }
     }
 
