@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures and rewrites the tables "Speed" in README.md and "Further comparisons" in performance.md, which can take an hour.
+"""Measures and rewrites the tables "Speed" in README.md and "Further comparisons" in performance.md, which can take two hours.
 
 It needs an idle machine, "./mesh build", and what each benchmark needs: rsync, zstd, restic, croc, Syncthing, Tor, python3-libtorrent, npm, Node.js 22
 and tools/benchmarks/target/benchmarks.jar. It prints their whole tables too. Rows that are not measured keep their figures.
@@ -21,6 +21,8 @@ README = HERE.parents[1] / "README.md"
 PAGES = [README, README.parent / "docs/internals/performance.md"]
 JAR = HERE / "target/benchmarks.jar"
 MAX_LOAD = 0.5
+# This seed is kept for published figures. Tune on others.
+VISITS_SEED = 101
 NEED_ROOT = {"crowd", "patches", "rollout", "visits"}
 
 # This maps the label of a row on a page to its name in a benchmark's own table.
@@ -99,12 +101,17 @@ def rollout_row(work: str, cells: list[str]) -> str:
 
 
 def visits(wanted: Rows) -> list[str]:
-    arguments = ["mesh", "tor", "--profiles", "even", "--only", "hops|hidden"]
-    table = table_of(HERE / "wanlab/wanlab.py", *arguments)
-    rows = {row[0]: (row[1], "Tor", row[2]) for row in table}
+    arguments = ["mesh", "tor", f"--seed={VISITS_SEED}", "--paths=3"]
+    # The summary of all sets comes last, so its rows replace those of the single sets.
+    rows = {row[0]: row for row in table_of(HERE / "wanlab/wanlab.py", *arguments)}
     if any(name.endswith("failed") for name in rows):
         raise BenchmarkError("some visits failed, which medians would hide")
-    return [comparison(work, *rows[name]) for work, name in wanted.items()]
+    return [visit_row(work, rows[name]) for work, name in wanted.items()]
+
+
+def visit_row(work: str, cells: list[str]) -> str:
+    seconds, _, ratio, worst = re.findall(r"\d+\.\d+", f"{cells[1]} {cells[3]}")
+    return f"| {work} | {float(seconds):.1f} s | {ratio} × Tor, at worst {worst} |"
 
 
 def proofs(wanted: Rows) -> list[str]:
@@ -185,10 +192,10 @@ GROUPS: dict[str, tuple[Callable[[Rows], list[str]], Rows]] = {
     "visits": (
         visits,
         {
-            "first visit to a hidden service": "even: hidden service: first visit, s",
-            "a hidden service's page of 30 files": "even: hidden service: page, s",
-            "first visit over three hops": "even: three hops: first visit, s",
-            "a page of 30 files over three hops": "even: three hops: page, s",
+            "first visit to a hidden service": "uneven: hidden service: first visit, s",
+            "a hidden service's page of 30 files": "uneven: hidden service: page, s",
+            "first visit over three hops": "uneven: three hops: first visit, s",
+            "a page of 30 files over three hops": "uneven: three hops: page, s",
         },
     ),
     "proofs": (

@@ -42,6 +42,8 @@ COLUMNS = [
     "CPU s per GB sent",
     "idle cores",
 ]
+# These sets are kept for published figures. Tune on others.
+SETS = [101, 102, 103, 104, 105]
 CPU_BOUND_IDLE_SHARE = 0.2
 INSERTED_BYTES = 100_000
 # The queues of the previous measurement empty during this pause.
@@ -88,14 +90,14 @@ def workloads(crowd: Crowd, size: int, alone: bool) -> Iterator[tuple[str, dict]
 
 
 def start(
-    options: argparse.Namespace, family: str, system: str, stack: ExitStack
+    options: argparse.Namespace, shape: list[str], system: str, stack: ExitStack
 ) -> dict[str, Crowd]:
     """Starts the programs of one group, each on lines of its own, and returns them by what their results add to the system's name."""
     behind_nat = FETCHERS[len(FETCHERS) - options.nat :]
 
     def new_lines() -> Lines:
         lines = stack.enter_context(Lines())
-        lines.build(crowd_lines.draw_lines(family, options.sets[0]), "cubic")
+        lines.build(shape, "cubic")
         for host in behind_nat:
             crowd_lines.refuse_incoming(lines, host)
         return lines
@@ -113,14 +115,17 @@ def start(
     return dict(meshes)
 
 
-def measure(options: argparse.Namespace, family: str, systems: list[str]) -> None:
-    """The programs start on the family's first set, and the lines then change under them."""
+def measure(
+    options: argparse.Namespace, family: str, number: int, systems: list[str]
+) -> None:
+    """Starts new programs on one set of lines, so that they know nothing from another set."""
     megabytes = options.megabytes or FAMILIES[family]
     name = family + (f", {options.nat} behind NAT" if options.nat else "")
+    drawn = crowd_lines.draw_lines(family, number)
     with ExitStack() as stack:
-        crowds = start(options, family, systems[0], stack)
-        for divisor, number in product(options.divisors, options.sets):
-            shape = crowd_lines.slowed(crowd_lines.draw_lines(family, number), divisor)
+        crowds = start(options, drawn, systems[0], stack)
+        for divisor in options.divisors:
+            shape = crowd_lines.slowed(drawn, divisor)
             size = megabytes * 1_000_000 // divisor
             label = name + (f", rates ÷ {divisor}" if divisor > 1 else "")
             for system, (suffix, crowd) in product(systems, crowds.items()):
@@ -218,7 +223,7 @@ def parse_options() -> argparse.Namespace:
     add("--mesh", type=Path, default=launcher, help="a built launcher; or set $MESH")
     add("--beside", type=Path, nargs="+", default=[], help="launchers that take turns")
     add("--verbose", action="store_true", help="print each transfer of the mesh")
-    parser.set_defaults(systems=SYSTEMS[:3], families=list(FAMILIES), sets=[1, 2, 3])
+    parser.set_defaults(systems=SYSTEMS[:3], families=list(FAMILIES), sets=SETS)
     options = parser.parse_args()
     if options.megabytes is not None and options.megabytes < 1:
         parser.error("--megabytes must be at least 1")
@@ -235,10 +240,9 @@ def main() -> None:
     options = parse_options()
     # An exit unwinds, so the lines are removed.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
-    for family in options.families:
-        for group in GROUPS:
-            if systems := [it for it in group if it in options.systems]:
-                measure(options, family, systems)
+    for family, number, group in product(options.families, options.sets, GROUPS):
+        if systems := [it for it in group if it in options.systems]:
+            measure(options, family, number, systems)
     print_table(options.results)
 
 

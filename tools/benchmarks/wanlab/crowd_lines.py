@@ -26,10 +26,7 @@ def draw_lines(family: str, number: int) -> list[str]:
     else:
         publisher = draw.randint(8, 20)
         ups = [draw.randint(40, 100) for _ in FETCHERS]
-    # Nodes measure each other only once a day, so a host keeps its rank in all sets.
-    ranks = random.Random(family).sample(range(len(ups)), len(ups))
-    ranked = [sorted(ups)[rank] for rank in ranks]
-    return [f"{up}:100:{draw.randint(5, 25)}:0" for up in (publisher, *ranked)]
+    return [f"{up}:100:{draw.randint(5, 25)}:0" for up in (publisher, *ups)]
 
 
 def slowed(shape: list[str], divisor: int) -> list[str]:

@@ -33,19 +33,16 @@ FAMILY = ["200:200:5:0"] + [
 ]
 
 
-def drawn_profiles(seed: int, count: int) -> dict[str, list[str]]:
-    """Two slow relays among five fast ones. They are the same two for one seed, since nodes measure each other once a day."""
-    draw = random.Random(seed)
-    slow = draw.sample(range(1, CLIENT), 2)
+def drawn_profile(seed: int, number: int) -> list[str]:
+    """Two or three of the seven relays have a tenth of the others' uplink, and delays differ up to fivefold."""
+    draw = random.Random(f"{seed}.{number}")
+    slow = draw.sample(range(1, CLIENT), draw.randint(2, 3))
 
     def line(host: int) -> str:
-        rate = draw.randint(3, 10) if host in slow else draw.randint(40, 100)
+        rate = draw.randint(4, 10) if host in slow else draw.randint(40, 100)
         return f"{rate}:{max(rate, 20)}:{draw.randint(5, 25)}:0"
 
-    return {
-        f"seed {seed}.{number}": [line(host) for host in HOSTS]
-        for number in range(1, count + 1)
-    }
+    return [line(host) for host in HOSTS]
 
 
 def address(host: int) -> str:

@@ -2,6 +2,7 @@
 """Measures the mesh, Tor and plain TCP at the same time, each on its own copy of emulated wide-area lines.
 
 Prints a Markdown table of medians, with the worst path in parentheses, and each sample to stderr.
+With --seed, new nodes start on each of several drawn sets of lines, and a second table has the median and the worst set.
 Needs Linux, root, Python 3.11, cc, iproute2 and tor.
 """
 
@@ -21,13 +22,16 @@ from pathlib import Path
 
 import web
 from family import Family
-from lines import CLIENT, FAMILY, PROFILES, SERVER, Lines, address, drawn_profiles
+from lines import CLIENT, FAMILY, PROFILES, SERVER, Lines, address, drawn_profile
 from mesh_network import MeshNetwork
 from tor_network import TorNetwork
 
 NETWORKS = ["mesh", "tor", "tor-bbr", "tcp", "tcp-bbr"]
 # For the queues of a download that was broken off to empty.
 PAUSE_SECONDS = 1
+
+# This maps the name of a figure to its values.
+Samples = dict[str, list[float]]
 
 
 def start(network: str, lines: Lines, launcher: Path) -> Callable[[str], dict]:
@@ -55,17 +59,18 @@ def sample(workload: Callable[[], web.Figures]) -> web.Figures:
 def profiles_of(options: argparse.Namespace, network: str) -> dict[str, list[str]]:
     if "family" in options.profiles:
         return {"family": FAMILY}
-    drawn = {} if options.seed is None else drawn_profiles(options.seed, options.draws)
-    named = options.profiles or ([] if drawn else PROFILES)
     # In this order, because nodes measure each other only once a day.
-    profiles = [profile for profile in PROFILES if profile in named]
+    profiles = [it for it in PROFILES if it in (options.profiles or PROFILES)]
     if network != "mesh":
         profiles = list(dict.fromkeys(it.removesuffix("-cubic") for it in profiles))
-    return drawn | {profile: PROFILES[profile] for profile in profiles}
+    return {profile: PROFILES[profile] for profile in profiles}
 
 
-def measure(options: argparse.Namespace, network: str) -> dict:
-    profiles = profiles_of(options, network)
+def measure(
+    options: argparse.Namespace, drawn: list[str] | None, network: str
+) -> Samples:
+    """Starts new nodes, on the drawn lines or else on the named profiles."""
+    profiles = {"uneven": drawn} if drawn else profiles_of(options, network)
     first = next(iter(profiles.values()))
     samples = defaultdict(list)
     with Lines() as lines:
@@ -101,34 +106,69 @@ def measure_each(work: Callable[[str], object], networks: list[str]) -> list:
         return processes.map(work, networks)
 
 
+def print_table(columns: dict[str, Samples]) -> None:
+    print(f"| figure | {' | '.join(columns)} |")
+    print("|---" * (1 + len(columns)) + "|")
+    for figure in dict.fromkeys(it for column in columns.values() for it in column):
+        cells = (cell(figure, column.get(figure, [])) for column in columns.values())
+        print(f"| {figure} | {' | '.join(cells)} |")
+    print(flush=True)
+
+
+def summarise(sets: list[dict[str, Samples]]) -> dict[str, Samples]:
+    """Gives each figure one value for each set: its median there, and the ratio to Tor's. Every failure is kept."""
+    columns: dict[str, Samples] = defaultdict(lambda: defaultdict(list))
+    for measured in sets:
+        for network, samples in measured.items():
+            for figure, values in samples.items():
+                failed = figure.endswith("failed")
+                kept = values if failed else [statistics.median(values)]
+                columns[network][figure] += kept
+        for figure, values in measured.get("mesh", {}).items():
+            theirs = measured.get("tor", {}).get(figure)
+            if theirs and not figure.endswith("failed"):
+                ratio = statistics.median(values) / statistics.median(theirs)
+                columns["mesh ÷ tor"][figure].append(ratio)
+    return columns
+
+
+def measure_set(
+    options: argparse.Namespace, drawn: list[str] | None
+) -> dict[str, Samples]:
+    columns = measure_each(partial(measure, options, drawn), options.networks)
+    measured = dict(zip(options.networks, columns, strict=True))
+    print_table(measured)
+    return measured
+
+
 def main() -> None:
     launcher = Path(__file__).resolve().parents[3] / "mesh"
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument(
+    lines = parser.add_mutually_exclusive_group()
+    lines.add_argument(
         "--profiles", nargs="+", choices=[*PROFILES, "family"], default=[]
     )
-    parser.add_argument("--seed", type=int, help="draws profiles with two slow relays")
-    parser.add_argument("--draws", type=int, default=5, help="profiles from the seed")
+    lines.add_argument("--seed", type=int, help="draws sets of lines with slow relays")
+    parser.add_argument("--draws", type=int, default=5, help="sets from the seed")
     parser.add_argument("networks", nargs="+", choices=NETWORKS)
     parser.add_argument("--mesh", type=Path, default=launcher, help="a built launcher")
     parser.add_argument("--paths", type=int, default=10, help="for each workload")
     parser.add_argument("--only", default="", help="workloads, as a regular expression")
     options = parser.parse_args()
-    alone = (options.networks, options.profiles, options.seed) == (
-        ["mesh"],
-        ["family"],
-        None,
-    )
+    alone = (options.networks, options.profiles) == (["mesh"], ["family"])
     if "family" in options.profiles and not alone:
         parser.error("family has its own hosts; run it as: mesh --profiles family")
-    columns = measure_each(partial(measure, options), options.networks)
-    print(f"| figure | {' | '.join(options.networks)} |")
-    print("|---" * (1 + len(columns)) + "|")
-    for figure in dict.fromkeys(figure for column in columns for figure in column):
-        print(
-            f"| {figure} | {' | '.join(cell(figure, it[figure]) for it in columns)} |"
-        )
-    print(f"\n{options.paths} paths each; load average {os.getloadavg()[1]:.1f}")
+    if options.seed is None:
+        measure_set(options, None)
+    else:
+        sets = []
+        for number in range(1, options.draws + 1):
+            drawn = drawn_profile(options.seed, number)
+            print(f"Set {number} has the lines {' '.join(drawn)}.\n", flush=True)
+            sets.append(measure_set(options, drawn))
+        print("Each cell has the median of all sets, and the worst in parentheses.\n")
+        print_table(summarise(sets))
+    print(f"{options.paths} paths each; load average {os.getloadavg()[1]:.1f}")
 
 
 if __name__ == "__main__":

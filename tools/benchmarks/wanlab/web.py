@@ -110,6 +110,7 @@ class Visitor:
             while time.monotonic() + alone < start + BULK_SECONDS:
                 beside.append(seconds(get, typing, "small"))
             yield "bulk, MB/s", rate.result()
+            yield "echo beside bulk, s", statistics.median(beside)
             yield "echo beside bulk ÷ alone", statistics.median(beside) / alone
 
 
