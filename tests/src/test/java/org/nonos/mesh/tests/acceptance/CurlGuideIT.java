@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.ctl.run.FreePorts;
 
-/** Runs the commands of docs/guides/curl.md against two nodes. Only the first block, which readers adapt too, is replaced. */
+/** Runs the curl commands of docs/guides/ci.md against two nodes. Only the first block, which readers adapt too, is replaced. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CurlGuideIT {
 
@@ -30,7 +30,8 @@ class CurlGuideIT {
 
     @BeforeAll
     void start() throws IOException {
-        blocks = matches("(?s)```sh\n(.*?)```", Files.readString(ROOT.resolve("docs/guides/curl.md")));
+        String guide = Files.readString(ROOT.resolve("docs/guides/ci.md"));
+        blocks = matches("(?s)```sh\n(.*?)```", guide.substring(guide.indexOf("## Rolling out with curl")));
         mesh = TestMesh.of(2).start();
         mesh.awaitLinked();
     }
