@@ -368,7 +368,7 @@ volumes:
   caddy: {}
   prometheus: {}
   grafana: {}
-  # Follows with the option "folder" write here, and your own containers read it (docs/compose-releases.md).
+  # Follows with the option "folder" write here, and your own containers read it (docs/compose.md#serve-releases).
   releases: {}
   # The service "files" fills these.
   settings: {}

@@ -61,7 +61,7 @@ follows:
   # With direct, fetches skip the relays, so each source sees the pod's node and address; a hidden site cannot use it.
   # For releases above 2 GB, give their size, as in {size: 20GB}. The volume grows by three times as much.
   #
-  # These options hand a release to visitors and sidecars (docs/kubernetes-releases.md):
+  # These options hand a release to visitors and sidecars (docs/kubernetes.md#serve-releases):
   #   listen: 8080            The node serves the site on this port, and a Service leads to it in all pods.
   #   folder: /releases/app   The node keeps the files in /releases/app/current, on the volume "releases".
   #   sidecarPort: http       The Service leads to this named port of a container in extraContainers instead.
