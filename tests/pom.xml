@@ -73,6 +73,13 @@
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The node's answers are validated against its OpenAPI description. -->
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <version>1.5.9</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The Helm chart: linted and rendered by Helm itself, and read into the Kubernetes API's types. -->
     <dependency>
       <groupId>com.marcnuri.helm-java</groupId>

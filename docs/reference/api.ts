@@ -1,4 +1,4 @@
-// These are the TypeScript types of the REST API, whose fields rest.md explains. The node's own page is checked against them.
+// These are the TypeScript types of the REST API, whose fields openapi.yaml explains. The node's own page is checked against them.
 // tests/update-reference generates everything below this line.
 
 declare namespace Api {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -17,9 +18,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,6 @@ import tools.jackson.databind.ObjectMapper;
 class TypedRequestsTest {
 
     private static final String ID = "ab".repeat(32);
-    private static final Pattern DOCUMENTED = Pattern.compile("\\| `(GET|POST) (/[^`?]+)\\?([^`]+)`");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -173,15 +173,33 @@ class TypedRequestsTest {
 
     @Test
     void everyParameterOfTheReferenceIsTaken() throws Exception {
-        Matcher documented = DOCUMENTED.matcher(Files.readString(Path.of("../docs/reference/rest.md")));
+        HttpRequest description = HttpRequest.newBuilder(URI.create(gateway.adminUrl() + "/v3/api-docs"))
+                .header("Authorization", "Bearer " + token)
+                .build();
+        JsonNode paths = JSON.readTree(HTTP.send(description, HttpResponse.BodyHandlers.ofString())
+                        .body())
+                .path("paths");
         int seen = 0;
-        for (; documented.find(); seen++) {
-            String path = documented.group(2).substring(1).replaceAll("\\{[^}]+}", ID) + "?" + documented.group(3);
-            HttpResponse<String> answer = send(documented.group(1), path, "application/octet-stream", new byte[0]);
-            assertThat(answer.body())
-                    .as(path)
-                    .doesNotContain("unknown-parameter")
-                    .doesNotContain("no-such-path");
+        for (String template : paths.propertyNames()) {
+            for (String method : List.of("get", "post")) {
+                String query = paths.path(template)
+                        .path(method)
+                        .path("parameters")
+                        .valueStream()
+                        .filter(parameter -> parameter.path("in").asString().equals("query"))
+                        .map(parameter -> parameter.path("name").asString() + "=")
+                        .collect(Collectors.joining("&"));
+                if (query.isEmpty()) {
+                    continue;
+                }
+                String path = template.substring("/api/v1/".length()).replaceAll("\\{[^}]+}", ID) + "?" + query;
+                assertThat(send(method.toUpperCase(Locale.ROOT), path, "application/octet-stream", new byte[0])
+                                .body())
+                        .as(path)
+                        .doesNotContain("unknown-parameter")
+                        .doesNotContain("no-such-path");
+                seen++;
+            }
         }
         assertThat(seen).isGreaterThan(5);
     }

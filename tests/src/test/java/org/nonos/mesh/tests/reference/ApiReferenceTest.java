@@ -5,46 +5,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.nonos.mesh.admin.Page;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.RecordSchemas;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
-import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.ResponseStatus;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/**
- * Generates the tables of endpoints and objects in docs/reference/rest.md. The explanations of fields are written in the
- * page, in parentheses after a field's name, and are kept for as long as the field exists.
- */
+/** Finds the endpoints and their records for the other tests, and checks the index of paths in docs/reference/rest.md. */
 class ApiReferenceTest {
-
-    /** An explanation may contain one further level of parentheses, as a Markdown link does. */
-    private static final Pattern FIELD = Pattern.compile("(\\w+)(?: \\((?:[^()]++|\\([^()]*\\))*\\))?");
 
     static final List<Method> ENDPOINTS = endpoints();
 
@@ -67,30 +54,12 @@ class ApiReferenceTest {
     }
 
     @Test
-    void thePageHasEveryEndpointAndEveryObjectWithItsFields() throws IOException {
-        Map<String, Class<?>> objects = objects();
-        ReferencePage page = ReferencePage.named("rest.md");
-        Map<String, List<String>> written = page.rows("object");
-        page.replaceRows(
-                "method and path", ENDPOINTS.stream().map(ApiReferenceTest::row).toList());
-        page.replaceRows(
-                "object",
-                objects.keySet().stream()
-                        .map(name -> List.of(
-                                name,
-                                explained(
-                                        fields(objects.get(name)),
-                                        written.getOrDefault(name, List.of("")).getLast())))
-                        .toList());
-        page.checkOrWrite();
-    }
-
-    private static String explained(List<String> fields, String written) {
-        Map<String, String> explanations = new TreeMap<>();
-        FIELD.matcher(written).results().forEach(field -> explanations.put(field.group(1), field.group()));
-        return fields.stream()
-                .map(field -> explanations.getOrDefault(field, field))
-                .collect(Collectors.joining(", "));
+    void theIndexHasTheBeginningOfEveryPath() throws IOException {
+        assertThat(ReferencePage.named("rest.md").rows("paths").keySet().stream()
+                        .flatMap(paths -> Stream.of(paths.replace("`", "").split(", "))))
+                .containsExactlyInAnyOrderElementsOf(ENDPOINTS.stream()
+                        .map(endpoint -> "/" + signature(endpoint).split("[/?]")[1])
+                        .collect(Collectors.toSet()));
     }
 
     /** Method, path and the names of the parameters. */
@@ -109,42 +78,10 @@ class ApiReferenceTest {
         return stated.isEmpty() ? parameter.getName() : stated;
     }
 
-    private static List<String> row(Method endpoint) {
-        return List.of(
-                ReferencePage.code(signature(endpoint)),
-                taken(endpoint),
-                answer(endpoint),
-                endpoint.getDeclaringClass().getAnnotation(ApiEndpoint.class).summary());
-    }
-
-    private static String taken(Method endpoint) {
-        boolean bytes = Arrays.asList(endpoint.getParameterTypes()).contains(ServerHttpRequest.class);
-        return body(endpoint).map(body -> name(body.getType())).orElse(bytes ? "bytes" : "–");
-    }
-
     static Optional<Parameter> body(Method endpoint) {
         return Arrays.stream(endpoint.getParameters())
                 .filter(parameter -> parameter.isAnnotationPresent(RequestBody.class))
                 .findFirst();
-    }
-
-    private static String answer(Method endpoint) {
-        ResponseStatus status = AnnotatedElementUtils.findMergedAnnotation(endpoint, ResponseStatus.class);
-        String code = status == null ? "" : status.code().value() + " ";
-        return (code + (status != null && status.code() == HttpStatus.NO_CONTENT ? "" : type(endpoint))).strip();
-    }
-
-    /** An endpoint that returns nothing writes bytes by itself. */
-    private static String type(Method endpoint) {
-        ResolvableType type = answerType(endpoint);
-        Class<?> answer = type.resolve(Object.class);
-        if (answer.equals(Page.class)) {
-            return "page of " + name(type.getGeneric(0).resolve(Object.class));
-        }
-        if (answer.equals(Flux.class)) {
-            return "stream of " + name(type.getGeneric(0, 0).resolve(Object.class));
-        }
-        return answer.isRecord() ? name(answer) : "bytes";
     }
 
     static ResolvableType answerType(Method endpoint) {
@@ -161,29 +98,12 @@ class ApiReferenceTest {
 
     /** Returns the records that the endpoints take or answer with, and those within them, by name. */
     static Map<String, Class<?>> objects() {
-        Map<String, Class<?>> objects = new TreeMap<>();
+        Set<Class<?>> records = new HashSet<>();
         ENDPOINTS.forEach(endpoint -> {
-            collect(endpoint.getGenericReturnType(), objects);
-            body(endpoint).ifPresent(body -> collect(body.getParameterizedType(), objects));
+            RecordSchemas.collect(endpoint.getGenericReturnType(), records);
+            body(endpoint).ifPresent(body -> RecordSchemas.collect(body.getParameterizedType(), records));
         });
-        return objects;
-    }
-
-    private static void collect(Type type, Map<String, Class<?>> found) {
-        if (type instanceof ParameterizedType generic) {
-            Arrays.stream(generic.getActualTypeArguments()).forEach(each -> collect(each, found));
-        } else if (type instanceof Class<?> known && known.isRecord()) {
-            Class<?> before = found.put(name(known), known);
-            assertThat(before).as("two objects are called %s", name(known)).isIn(null, known);
-            if (before == null) {
-                Arrays.stream(known.getRecordComponents()).forEach(part -> collect(part.getGenericType(), found));
-            }
-        }
-    }
-
-    private static List<String> fields(Class<?> object) {
-        return Arrays.stream(object.getRecordComponents())
-                .map(RecordComponent::getName)
-                .toList();
+        // The collector fails if two records have the same name.
+        return new TreeMap<>(records.stream().collect(Collectors.toMap(ApiReferenceTest::name, record -> record)));
     }
 }

@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.gateway.service.web.RecordSchemas;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
@@ -75,7 +75,7 @@ class TypeScriptReferenceTest {
 
     /** The node sends null for a nullable field, and a request may leave such a field out. */
     private static String field(RecordComponent component) {
-        String form = component.getAnnotatedType().isAnnotationPresent(Nullable.class) ? "%s?: %s | null" : "%s: %s";
+        String form = RecordSchemas.isNullable(component) ? "%s?: %s | null" : "%s: %s";
         return form.formatted(component.getName(), typeScript(ResolvableType.forType(component.getGenericType())));
     }
 

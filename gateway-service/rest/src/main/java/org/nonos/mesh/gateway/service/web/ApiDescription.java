@@ -1,11 +1,11 @@
 package org.nonos.mesh.gateway.service.web;
 
+import io.swagger.v3.core.converter.ModelConverters;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.info.Info;
 import io.swagger.v3.oas.models.media.BinarySchema;
 import io.swagger.v3.oas.models.media.Content;
-import io.swagger.v3.oas.models.media.IntegerSchema;
 import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.ObjectSchema;
 import io.swagger.v3.oas.models.media.Schema;
@@ -17,8 +17,16 @@ import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.ProblemJson;
+import org.nonos.mesh.admin.event.NodeEvent;
+import org.nonos.mesh.admin.zone.EntryJson;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springdoc.core.customizers.GlobalOperationCustomizer;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -28,8 +36,15 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.method.HandlerMethod;
 
-/** Puts what endpoints say of themselves into the OpenAPI description, under their topic: the package that they are in. */
+/**
+ * Completes the OpenAPI description that springdoc derives from the endpoints, when it is first asked for. An endpoint's
+ * tag is the last part of its package's name, and {@link ApiTexts} has the texts of parameters and fields.
+ */
 public final class ApiDescription implements GlobalOperationCustomizer, GlobalOpenApiCustomizer {
+
+    private final Set<Class<?>> requests = new CopyOnWriteArraySet<>();
+    private final Set<Class<?>> forms = new CopyOnWriteArraySet<>();
+    private final Set<Class<?>> answers = new CopyOnWriteArraySet<>(Set.of(EntryJson.class));
 
     @Override
     public Operation customize(Operation operation, HandlerMethod method) {
@@ -37,6 +52,7 @@ public final class ApiDescription implements GlobalOperationCustomizer, GlobalOp
         if (endpoint == null) {
             return operation;
         }
+        rememberRecords(method, endpoint);
         String name = method.getBeanType().getSimpleName();
         operation.setOperationId(StringUtils.uncapitalize(name));
         // An optional parameter is left out; a query has no null.
@@ -58,7 +74,12 @@ public final class ApiDescription implements GlobalOperationCustomizer, GlobalOp
         if (taken.contains(ServerHttpRequest.class) && operation.getRequestBody() == null) {
             operation.requestBody(new RequestBody()
                     .required(true)
-                    .content(endpoint.form().isRecord() ? form(endpoint.form()) : bytes()));
+                    .content(
+                            endpoint.form().isRecord()
+                                    ? content(
+                                            "multipart/form-data",
+                                            new Schema<>().$ref(endpoint.form().getSimpleName()))
+                                    : bytes()));
         }
         for (ApiResponse response : operation.getResponses().values()) {
             Content content = response.getContent();
@@ -71,15 +92,23 @@ public final class ApiDescription implements GlobalOperationCustomizer, GlobalOp
                 content.addMediaType("application/json", content.remove("*/*"));
             }
         }
-        operation
-                .getResponses()
-                .addApiResponse(
-                        "default",
-                        new ApiResponse()
-                                .description("A problem (RFC 9457)")
-                                .content(content("application/problem+json", new Schema<>().$ref("Problem"))));
+        operation.getResponses().addApiResponse("default", new ApiResponse().$ref("Problem"));
+        String[] text = endpoint.summary().split("(?<=\\.) ", 2);
         String topic = method.getBeanType().getPackageName();
-        return operation.summary(endpoint.summary()).tags(List.of(topic.substring(topic.lastIndexOf('.') + 1)));
+        return operation
+                .summary(text[0])
+                .description(text.length > 1 ? text[1] : null)
+                .tags(List.of(topic.substring(topic.lastIndexOf('.') + 1)));
+    }
+
+    private void rememberRecords(HandlerMethod method, ApiEndpoint endpoint) {
+        RecordSchemas.collect(method.getMethod().getGenericReturnType(), answers);
+        if (endpoint.form().isRecord()) {
+            forms.add(endpoint.form());
+        }
+        Stream.of(method.getMethod().getParameterTypes())
+                .filter(Class::isRecord)
+                .forEach(requests::add);
     }
 
     private static void refuseNull(Schema<?> schema) {
@@ -90,13 +119,13 @@ public final class ApiDescription implements GlobalOperationCustomizer, GlobalOp
         }
     }
 
-    private static Content form(Class<?> fields) {
+    private static Schema<?> form(Class<?> fields) {
         ObjectSchema schema = new ObjectSchema();
         for (RecordComponent field : fields.getRecordComponents()) {
             schema.addProperty(
                     field.getName(), field.getType() == String.class ? new StringSchema() : new BinarySchema());
         }
-        return content("multipart/form-data", schema);
+        return schema.required(RecordSchemas.fieldsThatAreNeverNull(fields));
     }
 
     private static Content bytes() {
@@ -109,15 +138,52 @@ public final class ApiDescription implements GlobalOperationCustomizer, GlobalOp
 
     @Override
     public void customise(OpenAPI api) {
-        ObjectSchema problem = new ObjectSchema();
-        List.of("type", "title", "code", "detail").forEach(field -> problem.addProperty(field, new StringSchema()));
-        problem.addProperty("status", new IntegerSchema());
-        api.info(new Info().title("Sovereign Mesh node").version("1"))
-                .schema("Problem", problem)
+        ApiTexts texts = new ApiTexts();
+        api.info(new Info().title("Sovereign Mesh node").version("1").description(texts.introduction()))
+                .schema("Problem", schemaOf(ProblemJson.class))
+                .schema("NodeEvent", schemaOf(NodeEvent.class))
+                .schema("EntryJson", schemaOf(EntryJson.class))
                 .schemaRequirement(
                         "token",
                         new SecurityScheme().type(SecurityScheme.Type.HTTP).scheme("bearer"))
                 .security(List.of(new SecurityRequirement().addList("token")));
+        api.getComponents()
+                .addResponses(
+                        "Problem",
+                        new ApiResponse()
+                                .description("A problem (RFC 9457)")
+                                .content(content("application/problem+json", new Schema<>().$ref("Problem"))));
+        forms.forEach(form -> api.schema(form.getSimpleName(), form(form)));
         EventSchemas.addTo(api);
+
+        api.getPaths().values().forEach(path -> path.readOperations().forEach(texts::describe));
+        api.getComponents().getSchemas().forEach((name, schema) -> {
+            texts.describe(name, schema);
+            // The fields of a request are all nullable, so that its endpoint can say which one is missing.
+            if (find(requests, name).isPresent()) {
+                RecordSchemas.require(schema, texts.requiredFields(name));
+            } else {
+                answerNamed(name)
+                        .ifPresent(
+                                answer -> RecordSchemas.require(schema, RecordSchemas.fieldsThatAreNeverNull(answer)));
+            }
+        });
+    }
+
+    private static Schema<?> schemaOf(Class<?> record) {
+        return Objects.requireNonNull(
+                ModelConverters.getInstance(true).read(record).get(record.getSimpleName()));
+    }
+
+    /** Springdoc names a page after its items, as in {@code PageZoneJson}. */
+    private Optional<Class<?>> answerNamed(String name) {
+        if (name.matches("Page[A-Z].*")) {
+            return Optional.of(Page.class);
+        }
+        return name.equals("Problem") ? Optional.of(ProblemJson.class) : find(answers, name);
+    }
+
+    private static Optional<Class<?>> find(Set<Class<?>> records, String name) {
+        return records.stream().filter(it -> it.getSimpleName().equals(name)).findAny();
     }
 }

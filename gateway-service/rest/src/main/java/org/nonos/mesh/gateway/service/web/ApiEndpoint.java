@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * One endpoint of the admin API, found by itself: a class with one method that has a mapping, relative to {@value #ROOT},
- * and with the types that only it takes and gives. A test holds its row of docs/reference/rest.md against it.
+ * and with the types that only it takes and gives. A test compares it with docs/reference/openapi.yaml.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
@@ -24,7 +24,7 @@ public @interface ApiEndpoint {
     /** The endpoints of applications are below this package. */
     String APPLICATIONS_PACKAGE = "org.nonos.mesh.apps";
 
-    /** What it does or answers, in the words of docs/reference/rest.md and of OpenAPI. */
+    /** What it does or answers. OpenAPI shows the first sentence as the summary, and the rest as the description. */
     String summary();
 
     /** Whether a GET shows secrets, so that the read-only token is refused. */

@@ -18,8 +18,7 @@ import reactor.core.scheduler.Schedulers;
 
 @ApiEndpoint(
         summary = "Returns a stored capsule, the node `records` or a new `invitation` as a [file of"
-                + " frames](../spec/air.md#files). `frameBytes` is the size of each frame, from 200 to"
-                + " 1464. `extraPercent`, from 0 to 400, adds redundant symbols.")
+                + " frames](../spec/air.md#files).")
 record MakeFrames(RadioService radio) {
 
     private static final int LEAST_FRAME_BYTES = 200;

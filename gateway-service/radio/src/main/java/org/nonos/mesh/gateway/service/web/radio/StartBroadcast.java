@@ -16,9 +16,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(
-        summary = "Broadcasts a stored capsule, or the node `records`, on a radio port for the given"
-                + " number of seconds. The default is one hour, and the maximum is 30 days.")
+@ApiEndpoint(summary = "Broadcasts a stored capsule, or the node `records`, on a radio port.")
 record StartBroadcast(RadioService radio) {
 
     private static final Duration MOST = Duration.ofDays(30);

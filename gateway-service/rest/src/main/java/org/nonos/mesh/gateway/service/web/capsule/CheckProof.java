@@ -15,9 +15,8 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         form = ProofFields.class,
-        summary =
-                "Reads and verifies a prover's files, and stores nothing. The body is a multipart form of up to 512 KiB with the fields `proof`, `key`, `inputs` and `hashInputs` for a circuit,"
-                        + " or `proof`, `program` and `journal` for a zkVM. The optional field `sha256` is the content's hash. Give the answer's `encoded` to an upload as `proof`.")
+        summary = "Reads and verifies a prover's files, and stores nothing. The body is a multipart form of up to"
+                + " 512 KiB. Give the answer's `encoded` to an upload as `proof`.")
 final class CheckProof {
 
     private static final int MAX_BYTES = 512 * 1024;

@@ -17,9 +17,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(
-        summary =
-                "Returns the capsule's proof as the three files that snarkjs verifies. With `fetch=true`, which needs the admin token, the node asks other nodes for a proof that it lacks.")
+@ApiEndpoint(summary = "Returns the capsule's proof as the three files that snarkjs verifies.")
 record ExportProof(LayerCalls layers, ProofPolicy proofs) {
 
     @GetMapping("/capsules/{id}/proof")

@@ -23,17 +23,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "Starts a fetch, or returns the one that is running. The status is 409 `conflict` if the"
-                        + " node already has the capsule. `legs` is the number of circuits, from 1 to 4; the"
-                        + " default, 0, means 3 for 4+2 coding and 4 for 6+2. `profile` is `frugal` (the default,"
-                        + " which requests parity shards only for late or lost chunks) or `fast` (which always"
-                        + " requests them). `fare` is the priority class, from 0 to 3, and defaults to that of"
-                        + " ordinary circuits. These three apply only to a new fetch. `atMost` limits the units"
-                        + " that the circuits spend together, after which they continue without paying. With"
-                        + " `unlisted`, the copy is not offered to other nodes. With `postpone` as well, a fetch that would exceed the monthly traffic limit fails before it downloads."
-                        + " `base` names a held capsule to which an unlisted fetch may apply patches; their holders then learn that the reader has it."
-                        + " With `direct`, a new fetch skips the relays where it can, which shows this node's id and address to each source; it cannot be `unlisted`.")
+        summary = "Starts a fetch, or returns the one that is running. The status is 409 `conflict` if the node"
+                + " already has the capsule. `legs`, `profile` and `fare` apply only to a new fetch.")
 final class FetchCapsule {
 
     private static final int MAX_LEGS = 4;

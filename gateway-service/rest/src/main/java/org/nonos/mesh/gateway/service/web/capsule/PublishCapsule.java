@@ -31,10 +31,8 @@ import reactor.core.publisher.Mono;
 
 /** Publishes an upload. The endpoint that uploads a release under a label calls it too. */
 @ApiEndpoint(
-        summary =
-                "Publishes the request's body as a public capsule. The body is streamed and may have any length, and the node responds"
-                        + " once it is all on disk. `name` and `version` are required. `dataShards` is the number"
-                        + " of data shards in a generation, 4 (the default) or 6; two parity shards are added.")
+        summary = "Publishes the request's body as a public capsule. The body is streamed and may have any length,"
+                + " and the node responds once it is all on disk.")
 public final class PublishCapsule {
 
     private final LayerCalls layers;

@@ -28,13 +28,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(
-        summary = "Returns the capsule's content, or 409 `capsule-not-held` if chunks are missing. With"
-                + " `partial=true`, it also returns the beginning of a capsule that is still being"
-                + " fetched: the `readableBytes` that are verified and on disk without a gap, or 409 if"
-                + " there are none. It supports the `Range` header (206, or 416 `bad-range`). With"
-                + " `fetch=true`, which needs the admin token, missing bytes are streamed from other nodes"
-                + " and are neither stored nor announced; the status is 409 if no node delivers them.")
+@ApiEndpoint(summary = "Returns the capsule's content, or 409 `capsule-not-held` if chunks are missing.")
 final class ReadContent {
 
     private final LayerCalls layers;

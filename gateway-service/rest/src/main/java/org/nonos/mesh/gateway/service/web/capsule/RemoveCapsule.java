@@ -14,9 +14,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "Deletes this node's copy, even if it is the only one. The status is 409 `in-use` while"
-                        + " the capsule is pinned, being fetched, or needed by a follow or a label. `force` deletes a copy that only labels need.")
+        summary = "Deletes this node's copy, even if it is the only one. The status is 409 `in-use` while the"
+                + " capsule is pinned, being fetched, or needed by a follow or a label.")
 final class RemoveCapsule {
 
     private final LayerCalls layers;

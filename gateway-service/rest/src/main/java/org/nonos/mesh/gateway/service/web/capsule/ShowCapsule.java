@@ -18,9 +18,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(
-        summary = "Returns one capsule. With `fetch=true`, which needs the admin token, the node asks"
-                + " other nodes for a manifest that it lacks.")
+@ApiEndpoint(summary = "Returns one capsule.")
 final class ShowCapsule {
 
     private final LayerCalls layers;

@@ -17,8 +17,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "Returns the capsule that a receipt names as evidence, but only if its proof is valid and [bound to this receipt](../spec/host-runs.md#evidence). With `fetch=true`, which needs the admin token, the node asks other nodes for a proof that it lacks.")
+        summary = "Returns the capsule that a receipt names as evidence, but only if its proof is valid and [bound"
+                + " to this receipt](../spec/host-runs.md#evidence).")
 record ShowEvidence(LayerCalls layers, EvidenceGuard guard, ProofPolicy proofs) {
 
     @GetMapping("/receipts/{id}/evidence")

@@ -18,10 +18,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(
-        summary = "Makes this node verify the ceremony, and contribute in its turn unless `contribute` is"
-                + " false. `entropy`, of at most 1024 characters, is mixed with the system's randomness"
-                + " and kept only in memory.")
+@ApiEndpoint(summary = "Makes this node verify the ceremony, and contribute in its turn unless `contribute` is false.")
 final class JoinCeremony {
 
     private static final int MAX_ENTROPY_CHARS = 1_024;

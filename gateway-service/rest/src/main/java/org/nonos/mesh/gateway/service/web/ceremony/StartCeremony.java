@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "Publishes the plan of a ceremony and joins it. `cyclesPerTurn` is 30 by default.")
+@ApiEndpoint(summary = "Publishes the plan of a ceremony and joins it.")
 final class StartCeremony {
 
     /** Half an hour with default cycles: time to notice, and to compute. */

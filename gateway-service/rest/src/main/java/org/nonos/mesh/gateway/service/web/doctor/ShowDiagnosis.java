@@ -28,9 +28,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "Checks whether this node is reachable, whether its router forwards a port, whether its"
-                        + " clock is right, and what slows its fetches. With `measure`, each linked member sends up to 512 kB, so that a slow one can be named.")
+        summary = "Checks whether this node is reachable, whether its router forwards a port, whether its clock is"
+                + " right, and what slows its fetches.")
 final class ShowDiagnosis {
 
     private static final int PING_WAIT_MILLIS = 1_500;

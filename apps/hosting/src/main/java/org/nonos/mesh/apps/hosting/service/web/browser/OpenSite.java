@@ -11,8 +11,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "Looks up a link, name, capsule id or service address, and returns the URL at which a"
-                + " browser on the node's machine can open it. With `stale`, an expired version is accepted.")
+        summary = "Looks up a link, name, capsule id or service address, and returns the URL at which a browser on"
+                + " the node's machine can open it.")
 record OpenSite(LocalWebServer server) {
 
     @PostMapping("/sites")

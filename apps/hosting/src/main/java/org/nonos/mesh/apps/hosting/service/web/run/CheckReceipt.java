@@ -11,8 +11,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "Repeats the run that an `executed` receipt names, and compares the results. This may"
-                + " take minutes. On a system without a sandbox, it needs `allow=unconfined`.")
+        summary = "Repeats the run that an `executed` receipt names, and compares the results. This may take"
+                + " minutes.")
 final class CheckReceipt {
 
     private final RecordService records;

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "Returns one run. With `wait=true`, it first waits up to 10 seconds for the run to end.")
+@ApiEndpoint(summary = "Returns one run.")
 final class ShowRun {
 
     private final RunTable runs;

@@ -28,13 +28,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(
-        summary = "Runs a program, after fetching it if necessary. The body, of at most 16 MiB, is its"
-                + " input. Give `arg` once for each argument, and `env` as NAME=value once for each"
-                + " variable. `allow` lists `clock`, `random` and `unconfined` with commas; a system without a sandbox needs the last, unless a proof is required. `seconds` is the time"
-                + " limit, from 1 to 60, and `steps` lowers the usual limit of 10^11 steps. `argv0` is the"
-                + " name that the program sees as its own. With `archive`, the body is a tar archive that"
-                + " contains the file `stdin` and the folder `in`.")
+@ApiEndpoint(summary = "Runs a program, after fetching it if necessary. The body, of at most 16 MiB, is its input.")
 final class StartRun {
 
     private final RunTable runs;

@@ -11,8 +11,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "Waits up to 30 seconds for a signal that a label of this name's zone has moved, and asks no other node. `after` is the previous answer's cursor.")
+        summary = "Waits up to 30 seconds for a signal that a label of this name's zone has moved, and asks no"
+                + " other node.")
 record AwaitSignal(FolderSignals signals) {
 
     @PostMapping("/follows/signals/wait")

@@ -16,8 +16,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "Collects the reports of the servers that follow LABEL.ZONE. The state is `complete` if at least `expect` servers on `machines` nodes report, and all of them run the label's capsule. If the calls repeat a random text as `wait`, each lasting follow must also confirm that with a fresh report. With `hold`, the node first waits up to two seconds for a new report. The history records the outcome, unless `peek` is set.",
+        summary = "Collects the reports of the servers that follow LABEL.ZONE. The state is `complete` if at least"
+                + " `expect` servers on `machines` nodes report, and all of them run the label's capsule.",
         adminOnly = true)
 record ShowRolloutStatus(ReportService reports, FreshReports fresh, RolloutOutcomes outcomes) {
 

@@ -17,9 +17,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "Points a label to a zone, capsule, service or node. The zone is created if its name is new."
-                + " A capsule may be given by its short id. `allowMissing` accepts an unknown capsule, and `allowShrink` one"
-                + " that has lost most of its files. `noPatches` makes no patches for it.")
+        summary = "Points a label to a zone, capsule, service or node. The zone is created if its name is new. A"
+                + " capsule may be given by its short id.")
 record SetLabel(ReleaseService releases) {
 
     @PutMapping("/zones/{zone}/labels/{label}")

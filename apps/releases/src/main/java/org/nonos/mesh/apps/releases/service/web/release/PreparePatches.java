@@ -17,8 +17,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "Works for about a second on the patches of an uploaded release, and does not move the label. Repeat it until it is finished. With `updateOnly`, a small update is enough, and the compressed copy follows the move.")
+        summary = "Works for about a second on the patches of an uploaded release, and does not move the label."
+                + " Repeat it until it is finished.")
 record PreparePatches(ReleaseService releases) {
     @PostMapping("/rollouts/{name}/patches")
     Mono<PatchProgressJson> preparePatches(

@@ -17,8 +17,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "Verifies approvals before an upload, and publishes their encrypted capsule. It does not move the label. Give `public` as for the upload.")
+        summary = "Verifies approvals before an upload, and publishes their encrypted capsule. It does not move"
+                + " the label.")
 record StageApprovals(ReleaseService releases, RealmService realm) {
 
     @PostMapping("/rollouts/{name}/approvals")

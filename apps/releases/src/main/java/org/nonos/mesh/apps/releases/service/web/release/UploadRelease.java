@@ -36,9 +36,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary =
-                "Publishes a capsule for a label as `POST /capsules` does, but does not move the label. In an open mesh the capsule is private to the holders of the zone's link, unless `public` is true. If the upload"
-                        + " is identical to the label's current capsule, the answer names that one. With `base` and `length`, the body has only what differs from an earlier upload of this label.")
+        summary = "Publishes a capsule for a label as `POST /capsules` does, but does not move the label. If the"
+                + " upload is identical to the label's current capsule, the answer names that one.")
 record UploadRelease(
         ReleaseService releases,
         PublishCapsule capsules,

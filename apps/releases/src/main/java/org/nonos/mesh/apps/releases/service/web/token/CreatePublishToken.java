@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "Creates a token that can only publish under `label`, which is written `LABEL.ZONE`, undo its own release, and read that label's status. With `scope=manager` and no label, it creates [a capsule manager's token](#authentication). Only this response contains the secret.")
+                "Creates a token that can only publish under `label`, which is written `LABEL.ZONE`, undo its own release, and read that label's status. With `scope=manager` and no label, it creates [a capsule manager's token](rest.md#authentication). Only this response contains the secret.")
 record CreatePublishToken(PublishTokens tokens) {
 
     @PostMapping("/publish-tokens")

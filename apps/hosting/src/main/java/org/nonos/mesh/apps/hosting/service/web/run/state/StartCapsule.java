@@ -20,9 +20,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(
-        summary = "Serves a site or web capsule at an onion address, and continues after a restart. With"
-                + " `atNode`, it uses this node's own address.")
+@ApiEndpoint(summary = "Serves a site or web capsule at an onion address, and continues after a restart.")
 final class StartCapsule {
 
     private final HostedCapsules hosted;

@@ -25,10 +25,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(
-        summary = "Creates a ticket that lets a friend store zones on this node. `address` overrides the"
-                + " address at which others reach this node. `webBytes` is how much browsers may download"
-                + " from those zones in a month.")
+@ApiEndpoint(summary = "Creates a ticket that lets a friend store zones on this node.")
 record MakeTicket(MirrorService mirror, KnownContacts contacts, MappingService mappings) {
 
     private static final String REMEDY =

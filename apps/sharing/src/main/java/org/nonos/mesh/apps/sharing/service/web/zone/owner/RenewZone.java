@@ -12,9 +12,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(
-        summary = "Makes the current version last for the given number of seconds from now. The default is"
-                + " its previous lifetime.")
+@ApiEndpoint(summary = "Makes the current version last longer.")
 record RenewZone(OwnerService owner) {
 
     @PostMapping("/zones/{zone}/renew")

@@ -11,9 +11,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(
-        summary = "Shares the files of that version again. With `overwrite`, it does so even if the newest"
-                + " version was written on another machine.")
+@ApiEndpoint(summary = "Shares the files of that version again.")
 record RestoreVersion(OwnerService owner) {
 
     @PostMapping("/zones/{zone}/history/{version}/restore")

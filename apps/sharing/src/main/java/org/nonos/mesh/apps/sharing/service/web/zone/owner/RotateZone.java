@@ -16,10 +16,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(
-        summary = "Replaces the working key. If the newest version was written on another machine, `adopt`"
-                + " keeps it, and `overwrite` publishes what this node wrote last. With a new name, this"
-                + " node takes the zone over.")
+@ApiEndpoint(summary = "Replaces the working key. With a new name, this node takes the zone over.")
 record RotateZone(OwnerService owner) {
 
     @PostMapping("/zones/{zone}/rotate")

@@ -45,19 +45,10 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
-        summary = "Shares a tar archive made by GNU `tar --sort=name`. It responds once mirrors have the"
-                + " files or, with `background=true`, once they are on this node's disk. `name` is the"
-                + " zone to create or update, `seconds` is the lifetime of up to 90 days, and `copies` is"
-                + " from 0 to 16. `single` shares the archive's only file as a file. `fresh` turns off"
-                + " compression and reuse. `force` allows an update that removes nearly everything, and"
-                + " `overwrite` allows one when the newest version was written on another machine. `base`"
-                + " is the version from which the archive keeps files. `direct=true` uploads to invited"
-                + " mirrors without relays, so they see this node, and `direct=false` overrides the"
-                + " remembered choice. `mirrors` lists, separated by commas, the only invited mirrors that"
-                + " a new zone uses; with `open` it uses none of them. The form-encoded header"
-                + " `Mesh-Title` names the files in this node's list."
-                + " The form-encoded header `Mesh-Folder-Name` is the folder's name that readers see."
-                + " An update without it keeps the previous name, unless it is `fresh`.")
+        summary = "Shares a tar archive made by GNU `tar --sort=name`. It responds once mirrors have the files."
+                + " The form-encoded header `Mesh-Title` names the files in this node's list. The form-encoded"
+                + " header `Mesh-Folder-Name` is the folder's name that readers see. An update without it keeps the"
+                + " previous name, unless it is `fresh`.")
 record ShareFiles(OwnerService owner, SecretGuard secrets, AttemptTable attempts) {
 
     /** An update of a large zone holds about 40 MiB. */

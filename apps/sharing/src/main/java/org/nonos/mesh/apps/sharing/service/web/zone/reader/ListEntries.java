@@ -13,8 +13,8 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.json.JsonMapper;
 
 @ApiEndpoint(
-        summary = "Streams the archive's entries without their content, as one JSON array of {path,"
-                + " folder, bytes, mode, modifiedSeconds, contentTag}. It needs the admin token.",
+        summary = "Streams the archive's entries without their content, as one JSON array of EntryJson. It needs"
+                + " the admin token.",
         adminOnly = true)
 record ListEntries(ReaderService reader) {
 

@@ -16,13 +16,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(
-        summary = "Looks up a link or name without leaving a public trace. `stale` accepts an expired"
-                + " version. `whole` fetches the entire zone first, so that no mirror sees which part is"
-                + " read. `direct=true` reads from one mirror without relays, so it sees this node, and"
-                + " `direct=false` overrides the remembered choice. `follow` says that the zone will be"
-                + " read repeatedly, so its circuits use vanguards (fixed middle relays). `recheck` is"
-                + " like `follow`, but accepts a single node's answer that nothing has changed.")
+@ApiEndpoint(summary = "Looks up a link or name without leaving a public trace.")
 record OpenRead(ReaderService reader) {
 
     @PostMapping("/reads")

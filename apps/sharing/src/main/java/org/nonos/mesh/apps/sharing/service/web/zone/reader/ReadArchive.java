@@ -14,10 +14,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(
-        summary = "Returns the files as a tar archive, skipping the first `from` entries and `offset`"
-                + " bytes of the next. It needs the admin token.",
-        adminOnly = true)
+@ApiEndpoint(summary = "Returns the files as a tar archive. It needs the admin token.", adminOnly = true)
 record ReadArchive(ReaderService reader) {
 
     @GetMapping("/reads/{id}/archive")
