@@ -70,6 +70,7 @@ class HelpTest {
             assertThat(manual).contains("Usage: mesh " + name);
             assertThat(completion).contains("_picocli_mesh_" + name.replace("-", ""));
         }
+        assertThat(manual).contains("Usage: mesh capsule fetch", "--legs");
     }
 
     @Test
