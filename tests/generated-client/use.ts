@@ -12,14 +12,14 @@ async function main() {
   const fetcher = new CapsuleApi(node(2));
   const events = (await new EventApi(node(2)).followEventsRaw({})).raw.body!.pipeThrough(new TextDecoderStream()).getReader();
   const published = await new CapsuleApi(node(1)).publishCapsule({ name: 'greeting', version: '1', body: new Blob(['Grüße']) });
-  const id = published.capsule!.capsuleId!;
+  const id = published.capsule.capsuleId;
   while ((await fetcher.listCapsules()).total === 0) await setTimeout(200);
   await fetcher.fetchCapsule({ id });
   for (let heard = ''; !heard.includes('transfer-done');) heard += (await events.read()).value;
   await events.cancel();
   equal(await (await fetcher.readContent({ id })).text(), 'Grüße');
   const refusal = await fetcher.showCapsule({ id: 'none' }).catch(error => error.response.json());
-  match(ProblemFromJSON(refusal).type!, /^urn:.*:bad-id$/);
+  match(ProblemFromJSON(refusal).type, /^urn:.*:bad-id$/);
   console.log('all held');
 }
 
