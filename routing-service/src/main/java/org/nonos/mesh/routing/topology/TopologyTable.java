@@ -22,6 +22,9 @@ public final class TopologyTable {
     /** All set in an edge's rate that comes from a probe. The format, which earlier releases read, has no flag for it. */
     public static final long PROBED_BITS = 0x3ff;
 
+    /** A relay can make a probe look faster by holding back one packet, so a higher result adds nothing to its weight. */
+    private static final long MAX_WEIGHED_PROBE = 4_000_000 | PROBED_BITS;
+
     /** The reason for refusing a list that is no newer than the one that is held. */
     public static final String OLD = "link-state-old";
 
@@ -156,12 +159,17 @@ public final class TopologyTable {
      * that have measured nothing. Never what the node says itself. 0 where nobody has measured.
      */
     public long observedBytesPerSecond(NodeId node, long nowMillis) {
-        return medianRate(node, rate -> rate > 0, nowMillis);
+        long median = medianRate(node, rate -> rate > 0, nowMillis);
+        return isProbed(median) ? Math.min(median, MAX_WEIGHED_PROBE) : median;
     }
 
     /** Likewise, of probes alone: a low peak may only mean that the link was idle. */
     public long probedBytesPerSecond(NodeId node, long nowMillis) {
-        return medianRate(node, rate -> (rate & PROBED_BITS) == PROBED_BITS, nowMillis);
+        return medianRate(node, TopologyTable::isProbed, nowMillis);
+    }
+
+    private static boolean isProbed(long rate) {
+        return (rate & PROBED_BITS) == PROBED_BITS;
     }
 
     private long medianRate(NodeId node, LongPredicate counts, long nowMillis) {

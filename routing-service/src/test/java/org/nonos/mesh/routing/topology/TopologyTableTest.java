@@ -41,6 +41,16 @@ class TopologyTableTest {
                 .containsExactlyInAnyOrder(5_000L, 9_000L);
     }
 
+    @Test
+    void aVeryFastProbeTellsRelaysApartButAddsNoWeight() {
+        long probed = 12_000_000 | TopologyTable.PROBED_BITS;
+        offer(1, NOW, 60_000, edge(2, 1));
+        offer(2, NOW, 60_000, edge(1, probed));
+
+        assertThat(table.probedBytesPerSecond(id(1), NOW)).isEqualTo(probed);
+        assertThat(table.observedBytesPerSecond(id(1), NOW)).isBetween(4_000_000L, 4_001_024L);
+    }
+
     /** Nor does one friend of it move the figure beyond what honest neighbours say, up or down. */
     @Test
     void oneLiarAmongThreeNeighboursStaysWithinWhatTheOthersSay() {

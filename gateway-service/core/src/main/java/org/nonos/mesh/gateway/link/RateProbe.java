@@ -16,7 +16,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 public final class RateProbe {
 
     /** About what the burst can show beside TCP's slow start. No node is measured as faster. */
-    public static final int MAX_BYTES_PER_SECOND = 4_000_000;
+    public static final int MAX_BYTES_PER_SECOND = 12_500_000;
 
     /** A younger link may belong to a node that is busy starting, or serve a single circuit. */
     public static final long MIN_LINK_AGE_MILLIS = 45_000;
@@ -25,7 +25,10 @@ public final class RateProbe {
     public static final long MEMBER_GAP_MILLIS = 20_000;
 
     private static final int FRAME_BYTES = 16_000;
-    private static final int MAX_FRAMES = 32;
+
+    /** TCP's slow start takes about half of these frames on a line of 60 Mbit/s, and only the rest are timed. */
+    private static final int MAX_FRAMES = 64;
+
     private static final int MIN_FRAMES = 4;
     private static final long MAX_BURST_MILLIS = 1_500;
     private static final long AGAIN_MILLIS = 86_400_000;

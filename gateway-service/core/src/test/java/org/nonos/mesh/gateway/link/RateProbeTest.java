@@ -14,7 +14,7 @@ class RateProbeTest {
     private final ProbeBudget budget = new ProbeBudget();
 
     @ParameterizedTest
-    @CsvSource({"160, 100000, 11", "32, 500000, 32", "0, 4000000, 32"})
+    @CsvSource({"160, 100000, 11", "32, 500000, 48", "2, 8000000, 64", "0, 12500000, 64"})
     void bothEndsLearnTheRateAndASlowLineSendsLess(int frameMillis, int rate, int frames) {
         budget.open();
         asker.ask(0);

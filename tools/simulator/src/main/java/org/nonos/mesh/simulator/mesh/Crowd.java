@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.nonos.mesh.discovery.DiscoveryLimits;
+import org.nonos.mesh.gateway.link.RateProbe;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.RadiusRule;
@@ -36,10 +37,8 @@ final class Crowd {
     private static final long ANNOUNCEMENT_TIMEOUT_MILLIS = 60_000;
     private static final long FETCH_TIMEOUT_MILLIS = 600_000;
 
-    /** A real node probes this many links after its start, and reports no higher rate than the one below. */
+    /** A real node probes this many links after its start. */
     private static final int PROBED_LINKS = 8;
-
-    private static final long MAX_PROBED_BYTES_PER_SECOND = 4_000_000;
 
     private final CrowdPlan plan;
     private final List<Integer> uplinksMbit;
@@ -162,7 +161,7 @@ final class Crowd {
     }
 
     private long probedRate(SimulatedNode node) {
-        return Math.min(MAX_PROBED_BYTES_PER_SECOND, uplinkBytesPerSecond(node));
+        return Math.min(RateProbe.MAX_BYTES_PER_SECOND, uplinkBytesPerSecond(node));
     }
 
     private Bytes32 prepareCapsule() {
