@@ -85,6 +85,8 @@ final class PathTrial {
             without++;
             return false;
         }
+        // Paths are drawn at the start of a day, and a rate from noon still counts on the next one.
+        mesh.carry(drawn.get(), nowMillis + DAY_MILLIS / 2);
         List<NodeId> relays = drawn.get().relays();
         met.add(relays.getFirst());
         boolean first = mesh.isHostile(relays.getFirst());

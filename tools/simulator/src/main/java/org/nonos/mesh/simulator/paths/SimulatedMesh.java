@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.trust.TrustLevel;
+import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathPolicy;
 import org.nonos.mesh.routing.path.Weights;
 import org.nonos.mesh.routing.topology.FirstSeen;
@@ -118,6 +119,14 @@ final class SimulatedMesh {
                     new LinkState(id(node), nowMillis, 0, nowMillis + LinkState.MAX_LIFE_MILLIS, edges, new byte[0]);
             topology.offer(state, true, nowMillis);
         }
+    }
+
+    /** A transfer runs at the rate of the path's slowest relay. All users share one table, so each learns as much as all together. */
+    void carry(Path path, long nowMillis) {
+        path.relays().stream()
+                .mapToLong(relay -> rate(number(relay)))
+                .min()
+                .ifPresent(slowest -> weights.carried(path, slowest, nowMillis));
     }
 
     private boolean isSlow(int node) {
