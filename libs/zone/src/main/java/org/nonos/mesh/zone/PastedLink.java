@@ -150,6 +150,9 @@ final class PastedLink {
     }
 
     private static Decoded<ZoneLink> explain(String text, List<Candidate> candidates) {
+        if (ServiceAddress.hasKeyLabel(text)) {
+            return ServiceAddress.parse(text).then(_ -> otherKind("the post-quantum address of a service"));
+        }
         String digits = candidates.stream()
                 .map(Candidate::digits)
                 .min(Comparator.comparingInt(it -> Math.abs(it.length() - ZoneAddress.CHARS)))

@@ -235,6 +235,11 @@ class ZoneLinkTest {
         assertRefused(ZoneLink.parse(TestZone.node(1).onionAddress().text()), "other-kind");
         assertRefused(ZoneLink.parse("mesh:" + TestZone.node(1).key().hex()), "other-kind");
         assertRefused(ZoneLink.parse(invitation()), "other-kind");
+        String postQuantum = ServiceAddress.of(TestZone.node(1).key())
+                .boundTo(TestZone.node(2).key())
+                .text();
+        assertRefused(ZoneLink.parse(postQuantum), "other-kind");
+        assertRefused(ZoneLink.parse(postQuantum.substring(1)), "bad-onion-address");
         assertRefused(ZoneLink.parse(PLAIN.secretText() + " ".repeat(70_000)), "oversized");
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.wire.Hashes;
 
 class PostQuantumAddressTest {
@@ -27,12 +29,31 @@ class PostQuantumAddressTest {
                 .isEqualTo(plain.text());
     }
 
-    @Test
-    void aShortenedHashIsRefusedInsteadOfBeingTakenForASubdomain() {
-        String damaged = "pq-" + bound.text().substring(5);
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "pq-SHORT.",
+                "q-HASH.",
+                "-HASH.",
+                "HASH.",
+                "pqHASH.",
+                "pq_HASH.",
+                "pq-.",
+                "pq-HASH.www.",
+                "a.q-HASH."
+            })
+    void aDamagedKeyLabelIsRefusedInsteadOfBeingTakenForASubdomain(String front) {
+        String hash = bound.text().substring(3, 55);
+        String damaged = front.replace("SHORT", hash.substring(2)).replace("HASH", hash) + plain.text();
 
-        assertThat(ServiceAddress.parse(ServiceAddress.withoutSubdomains(damaged))
-                        .isOk())
-                .isFalse();
+        assertThat(ServiceAddress.parse(ServiceAddress.withoutSubdomains(damaged)))
+                .asString()
+                .contains("a post-quantum address begins with pq-");
+    }
+
+    @Test
+    void onlyAVisitorWithAPostQuantumAddressIsToldToCheckIt() {
+        assertThat(ServiceAddress.adviceIfUnreachable(bound.text())).contains("pq-");
+        assertThat(ServiceAddress.adviceIfUnreachable(plain.text())).doesNotContain("pq-");
     }
 }

@@ -263,8 +263,8 @@ public final class SocksServer implements AutoCloseable {
                     request,
                     address.get(),
                     reply -> reply != SocksReply.SUCCEEDED && first.isHttp()
-                            ? HttpHint.answer(
-                                    "502 No web server answered at this name; try again when its host is online")
+                            ? HttpHint.answer("502 No web server answered at this name; "
+                                    + ServiceAddress.adviceIfUnreachable(address.get()))
                             : new byte[0]);
         } else if (first.isHttp()) {
             LocalPipe.run(connection, names.connectToWeb(isOwnAccount));

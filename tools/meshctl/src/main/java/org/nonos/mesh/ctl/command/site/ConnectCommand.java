@@ -74,13 +74,13 @@ public final class ConnectCommand implements Callable<Integer> {
                 return socket;
             } catch (IOException e) {
                 socket.close();
-                throw failure(String.valueOf(e.getMessage()), socks);
+                throw failure(String.valueOf(e.getMessage()), socks, address);
             }
         }
     }
 
     /** The JDK has only messages for the replies of SOCKS. */
-    private CtlFailure failure(String message, String socks) {
+    private CtlFailure failure(String message, String socks, String address) {
         if (!message.contains("SOCKS")) {
             return new CtlFailure(
                     ExitCode.UNREACHABLE,
@@ -92,7 +92,8 @@ public final class ConnectCommand implements Callable<Integer> {
                         "the service was reached, but nothing listens on its port " + port
                                 + "; ask its host which port it has")
                 : new CtlFailure(
-                        ExitCode.TRY_LATER, "the service cannot be reached; try again when its host is online");
+                        ExitCode.TRY_LATER,
+                        "the service cannot be reached; " + ServiceAddress.adviceIfUnreachable(address));
     }
 
     /** By REST, since SOCKS cannot say why a name fails. */

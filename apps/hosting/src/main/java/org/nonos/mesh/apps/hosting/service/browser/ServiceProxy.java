@@ -11,6 +11,7 @@ import org.nonos.mesh.apps.hosting.service.site.Exchange;
 import org.nonos.mesh.apps.hosting.service.site.SitePolicy;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
+import org.nonos.mesh.protocol.identity.ServiceAddress;
 import reactor.core.publisher.Sinks;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.client.HttpClientResponse;
@@ -76,8 +77,8 @@ final class ServiceProxy implements AutoCloseable {
                 .onErrorMap(_ -> new CallFailure(
                         CallFailure.Kind.UPSTREAM_FAILED,
                         ErrorCodes.LINK_UNREACHABLE,
-                        "No web server answered at this service's port " + service.port()
-                                + "; try again when its host is online."))
+                        "No web server answered at this service's port " + service.port() + "; "
+                                + ServiceAddress.adviceIfUnreachable(service.identity()) + "."))
                 .blockLast();
     }
 
