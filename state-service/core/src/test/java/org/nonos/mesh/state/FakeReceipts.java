@@ -31,6 +31,8 @@ public final class FakeReceipts implements ReceiptChecker {
     /** The members of the one ring that there is; empty for none to archive. */
     public Optional<byte[]> ring = Optional.empty();
 
+    public List<NodeId> ringNodes = List.of();
+
     public static ReceiptFacts published(NodeId prover, Bytes32 capsule, long cycle, long expires) {
         return read(encode(GOOD, prover, capsule, cycle, expires)).asOptional().orElseThrow();
     }
@@ -132,6 +134,11 @@ public final class FakeReceipts implements ReceiptChecker {
             @Override
             public Optional<byte[]> current(Bytes32 root) {
                 return ring.filter(_ -> knowsRings);
+            }
+
+            @Override
+            public List<NodeId> nodesOf(Bytes32 root) {
+                return ringNodes;
             }
 
             @Override

@@ -2,9 +2,11 @@ package org.nonos.mesh.state.catalogue;
 
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
 import org.nonos.mesh.state.receipt.ReceiptRings;
@@ -47,6 +49,13 @@ public final class RingArchive {
     /** The root of the ring that a receipt names. */
     public Optional<Bytes32> rootIn(ReceiptFacts receipt) {
         return rings.filter(_ -> receipt.prover().isEmpty()).flatMap(it -> it.rootIn(receipt.encoded()));
+    }
+
+    /** Returns the nodes among which the receipt hides its prover, or none if the ring is no longer current. */
+    public List<NodeId> possibleProvers(ReceiptFacts receipt) {
+        return rootIn(receipt)
+                .flatMap(root -> rings.map(it -> it.nodesOf(root)))
+                .orElse(List.of());
     }
 
     /** A receipt was stored. */

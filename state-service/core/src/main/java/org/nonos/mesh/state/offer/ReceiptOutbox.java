@@ -17,7 +17,6 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.retry.Backoff;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.StateEffect;
-import org.nonos.mesh.state.api.Way;
 import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.message.StreamMessage;
@@ -62,23 +61,10 @@ public final class ReceiptOutbox {
         int passes;
         int witnesses;
         boolean settles;
-        boolean sawRelay;
-        boolean sawDirect;
         long dueMillis = Long.MIN_VALUE;
 
         Waiting(ReceiptFacts receipt) {
             this.receipt = receipt;
-        }
-
-        /** A circuit without a relay names the prover. It is used only if a pass over the other nodes found no better one. */
-        boolean accepts(Way way) {
-            boolean relayed = !way.relays().isEmpty();
-            sawRelay |= relayed;
-            if (!relayed && !sawDirect) {
-                sawDirect = true;
-                passes = 0;
-            }
-            return relayed || (passes > 0 && !sawRelay);
         }
 
         long backOff(long millis) {
@@ -184,7 +170,8 @@ public final class ReceiptOutbox {
             it.passes++;
             return;
         }
-        it.tried.add(untried.getFirst());
+        NodeId receiver = untried.getFirst();
+        it.tried.add(receiver);
         it.dueMillis = Long.MAX_VALUE;
         inquiries++;
         new Inquiry(
@@ -192,8 +179,14 @@ public final class ReceiptOutbox {
                         List.of(new OfferRecords(1, List.of(new Offered(Records.RECEIPTS, it.receipt.encoded())))),
                         nowMillis + Math.min(SETTLE_MILLIS, it.backOff(SPREAD_MILLIS)),
                         (replies, _) -> ended(it, replies, nowMillis))
-                .onlyOver(it::accepts)
-                .startAnonymously(untried.getFirst(), out);
+                .onlyOver(way -> !way.relays().isEmpty() || knowsProver(receiver, it.receipt))
+                .startAnonymously(receiver, out);
+    }
+
+    /** A circuit without a relay names the prover, so it may lead only to the other member of a ring of two, who knows anyway. */
+    private boolean knowsProver(NodeId receiver, ReceiptFacts receipt) {
+        List<NodeId> ring = catalogue.rings().possibleProvers(receipt);
+        return ring.size() == 2 && ring.contains(receiver);
     }
 
     /** A small mesh has no storers: there every node keeps everything. */

@@ -14,6 +14,7 @@ import org.nonos.mesh.proof.groth16.TreeTable;
 import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.proof.receipt.Verdict;
 import org.nonos.mesh.proof.triptych.RingTable;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
@@ -32,6 +33,14 @@ public record ProofRings(
     @Override
     public Optional<byte[]> current(Bytes32 root) {
         return rings.members(root).or(() -> trees.ringOf(root).flatMap(rings::members));
+    }
+
+    @Override
+    public List<NodeId> nodesOf(Bytes32 root) {
+        return current(root).flatMap(it -> RingMembers.decode(it).asOptional()).stream()
+                .flatMap(ring -> ring.members().stream())
+                .map(RingMembers.Member::node)
+                .toList();
     }
 
     @Override

@@ -99,14 +99,33 @@ class ReceiptOutboxTest {
     }
 
     @Test
-    void aCircuitWithoutARelayIsTheLastResort() {
+    void theReceiptWaitsUntilACircuitHasARelay() {
+        useRing(mesh.nodes);
+        prover.relays.clear();
+        mesh.linkAll();
+        attest(receipt);
+        mesh.run(60_000);
+        assertThat(prover.requests(OFFER)).isZero();
+        assertThat(listed()).containsExactly(receipt);
+
+        circuitsHaveARelay();
+        mesh.run(120_000);
+        assertThat(mesh.nodes).allMatch(node -> node.roots().receipts() == 1);
+    }
+
+    @Test
+    void onlyTheOtherMemberOfARingOfTwoGetsTheReceiptWithoutARelay() {
+        useRing(List.of(prover, others.getLast()));
         prover.relays.clear();
         mesh.linkAll();
         attest(receipt);
         mesh.run(15_000);
-        assertThat(prover.legSessions).hasSize(others.size() + 1);
-        assertThat(prover.requests(OFFER)).isEqualTo(1);
-        assertThat(prover.roots().receipts()).isEqualTo(1);
+        assertThat(mesh.nodes).filteredOn(ReceiptOutboxTest::gossiped).containsExactly(others.getLast());
+    }
+
+    private void useRing(List<Node> members) {
+        prover.receipts.ring = Optional.of(new byte[] {1});
+        prover.receipts.ringNodes = members.stream().map(Node::id).toList();
     }
 
     @Test
