@@ -110,8 +110,8 @@ final class ReleaseSteps {
         });
         for (DemoNode server : servers) {
             Result refusal = Objects.requireNonNull(refusals.get(server));
-            out.println("  Node " + server.number() + " gives status " + refusal.status() + ", because "
-                    + refusal.error() + ".");
+            out.println("  Node " + server.number() + " gives status " + refusal.status() + " and says: "
+                    + refusal.error());
             Demo.require(
                     transfers(server, forged).isEmpty(),
                     "node " + server.number() + " has fetched the thief's release");
