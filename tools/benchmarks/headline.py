@@ -173,7 +173,7 @@ GROUPS: dict[str, tuple[Callable[[Rows], list[str]], Rows]] = {
             "20 MB reach eight nodes from a slow publisher": "slow-publisher: mesh",
             "20 MB from the slow publisher with `--direct`": "slow-publisher: direct",
             "60 MB reach eight servers of equal speed": "equal: mesh",
-            "those 60 MB without relays, with `--direct`": "equal: direct",
+            "60 MB among equal speeds with `--direct`": "equal: direct",
             "20 MB reach eight nodes whose upload speeds differ": "scattered: mesh",
             "20 MB among different upload speeds with `--direct`": "scattered: direct",
         },
