@@ -19,7 +19,7 @@ maven=(mvn -B -ntp -Dspotless.check.skip -Dmaven.artifact.threads=16 "${options[
 
 # These digests cover content, so a build stays valid on another machine. The second one notices a build by other means.
 digest_of_sources() {
-  git ls-files -z --cached --others --exclude-standard '*pom.xml' '*/src/*' '*/reader/*' .mvn 'docker/*-options' |
+  git ls-files -z --cached --others --exclude-standard '*pom.xml' '*/src/*' '*/reader/*' .mvn 'docker/*-options' docs/reference/openapi.yaml |
     sort -z | xargs -0 cksum 2>/dev/null | sha256sum
 }
 digest_of_programs() { cksum {node,tools/meshctl,*-service}/target/*-exec.jar 2>/dev/null | sha256sum; }

@@ -58,7 +58,7 @@ class DocumentationTest {
 
     @Test
     void linksBetweenDocumentsLeadSomewhere() {
-        for (Path page : SourceTree.files(path -> path.toString().endsWith(".md"))) {
+        for (Path page : SourceTree.files(path -> path.toString().matches(".*(\\.md|openapi\\.yaml)"))) {
             Matcher link = LINK.matcher(SourceTree.read(page));
             while (link.find()) {
                 Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
