@@ -2,7 +2,7 @@
 # With SERVICE=node, the image runs all six services in one process, as in examples/fleet. That needs the build with Maven.
 #
 # The build stage compiles the sources with Maven. Given an image without Maven, it takes the jars that
-# "mvn -DskipTests package" has left in the work tree instead (docs/adr/0007-container-build.md):
+# "mvn -DskipTests package" has left in the work tree instead (docs/adr/development.md#one-dockerfile):
 #   docker build --build-arg BUILD_IMAGE=eclipse-temurin:25-jre-noble --build-arg SERVICE=gateway .
 ARG BUILD_IMAGE=maven:3-eclipse-temurin-25-noble
 

@@ -80,7 +80,7 @@
     <netty.version>4.2.21.Final</netty.version>
     <grpc-java.version>1.85.1</grpc-java.version>
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
-    <!-- SECURITY.md says why Javet and Preact are older than their newest releases. -->
+    <!-- SECURITY.md says why Javet is older than its newest release. -->
     <javet.version>5.0.6</javet.version>
     <graalvm.version>25.0.2</graalvm.version>
     <guava.version>33.8.0-jre</guava.version>
@@ -107,6 +107,7 @@
     <zxing.version>3.5.4</zxing.version>
     <axe-core.version>4.11.1</axe-core.version>
     <!-- The page's index.html has these two in its paths. -->
+    <!-- CVE-2026-22028 affects the newer WebJars that are available, which end at 10.28.0. -->
     <preact.version>10.26.4</preact.version>
     <htm.version>3.1.1</htm.version>
 
@@ -509,7 +510,7 @@
             <classifier>exec</classifier>
           </configuration>
         </plugin>
-        <!-- For the node and the services, after their executable jar is made: docs/adr/0021-quick-starts.md. -->
+        <!-- For the node and the services, after their executable jar is made: docs/adr/speed.md#aot-caches. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>

@@ -50,7 +50,7 @@
 
   <build>
     <plugins>
-      <!-- Relay cryptography calls GHASH of the JDK: docs/adr/0014-ghash-of-the-jdk.md. -->
+      <!-- Relay cryptography calls GHASH of the JDK: docs/adr/speed.md#ghash-of-the-jdk. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -998,7 +998,7 @@ paths:
       parameters:
       - name: measure
         in: query
-        description: Whether each linked member sends up to 512 kB, so that a slow one can be named.
+        description: Whether each linked member sends up to 1 MB, so that a slow one can be named.
         required: false
         schema:
           type: boolean

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The JDK has it inside its GCM, as the one method that its compiler turns into the processor's carry-less
  * multiplication, and gives no other way to it than a cipher that has to be made ready anew, at 1,024 bytes, for every
  * hash. So it is called there directly, for which the program must be started with {@code
- * --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED} (docs/adr/0014-ghash-of-the-jdk.md). Where that is missing,
+ * --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED} (docs/adr/speed.md#ghash-of-the-jdk). Where that is missing,
  * or a JDK has changed, the same is computed here, bit by bit without secret-dependent branches or look-ups: correct, and
  * 33 µs for a cell instead of 0.5.
  */

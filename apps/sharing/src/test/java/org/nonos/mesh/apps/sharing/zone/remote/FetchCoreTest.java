@@ -16,7 +16,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.simulation.VirtualTime;
 
-/** The table on fetching in docs/spec/mirrors.md, to the millisecond. */
+/** Checks the timing of a fetch from mirrors, to the millisecond. */
 class FetchCoreTest {
     private static final long REPLY_MILLIS = 10;
     private static final PackChunk CHUNK = new PackChunk(new byte[PackChunk.BYTES]);
