@@ -94,7 +94,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Node {{ $labels.node }} has used {{ $value | humanizePercentage }} of its monthly traffic."
-          remedy: "At 90 % the node stops relaying and serving strangers. Raise mesh.gateway.monthly-traffic-bytes if your contract allows it."
+          remedy: "At 90 % the node stops offering to relay and to serve strangers. Raise mesh.gateway.monthly-traffic-bytes if your contract allows it."
           runbook_url: "{{ or $externalLabels.mesh_manual `docs` }}/reference/alerts.md#meshtrafficnearlimit"
 
       - alert: MeshTrafficLimitReached

@@ -788,7 +788,7 @@ tests:
           - exp_labels: {severity: warning, namespace: prod, node: a}
             exp_annotations:
               summary: "Node a has used 80% of its monthly traffic."
-              remedy: "At 90 % the node stops relaying and serving strangers. Raise mesh.gateway.monthly-traffic-bytes if your contract allows it."
+              remedy: "At 90 % the node stops offering to relay and to serve strangers. Raise mesh.gateway.monthly-traffic-bytes if your contract allows it."
               runbook_url: docs/reference/alerts.md#meshtrafficnearlimit
 
   - name: a node reaches its monthly traffic limit
