@@ -20,7 +20,7 @@ import org.nonos.mesh.routing.topology.TopologyTable;
  */
 final class SlowRelays {
 
-    /** No relay with this rate is slow, because probes understate distant relays that are faster. */
+    /** A relay with at least this rate never counts as slow, because probes understate fast relays that are far away. */
     static final double FAST_BYTES_PER_SECOND = 3_000_000;
 
     private static final double MIN_FACTOR = 1.0 / 16;

@@ -24,7 +24,7 @@ public @interface ApiEndpoint {
     /** The endpoints of applications are below this package. */
     String APPLICATIONS_PACKAGE = "org.nonos.mesh.apps";
 
-    /** What it does or answers. OpenAPI shows the first sentence as the summary, and the rest as the description. */
+    /** Says what the endpoint does or returns. OpenAPI shows the first sentence as the summary, and the rest as the description. */
     String summary();
 
     /** Whether a GET shows secrets, so that the read-only token is refused. */

@@ -70,7 +70,7 @@ final class ApiTexts {
         return file.at("/components/schemas").path(name);
     }
 
-    /** A text that the code has given stays. */
+    /** Copies the file's descriptions and enumerations into a schema and its fields, except where the code has set them. */
     private static void copy(JsonNode written, Schema<?> schema) {
         if (schema.getDescription() == null) {
             schema.setDescription(written.path("description").asString(null));

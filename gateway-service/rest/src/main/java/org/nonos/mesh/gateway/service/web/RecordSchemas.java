@@ -17,7 +17,7 @@ public final class RecordSchemas {
 
     private RecordSchemas() {}
 
-    /** Adds the records in a type, in its type arguments, and in the fields of those records. */
+    /** Adds to {@code found} every record class that occurs in the type, in its type arguments, or in the fields of those records. */
     public static void collect(Type type, Set<Class<?>> found) {
         if (type instanceof ParameterizedType generic) {
             Arrays.stream(generic.getActualTypeArguments()).forEach(each -> collect(each, found));
