@@ -56,7 +56,7 @@ services:
   gateway:
     <<: *service
     depends_on: *after-files
-    image: sovereign-mesh/gateway:${MESH_VERSION:-0.6.0}
+    image: sovereign-mesh/gateway:${MESH_VERSION:-0.7.0}
     build:
       <<: *build
       args: &build-args
@@ -107,7 +107,7 @@ services:
   # Runs capsules: no key, no token, no network.
   runtime:
     <<: *service
-    image: sovereign-mesh/runtime:${MESH_VERSION:-0.6.0}
+    image: sovereign-mesh/runtime:${MESH_VERSION:-0.7.0}
     build:
       <<: *build
       args: *build-args
@@ -125,7 +125,7 @@ services:
   discovery:
     <<: *service
     depends_on: *after-files
-    image: sovereign-mesh/discovery:${MESH_VERSION:-0.6.0}
+    image: sovereign-mesh/discovery:${MESH_VERSION:-0.7.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: discovery}
@@ -143,7 +143,7 @@ services:
   trust:
     <<: *service
     depends_on: *after-files
-    image: sovereign-mesh/trust:${MESH_VERSION:-0.6.0}
+    image: sovereign-mesh/trust:${MESH_VERSION:-0.7.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: trust}
@@ -160,7 +160,7 @@ services:
   routing:
     <<: *service
     depends_on: *after-files
-    image: sovereign-mesh/routing:${MESH_VERSION:-0.6.0}
+    image: sovereign-mesh/routing:${MESH_VERSION:-0.7.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: routing}
@@ -177,7 +177,7 @@ services:
   gossip:
     <<: *service
     depends_on: *after-files
-    image: sovereign-mesh/gossip:${MESH_VERSION:-0.6.0}
+    image: sovereign-mesh/gossip:${MESH_VERSION:-0.7.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: gossip}
@@ -194,7 +194,7 @@ services:
   state:
     <<: *service
     depends_on: *after-files
-    image: sovereign-mesh/state:${MESH_VERSION:-0.6.0}
+    image: sovereign-mesh/state:${MESH_VERSION:-0.7.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: state}
@@ -211,7 +211,7 @@ services:
   # The other containers run as users that may not be allowed to read your files, so this one keeps copies for them.
   files:
     <<: *service
-    image: sovereign-mesh/files:${MESH_VERSION:-0.6.0}
+    image: sovereign-mesh/files:${MESH_VERSION:-0.7.0}
     build: docker/files
     user: "0:0"
     cap_add: [CHOWN, DAC_OVERRIDE]
@@ -243,7 +243,7 @@ services:
   # Backs up and restores the six volumes. It runs only for "docker compose run".
   volumes:
     <<: *service
-    image: sovereign-mesh/gateway:${MESH_VERSION:-0.6.0}
+    image: sovereign-mesh/gateway:${MESH_VERSION:-0.7.0}
     profiles: [tools]
     restart: "no"
     entrypoint: [/opt/mesh/volumes]

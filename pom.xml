@@ -64,7 +64,7 @@
 
   <properties>
     <!-- The version of everything; packaging/version sets it. -->
-    <revision>0.6.0</revision>
+    <revision>0.7.0</revision>
     <java.version>25</java.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
